@@ -165,7 +165,9 @@ def _blamed(documents: Sequence[Document], answer: Answer) -> tuple[int, str]:
     if not faults:
         return document.line, ""
     first = next((fault for fault in faults if fault.name), faults[0])
-    return position_of(document.positions, first.path, name=first.name).line, ""
+    is_unknown = f'unknown field "{first.field}"' in said
+    remedy = f"there is no field `{first.path[-1]}` at this place: check its spelling and indentation"
+    return position_of(document.positions, first.path, name=first.name).line, remedy if is_unknown else ""
 
 
 def _name(document: Document) -> str:

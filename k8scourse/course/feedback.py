@@ -81,7 +81,7 @@ def _rows(check: CheckResult) -> Iterator[tuple[str, str]]:
     if check.why:
         yield "why", check.why
     if check.misconception:
-        yield "think of", check.misconception
+        yield "not true", check.misconception
 
 
 def details(check: CheckResult) -> list[str]:

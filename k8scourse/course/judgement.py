@@ -18,7 +18,7 @@ from k8scourse.course.exercise import Check, Exercise, Part
 from k8scourse.course.phases import PHASES, Phase, first_load, has_loops
 from k8scourse.course.playing import ExerciseBroken, fates, first_answer, is_answer, play, prepare, unanswered
 from k8scourse.course.reading import Act, Meaning
-from k8scourse.course.reasons import why_waiting
+from k8scourse.course.reasons import why_unreached, why_waiting
 from k8scourse.course.result import CheckResult, Problem, Trouble
 from k8scourse.course.wording import expected_in_words, found_in_words
 from k8scourse.machinery.status import ApiError
@@ -258,7 +258,8 @@ class _Judging:
             own.coming = world.coming if do else own.coming
         failures = self._judged(own, do, check.expect)
         if failures and not failures[0].why:
-            why = why_waiting(own.cluster) or self._why_own(own, failures[0])
+            last = str(do[-1].value) if do else ""
+            why = why_unreached(own.cluster, last) or why_waiting(own.cluster) or self._why_own(own, failures[0])
             return [replace(failures[0], why=why), *failures[1:]]
         return failures
 

@@ -5,6 +5,8 @@ The search for the smallest edit is left out: it would often be the solution.
 
 from __future__ import annotations
 
+import re
+
 from k8scourse.cluster import Cluster
 from k8scourse.kinds.registry import ResourceInfo
 from k8scourse.machinery.status import ApiError
@@ -56,6 +58,12 @@ def why_waiting(cluster: Cluster) -> str:
         if not pod["spec"].get("nodeName") and not pod["metadata"].get("deletionTimestamp"):
             return why_pod(cluster, pod["metadata"]["namespace"], pod["metadata"]["name"])
     return ""
+
+
+def why_unreached(cluster: Cluster, command: str) -> str:
+    """What is wrong with the Service of the namespace default that a *command* calls by a URL; "" when nothing is."""
+    called = re.search(r"https?://([\w-]+)", command)
+    return why_object(cluster, cluster.registry.kind("v1", "Service"), "default", called[1]) if called else ""
 
 
 def _brief(explanation: Explanation) -> str:

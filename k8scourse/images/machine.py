@@ -59,6 +59,8 @@ class Machine:
     """Tells of programs that they are certainly not there; None once something was installed."""
     refuses: Callable[[str], str] | None = None
     """Tells why a path cannot be written to, and nothing where it can; None: it can everywhere."""
+    folders: frozenset[str] = frozenset()
+    """Paths that are folders even while no file lies in them."""
     input: str = ""
     """What comes from standard input."""
     assumed: list[str] = field(default_factory=list)

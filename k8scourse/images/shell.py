@@ -564,7 +564,8 @@ class _Shell:
             elif word is not None:
                 path = "".join(self.expand(word))
                 place = _OUT if path in _STREAMS else _ERR if path in _ERRORS else path
-                if place == path and (reason := self.machine.refusal(path)):
+                reason = "Is a directory" if path.rstrip("/") in self.machine.folders else self.machine.refusal(path)
+                if place == path and reason:
                     # The command never runs.
                     yield Step(self.elapsed, f"sh: can't create {path}: {reason}\n", is_error=True)
                     self.code = 1

@@ -32,7 +32,7 @@ from k8scourse.kubelet.pod_network import PodNetwork
 from k8scourse.kubelet.runtime import INIT_CONTAINERS, RUNNING, ContainerRuntime, PodRuntime, all_containers
 from k8scourse.kubelet.users import owner_of_process
 from k8scourse.kubelet.volumes import mounted_files
-from k8scourse.kubelet.writable import refusal_of_writing
+from k8scourse.kubelet.writable import mounted_folders, refusal_of_writing
 from k8scourse.kubelet.written_files import (
     Mount,
     difference,
@@ -102,6 +102,7 @@ class Processes:
             directory=container.get("workingDir") or image.workdir,
             lacks=self._lacks(container),
             refuses=refusal_of_writing(pod, container),
+            folders=mounted_folders(pod, container),
         )
 
     def _target_files(self, pod: Object, container: Object) -> dict[str, str]:
@@ -263,9 +264,16 @@ class Processes:
     ) -> Machine:
         variables = self._process_variables(pod, container, runtime, state)
         files = self.files(pod, container, runtime, state)
-        lacks = self._lacks(container)
-        refuses = refusal_of_writing(pod, container)
-        return Machine(variables, files, host_name(pod), self._engine.now, network, lacks=lacks, refuses=refuses)
+        return Machine(
+            variables,
+            files,
+            host_name(pod),
+            self._engine.now,
+            network,
+            lacks=self._lacks(container),
+            refuses=refusal_of_writing(pod, container),
+            folders=mounted_folders(pod, container),
+        )
 
     # files that last
 

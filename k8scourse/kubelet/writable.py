@@ -16,6 +16,16 @@ _READ_ONLY = ("configMap", "secret", "downwardAPI", "projected", "image")
 READ_ONLY = "Read-only file system"
 
 
+def mounted_folders(pod: Object, container: Object) -> frozenset[str]:
+    """The mount points that are certainly folders: a subPath or a hostPath may be a single file."""
+    of_host = {volume["name"] for volume in pod["spec"].get("volumes") or () if "hostPath" in volume}
+    return frozenset(
+        mount["mountPath"].rstrip("/")
+        for mount in container.get("volumeMounts") or ()
+        if not (mount.get("subPath") or mount.get("subPathExpr") or mount["name"] in of_host)
+    )
+
+
 def refusal_of_writing(pod: Object, container: Object) -> Callable[[str], str] | None:
     """Tells why a path cannot be written to, and nothing where it can; None: it can everywhere."""
     context = container.get("securityContext") or {}

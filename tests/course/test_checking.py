@@ -382,3 +382,20 @@ def test_of_several_refusals_the_first_is_pointed_at() -> None:
     variant = exercise.variant(SELF_STUDY)
     problem = check_answer(exercise, variant, exercise.task(variant).starter).problem
     assert problem is not None and problem.quoted == '- ports: [{port: "80"}]'
+
+
+def test_a_service_that_does_not_answer_is_explained_by_its_own_fault_while_other_pods_wait() -> None:
+    exercise = find_exercise("the-bad-day/three-before-noon")
+    answer = "kubectl set selector service shop app=nobody"
+    first = check_answer(exercise, exercise.variant("0"), {"": answer}).checks[0]
+    assert "app=nobody" in first.why
+    assert "search" not in first.why
+
+
+def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
+    exercise = find_exercise("taints/fix-the-pending-pod")
+    answer = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\ntolerations: []\n"
+    problem = check_answer(exercise, exercise.variant("0"), {"": answer}).problem
+    assert problem is not None
+    assert problem.line == 4
+    assert problem.remedy == "there is no field `tolerations` at this place: check its spelling and indentation"

@@ -55,7 +55,7 @@ def test_the_text_names_the_first_thing_that_fails() -> None:
         "  found:    there is no Pod p\n"
         "  why:      evicted\n"
         "              by n1\n"
-        "  think of: A myth."
+        "  not true: A myth."
     )
 
 

@@ -115,8 +115,8 @@ def test_every_picture_has_a_text_alternative(path: Path) -> None:
 @each_chapter
 def test_a_chapter_is_neither_too_long_nor_too_short(path: Path) -> None:
     words = re.findall(r"[\w'-]+", re.sub(r"\]\([^)]*\)", "]", text_of(path)))
-    # 2,000 words of its own, and the sentences that join it to its neighbours.
-    assert 1_200 <= len(words) <= 2_100
+    # 2,000 words of its own, and the sentences that join it to its neighbours and to the shop.
+    assert 1_200 <= len(words) <= 2_200
     assert 15 <= len(cells_of(path, "code")) <= 30
 
 
@@ -128,6 +128,11 @@ def test_a_chapter_has_all_its_parts(path: Path) -> None:
     assert all(
         part in titles for part in ("be able to do", "Lab", "Fact check", "Misconceptions", "Summary", "Exercises")
     )
+
+
+@pytest.mark.parametrize("path", CHAPTERS[:-1], ids=lambda path: path.stem)
+def test_the_shop_grows_in_every_chapter_before_the_bad_day(path: Path) -> None:
+    assert any(f"PhotoShop({int(path.name[:2])})" in source(cell) for cell in cells_of(path, "code"))
 
 
 @each_chapter

@@ -11,7 +11,7 @@ variables:
 task: |
   The ReplicaSet `$(app)` has the three pods `$(app)-red`, `$(app)-green` and `$(app)-blue`. `$(app)-$(pod)` is in
   the middle of a long calculation. Scale down to one replica with kubectl, and make the ReplicaSet keep that pod. It
-  must not be deleted or replaced, and no pod may be deleted by hand.
+  must not be deleted or replaced, and no pod may be deleted by hand. ("Who goes first", at the end of the chapter, tells how.)
 starter: |
   # kubectl annotate ...
   # kubectl scale ...
@@ -55,7 +55,7 @@ checks:
   points: 6
   needs: [one]
   right: The pod that calculates is the one that stayed.
-  wrong: The pod that calculates is gone. Who is asked which pods go, and where does that program look?
+  wrong: The pod that calculates is gone. Is the cost written on the pod itself, and do cheap or dear pods go first?
   expect:
   - count: {kind: Pod, selector: "app=$(app)", where: {metadata.name: "$(app)-$(pod)", status.phase: Running}, equals: 1}
 hints:

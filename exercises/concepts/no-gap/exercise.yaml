@@ -73,7 +73,7 @@ checks:
   at: spec.strategy
   needs: [honest]
   right: At every moment four pods were ready.
-  wrong: At some moment fewer than four pods were ready.
+  wrong: At some moment fewer than four pods were ready. By default 25 % of them may be missing.
   do: [{run: 2m}]
   expect:
   - ready_pods: {selector: "app=$(app)", at_least: 4}

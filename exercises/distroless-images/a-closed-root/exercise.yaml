@@ -8,10 +8,11 @@ variables:
   app: [weather, rates, scores]
   folder: [/var/cache, /var/lib, /data]
 task: |
-  The program `$(app)` keeps its newest numbers in `$(folder)/$(app)`. Since somebody has closed its root with
+  The program `$(app)` keeps its newest numbers in the file `$(folder)/$(app)`. Since somebody has closed its root with
   `readOnlyRootFilesystem`, it ends as soon as it starts.
 
-  The root stays closed. Give the program a place to write.
+  The root stays closed. Give the program a place to write. (A volume `emptyDir: {}` is an empty folder that lives as
+  long as its pod.)
 starter: |
   apiVersion: v1
   kind: Pod
@@ -38,8 +39,8 @@ checks:
   do:
   - kubectl: exec $(app) -- cat $(folder)/$(app)
   expect:
-  - output: {stdout: "42"}
   - container: {pod: $(app), container: app, state: running, restarts: 0}
+  - output: {stdout: "42"}
 - id: closed
   points: 4
   at: spec.containers[0].securityContext
@@ -52,5 +53,5 @@ checks:
   - output: {contains: Read-only file system}
 hints:
 - A volume is not part of the root.
-- Which volume lives as long as the pod, and needs nothing else?
+- The pod lists its `volumes`, and the container says in `volumeMounts` which folder each of them is.
 - "`emptyDir: {}`, mounted at `$(folder)`"

@@ -79,6 +79,20 @@ wrong:
         image: busybox:1.37
         command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
         securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: numbers, mountPath: $(folder)/$(app)}]
+      volumes: [{name: numbers, emptyDir: {}}]
+  caught_by: runs
+  misconception: A volume is mounted at the file that the program writes.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
         volumeMounts: [{name: numbers, mountPath: $(folder), readOnly: true}]
       volumes: [{name: numbers, emptyDir: {}}]
   caught_by: runs

@@ -23,9 +23,9 @@ checks:
 - id: three
   points: 5
   right: Three members, and none of them is the dead one.
-  wrong: There are not three members that could be up.
-  do: [{etcd.member_list: {as: ml}}]
-  expect: [{etcd.members: {of: ml, count: 3, learners: 0}}]
+  wrong: There are not three members that could be up. Is the dead one removed, and after that the new one added?
+  do: [{etcd.member_list: {as: ml}}, {kubectl: etcdctl member list}]
+  expect: [{etcd.members: {of: ml, count: 3, learners: 0}}, {output: {not_contains: "$(dead.id)"}}]
 - id: safe
   points: 5
   needs: [three]

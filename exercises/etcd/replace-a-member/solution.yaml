@@ -17,6 +17,11 @@ alternatives:
 wrong:
 - answer: |
     etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
+    etcd start 4
+  caught_by: three
+  misconception: A new member takes the place of a dead one by itself.
+- answer: |
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
     etcdctl member remove $(dead.id)
     etcd start 4
   caught_by: three

@@ -50,7 +50,7 @@ checks:
   - metric: {kind: ScaledObject, name: "$(q.app)", trigger: 0, value: 0}
   - run: 8m
   right: The queue grows and gets empty, and the number of pods stays.
-  wrong: The queue has grown, or got empty again, and there is not the number of pods that was asked for.
+  wrong: The queue has grown, or got empty again, and there is not the number of pods that was asked for. What `scale` sets is overwritten, and `paused` keeps whatever number there is.
   expect:
   - replicas: {kind: Deployment, name: "$(q.app)", equals: $(q.keep)}
 - id: back

@@ -54,7 +54,7 @@ checks:
   - metric: {kind: ScaledObject, name: "$(q.app)", trigger: 0, fails: true}
   - run: 2m
   right: While the broker is silent, there are enough pods.
-  wrong: After two minutes without an answer there is not the number of pods that was agreed on.
+  wrong: After two minutes without an answer there is not the number of pods that was agreed on. (failureThreshold counts failures, not seconds.)
   expect:
   - replicas: {kind: Deployment, name: "$(q.app)", equals: $(q.safe)}
 - id: as-before

@@ -58,7 +58,7 @@ checks:
   points: 4
   at: spec.egress
   right: They can look up the gateway.
-  wrong: DNS is still out of reach. It speaks UDP first.
+  wrong: DNS is still out of reach. It speaks UDP first, and lives in another namespace.
   expect:
   - connect: {from: default/pay, to: kube-system/dns, port: 53, protocol: UDP, allowed: true}
 - id: bounded

@@ -36,9 +36,8 @@ scenario:
 checks:
 - id: reads
   points: 3
-  at: rules
   right: The program reads its Secret.
-  wrong: The program cannot read its Secret. Is there a binding, and does it name the service account?
+  wrong: "The program cannot read its Secret. Is there a binding, and is its subject of `kind: ServiceAccount`, with name and namespace?"
   expect:
   - can_request: {user: "system:serviceaccount:$(ns):$(app)", method: GET, url: "/api/v1/namespaces/$(ns)/secrets/$(secret)", allowed: true}
 - id: follows

@@ -26,7 +26,7 @@ checks:
 - id: sees
   points: 5
   right: The group sees what runs in $(spaces.0) and in $(spaces.1).
-  wrong: In $(spaces.0) or $(spaces.1) something stays hidden from the group.
+  wrong: In $(spaces.0) or $(spaces.1) something stays hidden from the group. (Ready-made roles are ClusterRoles.)
   expect:
   - can_i: {user: kim, groups: ["$(team)"], verb: list, resource: pods, namespace: "$(spaces.0)", allowed: true}
   - can_i: {user: kim, groups: ["$(team)"], verb: get, resource: pods, subresource: log, name: any, namespace: "$(spaces.0)", allowed: true}

@@ -59,7 +59,7 @@ checks:
 - id: back
   points: 8
   right: The claim has its old volume again.
-  wrong: The claim has not got its old volume. Who has it now? Look at spec.claimRef.
+  wrong: The claim has not got its old volume. With the old uid in spec.claimRef nobody gets it; without any claimRef, anybody may.
   expect:
   - field: {kind: PersistentVolumeClaim, name: "$(app)", path: spec.volumeName, equals: "$(volume)"}
   - field: {kind: PersistentVolumeClaim, name: "$(app)", path: status.phase, equals: Bound}

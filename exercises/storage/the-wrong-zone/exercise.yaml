@@ -12,7 +12,8 @@ task: |
   The disks of this cluster live in one zone each, and the nodes in three. Every team uses the class `$(class)` below,
   and every now and then a pod stays Pending: *node(s) didn't match PersistentVolume's node affinity*.
 
-  Mend the class. After you have applied it, six teams start a pod each, with a new claim, two in every zone. All have to
+  Most lines of a class can't be changed, so the old one has been deleted. Write it anew.
+  After you have applied it, six teams start a pod each, with a new claim, two in every zone. All have to
   run. A claim that nobody uses shall cost nothing.
 starter: |
   apiVersion: storage.k8s.io/v1
@@ -133,7 +134,7 @@ checks:
   points: 7
   at: volumeBindingMode
   right: All six pods run, each beside its volume.
-  wrong: Not all six pods run. Who chooses the zone of a volume, and does he know where the pod will be?
+  wrong: Not all six pods run. With Immediate, the default, when is the zone of a volume chosen, and is the pod known by then?
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 6}
 - id: unused

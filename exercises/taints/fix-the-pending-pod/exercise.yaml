@@ -11,7 +11,7 @@ variables:
   app: [trainer, render, encode]
   team: [vision, audio, robotics]
 task: |
-  The pod `$(app)` is Pending. Only the node `n2` has the hardware that it selects, and `n2` has two taints:
+  The pod `$(app)` is Pending. The nodes `n2` and `n3` have the hardware that it selects, and `n2` has two taints:
 
       $(key)=$(value):NoSchedule
       team=$(team):NoExecute
@@ -65,7 +65,7 @@ checks:
   at: spec.tolerations
   needs: [scheduled]
   right: And it opens no door that it does not need.
-  wrong: With n2 closed, the same pod lands on n3, which is being repaired. It tolerates more than it should.
+  wrong: With one more taint on n2 the pod should wait, for n3 is being repaired. It finds a node all the same, so it tolerates more than it should.
   do:
   - delete: {kind: Pod, name: "$(app)", grace_period: 0s}
   - kubectl: taint nodes n2 inspection=today:NoSchedule

@@ -74,20 +74,20 @@ checks:
       expect: [{scheduled: {pod: first}}]
     second-taint:
       text: Its node has one taint more than the pod tolerates.
-      wrong: A node with one taint needs one toleration. Look whether it matches.
+      wrong: A toleration with the right key matches, whatever its value.
       do:
       - {patch: {kind: Pod, name: first, type: json, patch: [{op: add, path: /spec/tolerations/-, value: {key: team, operator: Exists}}]}}
       expect: [{scheduled: {pod: first}}]
     room:
       text: Its node is too full.
-      wrong: Count the CPUs that its node has left.
+      wrong: A pod that is Pending lacks room.
       do:
       - {delete: {kind: Pod, name: batch, grace_period: 0s}}
       - {run: 10m}
       expect: [{scheduled: {pod: first}}]
     selector:
       text: No node has the label that it selects.
-      wrong: A label that is missing is counted under node affinity/selector, for every node. Compare with the labels.
+      wrong: Where the message counts nodes under affinity/selector, no node has the label.
       do:
       - kubectl: label node n1 --overwrite zone=a
       expect: [{scheduled: {pod: first}}]
@@ -99,7 +99,7 @@ checks:
   options:
     value:
       text: Its toleration names another value than the taint of its node has.
-      wrong: Exists asks for no value.
+      wrong: Exists compares values, too.
       do:
       - {patch: {kind: Pod, name: second, type: json, patch: [{op: add, path: /spec/tolerations/-, value: {key: "$(key)", value: "$(value)", effect: NoSchedule}}]}}
       expect: [{scheduled: {pod: second}}]
@@ -110,14 +110,14 @@ checks:
       expect: [{scheduled: {pod: second}}]
     room:
       text: Its node is too full.
-      wrong: Count the CPUs that its node has left.
+      wrong: A pod that is Pending lacks room.
       do:
       - {delete: {kind: Pod, name: batch, grace_period: 0s}}
       - {run: 10m}
       expect: [{scheduled: {pod: second}}]
     selector:
       text: No node has the label that it selects.
-      wrong: A label that is missing is counted under node affinity/selector, for every node. Compare with the labels.
+      wrong: Where the message counts nodes under affinity/selector, no node has the label.
       do:
       - kubectl: label node n2 --overwrite zone=b
       expect: [{scheduled: {pod: second}}]
@@ -129,13 +129,13 @@ checks:
   options:
     value:
       text: Its toleration names another value than the taint of its node has.
-      wrong: Exists asks for no value. Which nodes does the message count, and which of them does the pod select?
+      wrong: Exists compares values, too.
       do:
       - {patch: {kind: Pod, name: third, type: json, patch: [{op: add, path: /spec/tolerations/-, value: {key: "$(key)", value: "$(value)", effect: NoSchedule}}]}}
       expect: [{scheduled: {pod: third}}]
     second-taint:
       text: Its node has one taint more than the pod tolerates.
-      wrong: The message counts nodes, and the node with two taints is not the one that it selects.
+      wrong: Every taint that the message counts is on the node that the pod selects.
       do:
       - {patch: {kind: Pod, name: third, type: json, patch: [{op: add, path: /spec/tolerations/-, value: {key: team, operator: Exists}}]}}
       expect: [{scheduled: {pod: third}}]
@@ -147,7 +147,7 @@ checks:
       expect: [{scheduled: {pod: third}}]
     selector:
       text: No node has the label that it selects.
-      wrong: A label that is missing is counted under node affinity/selector, for every node. Compare with the labels.
+      wrong: Where the message counts nodes under affinity/selector, no node has the label.
       do:
       - kubectl: label node n3 --overwrite zone=c
       expect: [{scheduled: {pod: third}}]

@@ -6,15 +6,13 @@ from dataclasses import dataclass
 from textwrap import fill
 
 from k8scourse.course.bad_day.faults import Fault
-from k8scourse.course.bad_day.promises import Promise
 from k8scourse.course.chapters import chapter
+from k8scourse.course.shop.promises import Promise
+from k8scourse.course.shop.standings import BROKEN, KEPT, LEFT, Standing, standings_table
 from k8scourse.machinery.timestamps import format_time
-from k8scourse.views.drawing.markup import Child, Glyph, Html, element, fragment, glyph, prose, rows_table, status, view
+from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose, rows_table, status, view
 
-_KEPT, _BROKEN = Glyph("check", "good"), Glyph("cross", "bad")
 _WIDTH = 100
-_LEFT = "text-align: left; vertical-align: top"
-"""Else JupyterLab sets every cell of a table to the right."""
 
 
 def clock(now: int) -> str:
@@ -25,23 +23,6 @@ def clock(now: int) -> str:
 def counted(number: int, one: str, more: str) -> str:
     """ "1 customer has", "2 customers have": the number with the right word."""
     return f"{number:,} {one if number == 1 else more}"
-
-
-@dataclass(frozen=True, slots=True)
-class Standing:
-    """A promise at one moment."""
-
-    promise: Promise
-    complaint: str
-    """What somebody says; "" when it is kept."""
-
-    @property
-    def is_kept(self) -> bool:
-        return not self.complaint
-
-    def __str__(self) -> str:
-        sign = "✔" if self.is_kept else "✘"
-        return f"  {sign} {self.promise.name:<12}{self.complaint or self.promise.kept}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,23 +57,12 @@ class Board:
     __repr__ = __str__
 
     def _repr_html_(self) -> str:
-        headers = [element("th", text, style=_LEFT, scope="col") for text in ("promise", "state", "what one hears")]
         return view(
             "promises",
             f"The photo shop on bad day {self.day}",
-            status(_BROKEN if self.broken else _KEPT, self.headline),
-            rows_table(headers, map(_row, self.standings), caption=f"Bad day {self.day}"),
+            status(BROKEN if self.broken else KEPT, self.headline),
+            standings_table(self.standings, f"Bad day {self.day}"),
         )
-
-
-def _row(standing: Standing) -> Html:
-    sign, word = (_KEPT, "kept") if standing.is_kept else (_BROKEN, "broken")
-    return element(
-        "tr",
-        element("th", standing.promise.name, style=_LEFT, scope="row"),
-        element("td", glyph(sign), " ", word, class_=f"k8s-{sign.role}", style=_LEFT),
-        element("td", standing.complaint or standing.promise.kept, style=_LEFT),
-    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +109,7 @@ class Review:
 
     def _repr_html_(self) -> str:
         headers = [
-            element("th", text, style=_LEFT, scope="col")
+            element("th", text, style=LEFT, scope="col")
             for text in ("promise", "what it was", "seen by", "one way back")
         ]
         rest: Child = element("p", self.rest) if self.rest else None
@@ -157,8 +127,8 @@ def _told_row(one: Told) -> Html:
     ways = [element("code", str(line)) for line in one.fault.repair]
     return element(
         "tr",
-        element("th", one.promise.name, element("br"), one.fate, style=_LEFT, scope="row"),
-        element("td", prose(one.fault.was), " ", element("a", explains.title, href=explains.file), style=_LEFT),
-        element("td", prose(one.fault.seen), style=_LEFT),
-        element("td", fragment(element("p", way) for way in ways), style=_LEFT),
+        element("th", one.promise.name, element("br"), one.fate, style=LEFT, scope="row"),
+        element("td", prose(one.fault.was), " ", element("a", explains.title, href=explains.file), style=LEFT),
+        element("td", prose(one.fault.seen), style=LEFT),
+        element("td", fragment(element("p", way) for way in ways), style=LEFT),
     )

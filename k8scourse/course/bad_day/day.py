@@ -7,11 +7,12 @@ from textwrap import fill
 from typing import TYPE_CHECKING
 
 from k8scourse.cluster import Cluster
-from k8scourse.course.bad_day.board import Board, Review, Standing, Told, clock
+from k8scourse.course.bad_day.board import Board, Review, Told, clock
 from k8scourse.course.bad_day.faults import Fault, faults_of, run_lines
-from k8scourse.course.bad_day.promises import PROMISES, Promise
-from k8scourse.course.bad_day.shop import open_shop
 from k8scourse.course.progress import Progress
+from k8scourse.course.shop.building import open_shop
+from k8scourse.course.shop.promises import PROMISES, Promise
+from k8scourse.course.shop.standings import Standing, ask
 from k8scourse.machinery.timestamps import parse_time
 
 if TYPE_CHECKING:
@@ -79,7 +80,7 @@ class BadDay:
         moment = (self.cluster.revision, self.cluster.now)
         if moment != self._seen:
             self._seen = moment
-            self._standings = tuple(Standing(one, one.complaint(self.cluster.fork())) for one in PROMISES)
+            self._standings = ask(PROMISES, self.cluster)
         for standing in self._standings:
             if not standing.is_kept:
                 self._mended.pop(standing.promise.name, None)

@@ -10,7 +10,7 @@ from importlib import resources
 from typing import Any
 
 from k8scourse.cluster import Cluster
-from k8scourse.course.bad_day.promises import PROMISES
+from k8scourse.course.shop.promises import PROMISES
 from k8scourse.course.variants import choose
 from k8scourse.machinery.yaml import read_documents
 

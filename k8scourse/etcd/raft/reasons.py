@@ -18,8 +18,8 @@ def _rejected(
 ) -> str:
     question = "a pre-vote" if kind == "MsgPreVote" else "its vote"
     if (term, index) < (my_term, my_index):
-        compared = f"{_log(term, index)} is older than its own {_log(my_term, my_index)}"
-        return f"{node} refuses {candidate} {question}: its last entry {compared}"
+        compared = f"{_log(term, index)} is older than {node}'s {_log(my_term, my_index)}"
+        return f"{node} refuses {candidate} {question}: {candidate}'s last entry {compared}"
     if vote not in (NO_ONE, candidate):
         return f"{node} refuses {candidate} {question}: in term {now} it has voted for {vote}"
     return f"{node} refuses {candidate} {question}: it knows a leader of term {now}"

@@ -62,4 +62,4 @@ def _refusal(side: Side, pod: Endpoint, connection: Connection) -> str:
         return f"{names} {'let' if several else 'lets'} nothing {where} {pod}"
     other = connection.destination if side.direction == EGRESS else connection.source
     what = f"{other} on port {connection.port}/{connection.protocol}"
-    return f"{names} {'select' if several else 'selects'} {pod}, and no {side.direction} rule means {what}"
+    return f"{names} {'select' if several else 'selects'} {pod}, and no {side.direction} rule allows {what}"

@@ -49,7 +49,8 @@ def readers_of(cluster: Cluster, obj: Object, key: str, *, in_template: bool = F
     if who:
         return Readers("; ".join(who), "; ".join(effects), tuple(meant))
     if meant:
-        return Readers(NOBODY, f"{_why_absent(cluster, obj, meant[0])}: {meant[0].effect}", tuple(meant))
+        absent = _why_absent(cluster, obj, meant[0])
+        return Readers(NOBODY, f"{absent}. Where it is read: {meant[0].effect}", tuple(meant))
     return Readers(NOBODY, _why_nobody(key, kind))
 
 

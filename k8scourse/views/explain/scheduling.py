@@ -95,7 +95,7 @@ def label_advice(cluster: Cluster, pod: Object) -> Iterator[str]:
         if whole and missing and not any(mark in one for one in missing for mark in _GIVEN):
             best = min(filter(None, (best, (len(missing), node, missing))))
     if best is not None:
-        yield f"a label opens a node, if it is true of it: `kubectl label node {best[1]} {' '.join(best[2])}`"
+        yield f"if the node really is of that kind, label it: `kubectl label node {best[1]} {' '.join(best[2])}`"
 
 
 def scheduled_details(cluster: Cluster, pod: Object | None, decision: Decision) -> Iterator[str]:

@@ -169,7 +169,7 @@ def _value(toleration: Toleration, taint: Taint) -> str:
     if value == wanted:
         return f"value {_quote(value)} is the taint's value{meant}" if value else f"neither has a value{meant}"
     if not value:
-        return f"no value is not the taint's {_quote(wanted)}{meant}"
+        return f"it has no value, and the taint's is {_quote(wanted)}{meant}"
     other = _quote(wanted) if wanted else "empty value"
     return f"value {_quote(value)} is not the taint's {other}{_case(value, wanted)}{meant}"
 

@@ -30,7 +30,7 @@ from k8scourse.views.manifests.lineage import place_in, reference, title
 from k8scourse.views.remedies.search import Search
 from k8scourse.views.storage.claim_edits import claim_search
 from k8scourse.views.storage.sentences import obstacle_text
-from k8scourse.views.storage.turn import NOBODY, YOU, turn_of
+from k8scourse.views.storage.turn import BINDER, NOBODY, YOU, turn_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
@@ -53,7 +53,7 @@ def explain_claim(cluster: Cluster, claim: Object | None, ref: Reference, decisi
     if phase == "Pending":
         steps.append(_candidates(cluster, claim))
     if turn.who != NOBODY:
-        steps.append(Step(cluster.now - cluster.world.clock, turn.who, f"next: {turn.text}"))
+        steps.append(Step(cluster.now - cluster.world.clock, turn.who, f"to act next: {turn.text}"))
     looks_for_edit = phase == "Pending" and turn.tone == BAD and turn.who == YOU
     search = _search(cluster, claim) if looks_for_edit else None
     tone = GOOD if phase == "Bound" and turn.tone != BAD else turn.tone
@@ -98,7 +98,7 @@ def _candidates(cluster: Cluster, claim: Object) -> Step:
     text = f"none of {len(volumes)} volumes" if len(volumes) != 1 else "the only volume does not do"
     text = text if volumes else "there are no volumes"
     place = _place(cluster, claim, verdicts[0][1]) if len({rule for _, rule in verdicts}) == 1 else None
-    return Step(cluster.now - cluster.world.clock, "persistentvolume-binder", text, tuple(lines), place)
+    return Step(cluster.now - cluster.world.clock, BINDER, text, tuple(lines), place)
 
 
 def first_rule(cluster: Cluster, volume: Object, claim: Object) -> Rule | None:
@@ -173,9 +173,7 @@ def explain_volume(
     waiting = [one for one in cluster.informers.list(CLAIMS) if (one.get("status") or {}).get("phase") == "Pending"]
     if phase != "Bound" and waiting:
         lines = [f"{'/'.join(key_of(one))}: {_for_volume(cluster, volume, one)}" for one in waiting[:MOST_VOLUMES]]
-        steps.append(
-            Step(cluster.now - cluster.world.clock, "persistentvolume-binder", "claims that wait", tuple(lines))
-        )
+        steps.append(Step(cluster.now - cluster.world.clock, BINDER, "claims that wait", tuple(lines)))
     notes = []
     if phase == "Released" and policy == "Retain":
         notes.append("to offer it to anybody, remove spec.claimRef; to keep it for a claim of that name, only its uid")

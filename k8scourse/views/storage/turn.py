@@ -14,7 +14,7 @@ from k8scourse.views.explain.explanation import BAD, GOOD, PLAIN
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
 
-YOU, BINDER, SCHEDULER, PROVISIONER = "you", "persistentvolume-binder", "kube-scheduler", "provisioner"
+YOU, BINDER, SCHEDULER, PROVISIONER = "you", "persistentvolume-controller", "kube-scheduler", "provisioner"
 RESIZER, KUBELET, NOBODY = "resizer", "kubelet", "nobody"
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.course.bad_day.faults import Fault, Line, LineFailed, all_faults, faults_of, run_lines
-from k8scourse.course.bad_day.promises import PROMISES
-from k8scourse.course.bad_day.shop import open_shop
+from k8scourse.course.shop.building import open_shop
+from k8scourse.course.shop.promises import PROMISES
 
 FAULTS = [
     pytest.param(fault, id=f"{name.replace(' ', '-')}-{number}")

@@ -15,7 +15,7 @@ PLAIN = {"pre_vote": False, "check_quorum": False}
 def test_a_vote_is_refused_for_an_older_last_entry() -> None:
     lab = RaftLab(3, logs={1: [1, 1, 1], 2: [1, 3], 3: [1, 3]}, **PLAIN).do("campaign 1", "settle")
     assert lab.leader == 0
-    refusal = "its last entry (term 1, index 3) is older than its own (term 3, index 2)"
+    refusal = "1's last entry (term 1, index 3) is older than 2's (term 3, index 2)"
     assert f"2 refuses 1 its vote: {refusal}" in lab.reasons
 
 

@@ -19,7 +19,7 @@ def test_a_refusal_names_side_policy_rule_part_and_line() -> None:
         "No: shop/db -> shop/api, port 8080/TCP is dropped; whoever asks waits for an answer in vain.\n"
         "  egress: passes, no policy selects shop/db for egress: everything may leave\n"
         "  ingress: stopped, NetworkPolicy shop/api selects shop/api, "
-        "and no ingress rule means shop/db on port 8080/TCP\n"
+        "and no ingress rule allows shop/db on port 8080/TCP\n"
         "    NetworkPolicy shop/api selects it  [api.yaml:4:8]\n"
         "      spec.ingress[0]  [api.yaml:4:"
     )

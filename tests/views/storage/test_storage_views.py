@@ -37,7 +37,7 @@ def cluster() -> Cluster:
 def test_a_claim_that_waits_lists_every_volume_and_the_smallest_edit(cluster: Cluster) -> None:
     cluster.apply(CLAIM)
     found = cluster.explain("pvc/album")
-    lines = next(step.details for step in found.steps if step.who == "persistentvolume-binder")
+    lines = next(step.details for step in found.steps if step.details)
     assert lines == (
         'golden: has class "gold", the claim asks for class "silver"',
         'plain: has no class, the claim asks for class "silver"',

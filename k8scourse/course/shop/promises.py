@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from k8scourse.cluster import Cluster
 from k8scourse.component_helpers.pod_status import is_pod_ready
-from k8scourse.course.bad_day.shop import FIRST_ORDER
+from k8scourse.course.shop.building import FIRST_ORDER
 from k8scourse.networking.answer import Answer
 
 _SITE = "http://photos.example"

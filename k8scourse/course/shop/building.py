@@ -1,0 +1,113 @@
+"""The photo shop on a good day: its machines, its images, and what each chapter adds."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cache
+from importlib import resources
+
+from k8scourse.cluster import Cluster
+
+OPENED = "2026-06-05T17:00:00Z"
+"""A Friday: the shop has a good evening and a quiet night before the bad day."""
+NIGHT = "14h50m"
+
+_ZONE = "topology.kubernetes.io/zone"
+_SERVER = {"entrypoint": ["/server"], "files": {"/server": "ELF"}, "user": "65532", "listens": [8080]}
+_NODE_SERVER = {
+    "entrypoint": ["/nodejs/bin/node"],
+    "cmd": ["server.js"],
+    "workdir": "/app",
+    "files": {"/nodejs/bin/node": "ELF", "/app/server.js": "x"},
+    "listens": [8080],
+}
+WORLD = {
+    "clock": OPENED,
+    "nodes": [
+        {"name": "a-1", "labels": {_ZONE: "a"}},
+        {"name": "a-2", "labels": {_ZONE: "a"}},
+        {"name": "b-1", "labels": {_ZONE: "b"}},
+        {
+            "name": "gpu-1",
+            "labels": {_ZONE: "b", "pool": "gpu"},
+            "taints": ["gpu=true:NoSchedule"],
+            "allocatable": {"example.com/gpu": 1},
+        },
+    ],
+    "images": {
+        "registry.example/web": _SERVER,
+        "registry.example/albums": _SERVER,
+        "registry.example/faces": _SERVER,
+        "registry.example/thumbs": _SERVER,
+        "registry.example/prints:4": {**_NODE_SERVER, "user": "65532"},
+        "registry.example/prints:5": {**_NODE_SERVER, "user": "nonroot"},
+        "registry.example/prints": {"pull": "fails"},
+    },
+}
+FIRST_ORDER = "1001 twelve prints for Ada"
+"""What the order book holds from yesterday."""
+
+
+@dataclass(frozen=True, slots=True)
+class Stage:
+    """What one chapter adds to the shop; its objects are in manifests/."""
+
+    news: str
+    dare: str
+    """A line of Python that breaks the new promise, and no other."""
+    addon: str = ""
+
+
+STAGES = {
+    1: Stage("a front page", 'shop.kubectl("delete service web")', "ingress-nginx"),
+    2: Stage("a page for the staff, behind a password", 'shop.kubectl("delete ingress staff")'),
+    3: Stage("a search for faces, on the node with a GPU", 'shop.kubectl("taint node gpu-1 repair:NoExecute")'),
+    4: Stage("an order book on a volume", 'shop.kubectl("delete pvc orders --wait=false")', "aws-ebs-csi-driver"),
+    5: Stage("private albums", 'shop.kubectl("delete networkpolicy albums")'),
+    6: Stage(
+        "a pipeline that releases new versions",
+        'shop.kubectl("create rolebinding more --clusterrole=edit --serviceaccount=ci:pipeline")',
+    ),
+    7: Stage("a small namespace for previews of changes", 'shop.kubectl("delete namespace preview --wait=false")'),
+    8: Stage("thumbnails, by as many pods as the uploads need", 'shop.kubectl("delete scaledobject thumbs")', "keda"),
+    9: Stage("three members of etcd in place of one", "shop.cluster.etcd.stop(3)"),
+    10: Stage(
+        "prints, from an image without a shell (whose version 5 says USER nonroot)",
+        'shop.kubectl("set image deployment/prints prints=registry.example/prints:5")',
+    ),
+}
+"""By chapter."""
+_STORAGE, _SCALING, _ETCD = 4, 8, 9
+
+
+def manifest_of(chapter: int) -> str:
+    """The objects that a chapter adds, as YAML; "" for the one on etcd, which adds machines."""
+    file = resources.files("k8scourse.course.shop") / "manifests" / f"{chapter:02}.yaml"
+    return "" if chapter == _ETCD else file.read_text(encoding="utf-8")
+
+
+def build_shop(chapter: int) -> Cluster:
+    """A cluster with all that chapters 1 to *chapter* add, on the evening on which the shop opens."""
+    so_far = range(1, chapter + 1)
+    addons = [STAGES[number].addon for number in so_far if STAGES[number].addon]
+    cluster = Cluster.from_world({**WORLD, "addons": addons, "etcd": {"members": 3 if chapter >= _ETCD else 1}})
+    if chapter >= _SCALING:
+        cluster.measure(kind="ScaledObject", name="thumbs", value=0)
+    for number in so_far:
+        if manifest := manifest_of(number):
+            cluster.apply(manifest, source=f"shop/{number:02}.yaml")
+    if chapter >= _STORAGE:
+        cluster.kubectl(["exec", "deploy/orders", "--", "sh", "-c", f"echo {FIRST_ORDER} > /book/orders"])
+    return cluster
+
+
+def open_shop() -> Cluster:
+    """A cluster of its own with the whole shop in it, at ten to eight on Saturday."""
+    return _after_the_night().fork()
+
+
+@cache
+def _after_the_night() -> Cluster:
+    cluster = build_shop(len(STAGES))
+    cluster.run(NIGHT)
+    return cluster

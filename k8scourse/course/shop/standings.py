@@ -1,0 +1,52 @@
+"""How the shop's promises stand at one moment, as lines and as a table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from k8scourse.cluster import Cluster
+from k8scourse.course.shop.promises import Promise
+from k8scourse.views.drawing.markup import Glyph, Html, element, glyph, rows_table
+
+KEPT, BROKEN = Glyph("check", "good"), Glyph("cross", "bad")
+LEFT = "text-align: left; vertical-align: top"
+"""Else JupyterLab sets every cell of a table to the right."""
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """A promise at one moment."""
+
+    promise: Promise
+    complaint: str
+    """What somebody says; "" when it is kept."""
+
+    @property
+    def is_kept(self) -> bool:
+        return not self.complaint
+
+    def __str__(self) -> str:
+        sign = "✔" if self.is_kept else "✘"
+        return f"  {sign} {self.promise.name:<12}{self.complaint or self.promise.kept}"
+
+
+def ask(promises: Iterable[Promise], cluster: Cluster) -> tuple[Standing, ...]:
+    """How each promise stands; each is tried on a fork, so that *cluster* stays as it is."""
+    return tuple(Standing(one, one.complaint(cluster.fork())) for one in promises)
+
+
+def standings_table(standings: Iterable[Standing], caption: str) -> Html:
+    """A row for each promise."""
+    headers = [element("th", text, style=LEFT, scope="col") for text in ("promise", "state", "what one hears")]
+    return rows_table(headers, map(_row, standings), caption=caption)
+
+
+def _row(standing: Standing) -> Html:
+    sign, word = (KEPT, "kept") if standing.is_kept else (BROKEN, "broken")
+    return element(
+        "tr",
+        element("th", standing.promise.name, style=LEFT, scope="row"),
+        element("td", glyph(sign), " ", word, class_=f"k8s-{sign.role}", style=LEFT),
+        element("td", standing.complaint or standing.promise.kept, style=LEFT),
+    )
