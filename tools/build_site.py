@@ -11,6 +11,7 @@ import argparse
 import json
 import os
 import re
+import runpy
 import shutil
 import subprocess
 import sys
@@ -75,6 +76,7 @@ def build(target: Path) -> None:
         work = Path(folder, "work")
         fill(work)
         add_storage_note(work / "notebooks" / "00-start.ipynb")
+        runpy.run_path(str(LITE / "stand_ins" / "page_shell" / "work.py"))["note_given"](work)
         frame = pool.submit(jupyterlite, Path(folder), work, target, [wheel.name for wheel in sources])
         library = standard_library(LITE / "node_modules" / "pyodide" / LIBRARY)
         library, *wheels = with_byte_code([library, *sources], node, LITE, CACHE / "byte-code")

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import zipfile
 from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
@@ -120,10 +121,14 @@ def test_work_is_saved_as_a_file_and_loaded_again(site: Site, learner: Page, tmp
     if ALL or page.url == "about:blank":  # else it is open
         site.open_notebook(page, "notebooks/00-start.ipynb")
     run_cell(page, "from pathlib import Path\nnote = Path('/drive/note.txt')\nnote.write_text('my own')\nmy_work()")
+    page.locator(".jp-Cell").last.get_by_role("button", name="Pack my work").click()
     with page.expect_download() as download:
         page.get_by_role("link", name="Download my work").last.click()
     file = tmp_path / "my-work.zip"
     download.value.save_as(file)
+    with zipfile.ZipFile(file) as archive:
+        assert "note.txt" in archive.namelist()
+        assert EXERCISE not in archive.namelist(), "what nobody has touched would overwrite work in another browser"
     run_cell(page, "note.write_text('spoilt')")
     with page.expect_file_chooser() as chooser:
         page.get_by_role("button", name="Load my work").last.click()

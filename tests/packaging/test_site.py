@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from pathlib import Path
 
 import site_packages
 from jupyterlite_pyodide_kernel.constants import PYODIDE_PYTHON_VERSION, PYODIDE_VERSION
 
-from lite.stand_ins.page_shell.work import pack, unpack
+from lite.stand_ins.page_shell.work import note_given, pack, unpack
 
 LITE = Path(__file__).resolve().parents[2] / "lite"
 MANIFEST = json.loads((LITE / "package.json").read_text(encoding="utf-8"))
@@ -37,9 +36,11 @@ def test_packages_of_the_page_are_pure_and_complete() -> None:
 def test_a_readers_work_goes_into_an_archive_and_back(tmp_path: Path) -> None:
     drive, other = tmp_path / "drive", tmp_path / "other"
     (drive / "notebooks").mkdir(parents=True)
-    (drive / "notebooks" / "same.ipynb").write_text("{}", encoding="utf-8")
-    given = {"same.ipynb": hashlib.sha256(b"{}").hexdigest(), "changed.ipynb": "what it was"}
-    (drive / "notebooks" / ".k8scourse.json").write_text(json.dumps(given), encoding="utf-8")
+    for name in ("same", "changed"):
+        (drive / "notebooks" / f"{name}.ipynb").write_text('{"cells": [{"source": ["a", "b"]}]}', encoding="utf-8")
+    note_given(drive)
+    # As the browser gives it back: the same cells in other bytes.
+    (drive / "notebooks" / "same.ipynb").write_text('{"cells":[{"source":"ab","outputs":[]}]}', encoding="utf-8")
     (drive / "notebooks" / "changed.ipynb").write_text("mine", encoding="utf-8")
     (drive / ".k8scourse").mkdir()
     (drive / ".k8scourse" / "progress.json").write_text("{}", encoding="utf-8")

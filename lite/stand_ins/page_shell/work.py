@@ -7,29 +7,54 @@ import hashlib
 import io
 import json
 import zipfile
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 DRIVE = Path("/drive")
 """Where JupyterLite shows Python the files of the page."""
-RECORD = ".k8scourse.json"
-"""Which version of each file the reader was given, by its hash."""
+GIVEN = ".given.json"
+"""The fingerprint of each file that the site brings, by its path."""
+
+
+def fingerprint(name: str, data: bytes) -> str:
+    """What tells two versions of a file apart.
+
+    The browser keeps JSON as values and writes it out in its own way, so bytes would make every notebook look changed.
+    Of a notebook the texts of the cells count: outputs come again when it is run.
+    """
+    with suppress(ValueError, KeyError, TypeError):  # what is not what its name says counts byte by byte
+        if name.endswith(".ipynb"):
+            data = json.dumps(["".join(cell["source"]) for cell in json.loads(data)["cells"]]).encode()
+        elif name.endswith(".json"):
+            data = json.dumps(json.loads(data), sort_keys=True).encode()
+    return hashlib.sha256(data).hexdigest()
+
+
+def _files(folder: Path) -> Iterator[tuple[str, bytes]]:
+    for path in sorted(folder.rglob("*")):
+        if path.name != GIVEN and ".ipynb_checkpoints" not in path.parts and path.is_file():
+            yield path.relative_to(folder).as_posix(), path.read_bytes()
+
+
+def note_given(folder: Path) -> None:
+    """Write down that all that is in *folder* now is the site's, and nobody's work."""
+    given = {name: fingerprint(name, data) for name, data in _files(folder)}
+    (folder / GIVEN).write_text(json.dumps(given), "utf-8")
 
 
 def pack(folder: Path = DRIVE) -> bytes:
-    """An archive of all files in *folder* that are no longer as they were given to the reader."""
-    given = {
-        record.parent / name: version
-        for record in folder.glob(f"*/{RECORD}")
-        for name, version in json.loads(record.read_text("utf-8")).items()
-    }
+    """An archive of all files in *folder* that are no longer as they were given to the reader.
+
+    Untouched ones stay out: loaded in another browser, they would overwrite what was done there.
+    """
+    given = json.loads((folder / GIVEN).read_text("utf-8"))
     archive = io.BytesIO()
     with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as packed:
-        for path in sorted(folder.rglob("*")):
-            if path.is_file() and path.name != RECORD and ".ipynb_checkpoints" not in path.parts:
-                data = path.read_bytes()
-                if given.get(path) != hashlib.sha256(data).hexdigest():
-                    packed.writestr(path.relative_to(folder).as_posix(), data)
+        for name, data in _files(folder):
+            if given.get(name) != fingerprint(name, data):
+                packed.writestr(name, data)
     return archive.getvalue()
 
 
@@ -46,13 +71,19 @@ def unpack(data: bytes, folder: Path = DRIVE) -> list[str]:
 
 def my_work() -> None:
     """Show how to save one's work as a file, and how to load it again."""
-    from IPython.display import HTML, display
-    from ipywidgets import FileUpload, Label
+    from IPython.display import display
+    from ipywidgets import HTML, Button, FileUpload, Label
 
-    letters = base64.b64encode(pack()).decode("ascii")
-    link = f'<a download="my-work.zip" href="data:application/zip;base64,{letters}">Download my work</a>'
+    packer = Button(description="Pack my work", layout={"width": "auto"})
+    link = HTML()  # a widget, so that the archive is not saved within the notebook
     chooser = FileUpload(accept=".zip", description="Load my work", layout={"width": "auto"})
     said = Label()
+
+    def offer(_: Any) -> None:
+        link.value = "Looking for what you have changed and saved ..."
+        letters = base64.b64encode(pack()).decode("ascii")
+        target = f'download="my-work.zip" href="data:application/zip;base64,{letters}"'
+        link.value = f'<a {target} style="text-decoration: underline">Download my work</a>, as it was when you packed.'
 
     def load(change: Any) -> None:
         try:
@@ -64,4 +95,5 @@ def my_work() -> None:
             said.value = f"Loaded: {files}. Close notebooks that are open, and open them again."
 
     chooser.observe(load, names="value")
-    display(HTML(link), chooser, said)
+    packer.on_click(offer)
+    display(packer, link, chooser, said)
