@@ -54,9 +54,12 @@ def _groups(exercise: Exercise, variant: Variant, result: Result) -> Iterator[Fa
 
 
 def _failures(checks: list[CheckResult], variant: Variant) -> Failures:
-    return frozenset(
-        (check.id, _general(check.expected, variant), _general(check.cause or check.found, variant)) for check in checks
-    )
+    return frozenset((check.id, _general(check.expected, variant), _general(_how(check), variant)) for check in checks)
+
+
+def _how(check: CheckResult) -> str:
+    """What was found, with the headline of its reason: a pod may be missing because it was evicted, or never made."""
+    return check.cause or " ".join([check.found, *check.why.splitlines()[:1]])
 
 
 def _general(text: str, variant: Variant) -> str:

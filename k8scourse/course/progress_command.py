@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.course.chapters import CHAPTERS
 from k8scourse.course.exercise import Exercise
 from k8scourse.course.exercise_loader import exercise_ids, find_exercise
 from k8scourse.course.progress import Progress
@@ -36,7 +37,9 @@ def chapters(exercises: Sequence[Exercise], known: Mapping[str, Mapping[str, Any
 
     Points for another version of an exercise do not count: it asks for something else now.
     """
-    names = dict.fromkeys(exercise.id.partition("/")[0] for exercise in exercises)
+    order = {one.exercises: one.number for one in CHAPTERS}
+    folders = {exercise.id.partition("/")[0] for exercise in exercises}
+    names = sorted(folders, key=lambda name: (order.get(name, len(order) + 1), name))
     return [_chapter(name, [item for item in exercises if item.id.startswith(f"{name}/")], known) for name in names]
 
 

@@ -22,7 +22,7 @@ from k8scourse import __version__
 from k8scourse.course.exercise import Exercise
 from k8scourse.grading.grades import LearnerGrades
 from k8scourse.grading.html import document, element
-from k8scourse.grading.plain import canonical_json
+from k8scourse.grading.plain import canonical_json, printable
 from k8scourse.grading.report import style
 
 FORMAT = 1
@@ -139,7 +139,8 @@ def read_certificate(path: Path, secret: str) -> Certificate:
     """What somebody with *secret* signed. Raises InvalidCertificate, OSError."""
     if path.stat().st_size > MOST_BYTES:
         raise InvalidCertificate(f"{path} is larger than any certificate")
-    found = _PROOF.search(path.read_text("utf-8", "replace"))
+    page = path.read_text("utf-8", "replace")
+    found = _PROOF.search(page)
     if found is None:
         raise InvalidCertificate(f"{path} is no certificate of k8scourse, or its end is missing")
     try:
@@ -153,7 +154,16 @@ def read_certificate(path: Path, secret: str) -> Certificate:
     if content["format"] != FORMAT:
         raise InvalidCertificate(f"{path} was made by another k8scourse: format {content['format']}")
     achieved = tuple(Achieved(*item) for item in content["achieved"])
-    return Certificate(content["name"], content["issued"], content["simulator"], achieved)
+    signed = Certificate(content["name"], content["issued"], content["simulator"], achieved)
+    if _shown(page) != _shown(certificate_page(signed, secret)):
+        told = f"{printable(signed.name)}, {signed.earned} of {signed.points} points"
+        raise InvalidCertificate(f"{path} shows something else than what was signed: {told}")
+    return signed
+
+
+def _shown(page: str) -> str:
+    """What a reader sees of a page: its style may change with k8scourse, the packed proof with zlib."""
+    return _PROOF.sub("", page.partition("</style>")[2]).strip()
 
 
 def judged_again(

@@ -21,6 +21,7 @@ from k8scourse.grading.cache import Stored
 from k8scourse.grading.classroom import Crew, entries_of, grade_class
 from k8scourse.grading.collecting import collect
 from k8scourse.grading.console import print_changes, print_class, with_progress
+from k8scourse.grading.doubts import doubts, has_another_secret
 from k8scourse.grading.exports import ANSWERS, CLASS, LINES, MARKS
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookFailed
@@ -176,6 +177,11 @@ def _grade(args: argparse.Namespace, group: _Class, out: TextIO) -> int:
     try:
         _work(group.grader, entries, journal, crew, jobs)
         outputs = Outputs(args.out, group.grader.exercises, entries, journal, gradebook)
+        if args.secret_file and has_another_secret(outputs.graded()):
+            raise Unusable(
+                f"no notebook was made for the variants that {args.secret_file} gives, and no grade was written; "
+                "name the secret and the roster with which they were assigned"
+            )
         told = outputs.graded(), outputs.people, outputs.exercises, me(args.by, args.why), group.rules
         changes = gradebook.write(*told, preview=args.preview)
         if args.preview:
@@ -184,6 +190,9 @@ def _grade(args: argparse.Namespace, group: _Class, out: TextIO) -> int:
         else:
             with crew.borrow() as worker:
                 _write(args, group, outputs, worker, out)
+            if any(change.before for change in changes):
+                print_changes(changes, outputs.people, out)
+                print("not meant? --rules and --mended hold for one run: name them each time", file=out)
     finally:
         crew.close()
         results.close()
@@ -241,6 +250,8 @@ def _watch(args: argparse.Namespace, group: _Class, out: TextIO, *, rounds: int 
 def _write(args: argparse.Namespace, group: _Class, outputs: Outputs, worker: Performer, out: TextIO) -> None:
     digest = outputs.write(partial(group.grader.judge, call=worker.call))
     print_class(outputs.graded(), outputs.people, outputs.exercises, out)
+    for doubt in doubts(outputs.marked(), outputs.people, group.rules):
+        print(printable(f"ATTENTION: {doubt}"), file=out)
     print(f"{len(outputs.people)} learners, {len(outputs.exercises)} exercises; digest {digest[:16]}", file=out)
     print(f"gradebook, {CLASS}, {MARKS}, {ANSWERS}, {LINES} and reports are in {args.out}", file=out)
     if group.sheet is not None:
@@ -250,6 +261,10 @@ def _write(args: argparse.Namespace, group: _Class, outputs: Outputs, worker: Pe
     if args.nbgrader is not None:
         outputs.write_nbgrader(args.nbgrader)
         print(f"nbgrader's gradebook in {args.nbgrader} has the grades", file=out)
+        if group.rules.drop_lowest:
+            print(f"ATTENTION: nbgrader adds up all exercises; the sums without the lowest are in {MARKS}", file=out)
     if args.exchange is not None:
         count = outputs.release_in(args.exchange)
         print(f"feedback on {count} notebooks is in {args.exchange}; `nbgrader fetch_feedback` finds it", file=out)
+        if not count:
+            print("ATTENTION: feedback needs the submission_secret.txt that `nbgrader submit` hands in", file=out)

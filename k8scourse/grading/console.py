@@ -15,7 +15,7 @@ from rich.table import Table
 from rich.text import Text
 
 from k8scourse.course.exercise import Exercise
-from k8scourse.grading.exports import People
+from k8scourse.grading.exports import MARKS, People
 from k8scourse.grading.gradebook.history import Change
 from k8scourse.grading.grader import Entry
 from k8scourse.grading.grades import FOR_A_CLASS, FOR_SELF_STUDY, UNCHANGED, Grade, LearnerGrades, misconceptions
@@ -75,7 +75,12 @@ def print_class(
     tallies = {exercise.id: _Tally() for exercise in exercises}
     others: Counter[str] = Counter()
     unused: list[str] = []
-    learners = Table(title="Learners", title_justify="left")
+    learners = Table(
+        title="Learners",
+        title_justify="left",
+        caption=f"last answers, before any rule; grades: {MARKS}",
+        caption_justify="left",
+    )
     for name, justify in (
         ("Learner", "left"),
         ("Points", "right"),

@@ -182,9 +182,10 @@ class _Grading:
     def _grade(self, exercise: Exercise, notebooks: Sequence[_Read]) -> Grade:
         variant = self.grader.variant(exercise, self.entry)
         blank = Grade(exercise.id, exercise.version, variant.seed, exercise.points, None, "not judged")
-        chosen = _choose(exercise.id, notebooks)
-        if chosen is None:
+        candidates = _candidates(exercise, variant, notebooks)
+        if not candidates:
             return replace(blank, earned=0, status="missing", reason=_why_missing(exercise, self.troubles))
+        chosen = candidates[-1]
         blank = replace(blank, notebook=chosen.shown, at=chosen.arrival.at, late=chosen.arrival.late)
         self.answers[exercise.id] = chosen.answers[exercise.id]
         origin = chosen.origin if chosen.origin and chosen.origin["exercise"] == exercise.id else None
@@ -196,6 +197,10 @@ class _Grading:
         remarks: list[str] = []
         if origin and origin["variant"] != variant.seed:
             remarks.append(f"the notebook was made for variant {origin['variant']}; graded is variant {variant.seed}")
+        other = next((one.shown for one in candidates if one.answers[exercise.id] != chosen.answers[exercise.id]), "")
+        if other:
+            remarks.append(f"{other} has another answer; graded is {chosen.shown}")
+        blank = replace(blank, own_variant=origin["variant"] == variant.seed if origin else None, passed_over=other)
         return self._judge(exercise, variant, chosen, blank, remarks)
 
     def _judge(self, exercise: Exercise, variant: Variant, chosen: _Read, blank: Grade, remarks: list[str]) -> Grade:
@@ -224,11 +229,15 @@ class _Grading:
         )
 
 
-def _choose(exercise: str, notebooks: Sequence[_Read]) -> _Read | None:
-    """The notebook that answers *exercise*: one that was made for it, else any; of several the last by path."""
-    having = [notebook for notebook in notebooks if exercise in notebook.answers]
-    own = [notebook for notebook in having if notebook.origin and notebook.origin["exercise"] == exercise]
-    return (own or having or [None])[-1]
+def _candidates(exercise: Exercise, variant: Variant, notebooks: Sequence[_Read]) -> list[_Read]:
+    """The notebooks that answer *exercise*; the last one counts: one made for it, and of several the last by path.
+
+    One that is as it was handed out never stands in the way of one in which somebody has worked.
+    """
+    having = [one for one in notebooks if exercise.id in one.answers]
+    if len(having) > 1:
+        having = [one for one in having if not _is_unchanged(exercise, variant, one)] or having
+    return sorted(having, key=lambda one: bool(one.origin and one.origin["exercise"] == exercise.id))
 
 
 def _is_unchanged(exercise: Exercise, variant: Variant, chosen: _Read) -> bool:

@@ -53,6 +53,10 @@ class Grade:
     """When it was handed in, in UTC; "" where nobody says."""
     late: bool | None = None
     """Whether the learning system calls it late; None where it says nothing."""
+    own_variant: bool | None = None
+    """Whether the notebook says that it was made for the variant that is graded; None where it says nothing."""
+    passed_over: str = ""
+    """Another notebook, with another answer, that came at the same time and was not graded."""
 
     def to_dict(self) -> dict[str, Any]:
         """Plain data, of which nobody may change anything: `asdict` would copy the whole result."""

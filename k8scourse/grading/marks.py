@@ -13,6 +13,7 @@ from k8scourse.grading.grades import Grade
 from k8scourse.grading.rules import Deadline, Rules
 
 _DAY = timedelta(days=1)
+_DROPPED = "does not count: among the lowest"
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,8 +50,18 @@ class Marks:
 
     @property
     def counting(self) -> tuple[Mark, ...]:
-        """Those that make up the sum, and that the learner may know."""
-        return tuple(mark for mark in self.marks if mark.counts and mark.released)
+        """Those that make up the sum."""
+        return tuple(mark for mark in self.marks if mark.counts)
+
+    def as_released(self) -> Marks:
+        """What the learner may know. Which ones are the lowest tells of the others, so it waits until all are out."""
+        shown = [mark for mark in self.marks if mark.released]
+        if len(shown) < len(self.marks):
+            shown = [
+                replace(mark, counts=True, notes=tuple(note for note in mark.notes if note != _DROPPED))
+                for mark in shown
+            ]
+        return replace(self, marks=tuple(shown))
 
     @property
     def earned(self) -> float | None:
@@ -66,7 +77,7 @@ class Marks:
     @property
     def comment(self) -> str:
         """The instructor's comments, each with its exercise where there are several exercises."""
-        shown = [mark for mark in self.counting if mark.comment]
+        shown = [mark for mark in self.marks if mark.comment]
         return "\n".join(f"{mark.exercise}: {mark.comment}" if len(self.marks) > 1 else mark.comment for mark in shown)
 
 
@@ -112,7 +123,7 @@ def _best(found: Sequence[Mark]) -> Mark:
 def _after_deadline(grade: Grade, deadline: Deadline) -> Mark:
     mark = Mark(grade.exercise, grade.earned, grade.points)
     percent, note = _penalty(grade, deadline)
-    if not percent or not grade.earned:
+    if not note or not grade.earned:
         return mark
     left = max(Fraction(0), grade.earned - Fraction(str(percent)) * grade.points / 100)
     return replace(mark, earned=float(round(left, 2)), notes=(note,))
@@ -124,6 +135,8 @@ def _penalty(grade: Grade, deadline: Deadline) -> tuple[float, str]:
     if late is None:
         return 0, ""
     if not (deadline.due and grade.at):
+        if grade.late and deadline.is_extended:
+            return 0, "late for the class, nobody says how much: taken to be within the extension"
         once = min(late.per_day, late.at_most)
         return (once, _note(once, "late, nobody says how much")) if grade.late else (0, "")
     delay = datetime.fromisoformat(grade.at) - deadline.due
@@ -147,8 +160,6 @@ def _without_lowest(marks: Sequence[Mark], count: int) -> list[Mark]:
     worst = sorted(judged, key=lambda mark: ((mark.earned or 0) / mark.points if mark.points else 1, -mark.points))
     dropped = {mark.exercise for mark in worst[:count]} if len(marks) > count else set()
     return [
-        replace(mark, counts=False, notes=(*mark.notes, "does not count: among the lowest"))
-        if mark.exercise in dropped
-        else mark
+        replace(mark, counts=False, notes=(*mark.notes, _DROPPED)) if mark.exercise in dropped else mark
         for mark in marks
     ]

@@ -61,9 +61,14 @@ class Outputs:
         """What the checks say, learner by learner."""
         return self.journal.read(list(self.people))
 
+    def marks(self) -> Iterator[Marks]:
+        """The grades for these exercises, learner by learner; the gradebook may have those of other weeks, too."""
+        for own in self.gradebook.marks(list(self.people)):
+            yield replace(own, marks=tuple(mark for mark in own.marks if mark.exercise in self.titles))
+
     def marked(self) -> Iterator[tuple[LearnerGrades, Marks]]:
         """What the checks say, and the grades."""
-        marks = self.gradebook.marks(list(self.people))
+        marks = self.marks()
         by_learner = (
             (record, next(item for item in marks if item.learner == record.learner)) for record in self.graded()
         )
@@ -76,7 +81,7 @@ class Outputs:
         """
         write_answers(self.folder / ANSWERS, self.graded(), self.people)
         write_class(self.folder / CLASS, self.graded(), self.people, self.exercises)
-        write_marks(self.folder / MARKS, self.gradebook.marks(list(self.people)), self.people, list(self.titles))
+        write_marks(self.folder / MARKS, self.marks(), self.people, list(self.titles))
         self._write_reports(self.folder / "reports")
         self._write_class_page(judge)
         return write_lines(self.folder / LINES, self.graded())
@@ -103,7 +108,7 @@ class Outputs:
     def write_sheet(self, sheet: Sheet) -> Path:
         """The system's own table, ready to be imported; gives its name."""
         learners = sheet.learners(self.entries)
-        marks = {item.learner: item for item in self.gradebook.marks([learner.id for learner in learners.values()])}
+        marks = {item.learner: item.as_released() for item in self.marks()}
         entered = {
             number: Entered(own.earned if own.points else None, own.points, own.comment)
             for number, learner in learners.items()
@@ -138,9 +143,9 @@ class Outputs:
     def _for_learners(self) -> Iterator[tuple[LearnerGrades, str]]:
         """Each learner's report with nothing in it that is not released yet."""
         for record, marks in self.marked():
-            seen = {mark.exercise for mark in marks.marks if mark.released}
+            known = marks.as_released()
+            seen = {mark.exercise for mark in known.marks}
             shown = replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in seen))
-            known = replace(marks, marks=tuple(mark for mark in marks.marks if mark.released))
             yield record, report(shown, self.people[record.learner], self.titles, known)
 
     def write_nbgrader(self, course: Path) -> None:

@@ -17,7 +17,7 @@ from k8scourse.grading.submissions import Trouble
 
 _SIGNS = {"right": "✔", "wrong": "✘", "waiting": "○", "unanswered": "○"}
 _WORDS = {"right": "right", "wrong": "wrong", "waiting": "not yet judged", "unanswered": "no answer"}
-_ROWS = (("why", "Why"), ("misconception", "Think of"))
+_ROWS = (("why", "Why"), ("misconception", "Not true"))
 
 
 def report(
@@ -25,12 +25,16 @@ def report(
 ) -> str:
     """The page for *record*; *exercises* gives the titles, *marks* what became of the points by the class's rules."""
     named = person.name or person.id
+    total = checked = f"{record.earned} of {record.points} points"
+    if marks and marks.earned is not None:
+        total = f"{marks.earned:g} of {marks.points} points"
+    aside = _open(record) if total == checked else f"; the checks of the last answers, below, give {checked}"
     return document(
-        f"{named}: {record.earned} of {record.points} points",
+        f"{named}: {total}",
         style(),
         element("h1", named),
         element("p", person.id, class_="facts") if person.name else None,
-        element("p", element("strong", f"{record.earned} of {record.points} points"), _open(record)),
+        element("p", element("strong", total), aside),
         _what_counts(marks, exercises) if marks else None,
         _overview(record.grades, exercises),
         _troubles(record.troubles),

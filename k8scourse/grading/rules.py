@@ -41,6 +41,8 @@ class Deadline:
 
     due: datetime | None = None
     late: Late | None = None
+    is_extended: bool = False
+    """Whether it is a learner's own."""
 
 
 @dataclass(frozen=True)
@@ -68,7 +70,7 @@ class Rules:
         late = own.late or next_.late or self.general.late
         texts = (learner.more.get(f"{_EXTENSION} {name}".strip()) for name in (exercise, chapter, ""))
         text = next(filter(None, texts), "")
-        return Deadline(extended(due, text, self.zone) if text and due else due, late)
+        return Deadline(extended(due, text, self.zone) if text and due else due, late, bool(text))
 
 
 class InvalidExtension(ValueError):

@@ -116,7 +116,9 @@ class _Finding:
                 self._trouble(folder, f"holds more than {MOST_ENTRIES} files; the others were passed over")
                 return
             if path.name.endswith((ENDING, ARCHIVE)) or path.is_symlink():
-                self._add_file(path, _noted(path.parent) or arrival)
+                # In what other systems give, such a note is the learner's own upload, and could say any time.
+                is_believed = self.account.system in ("", "nbgrader") and not arrival.at
+                self._add_file(path, (_noted(path.parent) if is_believed else None) or arrival)
 
     def _entries(self, folder: Path) -> Iterator[Path]:
         """The files and links below *folder*; folders that a name with a dot hides are left out."""

@@ -59,8 +59,8 @@ def test_a_changed_page_is_told_from_its_content(page, run, tmp_path, capsys) ->
     text = page.read_text("utf-8")
     page.write_text(text.replace("3 of 4", "4 of 4"), "utf-8")
     capsys.readouterr()
-    assert run(verify_command, page) == 0
-    assert "3 of 4 points" in capsys.readouterr().out, "what counts is what was signed"
+    assert run(verify_command, page) == 1
+    assert "3 of 4 points" in capsys.readouterr().err, "what counts is what was signed"
     proof = re.search(r"certificate:(.)", text)
     assert proof is not None
     other = "B" if proof[1] != "B" else "C"

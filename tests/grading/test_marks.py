@@ -147,3 +147,16 @@ def test_what_is_wrong_with_rules_is_told_with_its_place(tmp_path, text: str, ex
     with pytest.raises(InvalidFile) as caught:
         read_rules(path)
     assert expected in str(caught.value)
+
+
+def test_late_without_a_time_costs_nothing_for_who_has_an_extension(rules) -> None:
+    assert mark(grade(10, late=True), rules).earned == 9
+    assert mark(grade(10, late=True), rules, extension="3d").earned == 10
+
+
+def test_the_lowest_is_dropped_for_learners_once_all_is_released() -> None:
+    tries = {"a": [grade(4, name="a")], "b": [grade(9, name="b")]}
+    rules = Rules(drop_lowest=1, by_hand=True)
+    partly, wholly = (settle(Learner("ada"), tries, {}, rules, frozenset(names)) for names in ("a", "ab"))
+    assert (partly.earned, partly.as_released().earned, wholly.as_released().earned) == (9, 4, 9)
+    assert partly.as_released().marks[0].notes == ()

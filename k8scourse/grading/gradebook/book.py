@@ -61,17 +61,18 @@ class Gradebook:
     ) -> list[Change]:
         """Take in what the checks say, and work out the grades; gives every grade that changed.
 
-        An answer that was graded once stays, though a later collection may not have it. With *preview* the database
-        is left as it was.
+        An answer that was graded once stays, though a later collection may not have it. The *rules* hold for these
+        *exercises* alone: last week's have had their own. With *preview* the database is left as it was.
         """
         changes: list[Change] = []
         with writing(self._engine) as connection:
             shown = [records.exercise_row(exercise) for exercise in exercises]
-            rows.replace(connection, EXERCISES, shown, [exercise.id for exercise in exercises])
+            names = [exercise.id for exercise in exercises]
+            rows.replace(connection, EXERCISES, shown, names)
             left = iter(graded)
             while batch := list(islice(left, _BATCH)):
                 _take_in(connection, batch, people)
-                found = _settle(connection, [people[record.learner] for record in batch], rules or Rules())
+                found = _settle(connection, [people[record.learner] for record in batch], names, rules or Rules())
                 _note(connection, found, author)
                 changes += found
             if preview and (transaction := connection.get_transaction()) is not None:
@@ -104,11 +105,10 @@ class Gradebook:
             return changes
 
     def release(self, exercises: Sequence[str], author: Author) -> list[Change]:
-        """Let learners see their grades and feedback for *exercises*, where the rules leave that to the instructor."""
+        """Let learners see their grades and feedback for *exercises* or chapters, where the rules say `by hand`."""
         with writing(self._engine) as connection:
-            _refuse_unknown(connection, exercises)
             known = _released(connection)
-            added = [name for name in exercises if name not in known]
+            added = [name for name in _meant(connection, exercises) if name not in known]
             rows.insert(connection, RELEASES, [{"exercise": name} for name in added])
             if added:
                 connection.execute(MARKS.update().where(MARKS.c.exercise.in_(added)).values(released=True))
@@ -168,7 +168,7 @@ def _add_tries(connection: Connection, batch: Sequence[LearnerGrades], ids: Sequ
         for grade in (*record.earlier, *record.grades):
             if grade.status != "missing":
                 own = known[record.learner, grade.exercise]
-                row = records.try_row(record, grade)
+                row = records.try_row(record, grade, own)
                 own.pop(row["answer"], None)  # who goes back to an old answer means that one
                 own[row["answer"]] = row
         for grade in record.grades:
@@ -180,7 +180,9 @@ def _add_tries(connection: Connection, batch: Sequence[LearnerGrades], ids: Sequ
 # the grades
 
 
-def _settle(connection: Connection, learners: Sequence[Learner], rules: Rules) -> list[Change]:
+def _settle(
+    connection: Connection, learners: Sequence[Learner], exercises: Sequence[str], rules: Rules
+) -> list[Change]:
     """Work out the grades of *learners* from all that the gradebook knows; gives those that changed."""
     ids = [learner.id for learner in learners]
     tries, decisions = _tries(connection, ids), _decisions(connection, ids)
@@ -188,7 +190,8 @@ def _settle(connection: Connection, learners: Sequence[Learner], rules: Rules) -
     changes: list[Change] = []
     found: list[rows.Row] = []
     for learner in learners:
-        settled = settle(learner, tries[learner.id], decisions.get(learner.id, {}), rules, released)
+        own = {name: some for name, some in tries[learner.id].items() if name in exercises}
+        settled = settle(learner, own, decisions.get(learner.id, {}), rules, released)
         for mark in settled.marks:
             was = before.get(learner.id, {}).get(mark.exercise)
             found.append(records.mark_row(learner.id, mark))
@@ -240,11 +243,16 @@ def _known_mark(connection: Connection, learner: str, exercise: str) -> Mark:
     return known[exercise]
 
 
-def _refuse_unknown(connection: Connection, exercises: Sequence[str]) -> None:
+def _meant(connection: Connection, names: Sequence[str]) -> list[str]:
+    """The gradebook's exercises that are named, by themselves or by their chapter."""
     known = list(connection.execute(EXERCISES.select().with_only_columns(EXERCISES.c.id)).scalars())
-    for name in exercises:
-        if name not in known:
+    meant: set[str] = set()
+    for name in names:
+        found = [one for one in known if name in (one, one.partition("/")[0])]
+        if not found:
             raise GradebookFailed(f'the gradebook has no exercise "{name}"; {suggest(name, known)}')
+        meant.update(found)
+    return sorted(meant)
 
 
 def _note(connection: Connection, changes: Sequence[Change], author: Author) -> None:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     SubParsers = argparse._SubParsersAction[argparse.ArgumentParser]
 
 _GRADEBOOK = "sqlite:///grades/gradebook.db"
-_AGAIN = "`k8scourse grade ... --resume` writes it into all files"
+_AGAIN = "your whole `k8scourse grade` command once more, with --resume, writes it into all files"
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
@@ -35,7 +35,7 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     points.add_argument("points", metavar="POINTS", type=float, nargs="?", help="none: only the comment")
     points.add_argument("--comment", metavar="TEXT", help="for the learner")
     release = verbs.add_parser("release", help="let learners see grades and feedback, where the rules say `by hand`")
-    release.add_argument("exercises", nargs="+", metavar="EXERCISE", help="chapter/slug")
+    release.add_argument("exercises", nargs="+", metavar="EXERCISE", help="chapter, or chapter/slug")
     history = verbs.add_parser("history", help="every change, with who, when and why")
     history.add_argument("learner", nargs="?", default="", metavar="LEARNER")
     history.add_argument("--exercise", default="", metavar="EXERCISE")

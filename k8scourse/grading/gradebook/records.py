@@ -52,13 +52,23 @@ def check_rows(record: LearnerGrades) -> Iterator[Row]:
             yield {"learner": record.learner, "exercise": grade.exercise, **facts}
 
 
-def try_row(record: LearnerGrades, grade: Grade) -> Row:
-    """An answer that was graded. When it came tells it from others; where nobody knows that, its text does."""
+def try_row(record: LearnerGrades, grade: Grade, known: Mapping[str, Row]) -> Row:
+    """An answer that was graded; it has the key of one of the *known* tries at its exercise if it is that one again.
+
+    When it came tells it from others; where nobody knows that, its text does. An answer that is seen once with its
+    time and once without is one try, or the one without would escape every deadline.
+    """
+    key = next((name for name, row in known.items() if grade.at and row["at"] == grade.at), None)
+    if key is None:
+        text = digest(dict(record.answers.get(grade.exercise, {})))
+        # Only the text of the last answer is at hand, and the same text may be handed in twice.
+        by_time = grade not in record.grades or (grade.at and known.get(text, {}).get("at"))
+        key = digest(grade.at) if by_time else text
     return {
         "learner": record.learner,
         "exercise": grade.exercise,
-        "answer": digest(grade.at or dict(record.answers.get(grade.exercise, {}))),
-        "at": grade.at,
+        "answer": key,
+        "at": grade.at or known.get(key, {}).get("at", ""),
         "late": grade.late,
         "version": grade.version,
         "status": grade.status,

@@ -121,11 +121,12 @@ def test_the_best_of_all_tries_counts_though_they_came_in_different_runs(group) 
 def test_feedback_waits_for_its_release(group) -> None:
     rules = Rules(by_hand=True)
     group.grade(graded("ada", 1), rules=rules)
-    assert next(group.book.marks(["ada"])).points == 0
-    assert len(group.book.release([PLACE_ID], TESS)) == 1
+    assert next(group.book.marks(["ada"])).as_released().points == 0
+    assert len(group.book.release(["demo"], TESS)) == 1
     assert group.book.release([PLACE_ID], TESS) == []
     group.grade(graded("ada", 2), rules=rules)
-    assert (next(group.book.marks(["ada"])).earned, next(group.book.marks(["ada"])).points) == (2, 3)
+    known = next(group.book.marks(["ada"])).as_released()
+    assert (known.earned, known.points) == (2, 3)
 
 
 def test_two_graders_at_once_lose_nothing(group, url, root) -> None:
