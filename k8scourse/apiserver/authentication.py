@@ -5,6 +5,7 @@ Source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Protocol
 
 from k8scourse.apiserver.remarks import Remarks
@@ -31,11 +32,16 @@ def authenticate(request: Request, bearers: Bearers, remarks: Remarks) -> UserIn
     bearer = bearers.identify(authorization, remarks) if authorization else None
     if bearer is not None:
         return bearer
-    groups = usual_groups(request.user) if request.groups is None else request.groups
+    return _user(request.user, request.groups)
+
+
+@lru_cache(maxsize=4096)  # the same components and nodes send nearly all requests
+def _user(name: str, groups: tuple[str, ...] | None) -> UserInfo:
+    groups = usual_groups(name) if groups is None else groups
     # The two general groups exclude each other; default roles are bound to them, so that everybody can ask for versions
     # and health.
-    general = UNAUTHENTICATED_GROUP if request.user == ANONYMOUS else AUTHENTICATED_GROUP
+    general = UNAUTHENTICATED_GROUP if name == ANONYMOUS else AUTHENTICATED_GROUP
     # A requester that brings its groups may have named it already.
     if general not in groups:
         groups = (*groups, general)
-    return UserInfo(request.user, groups)
+    return UserInfo(name, groups)

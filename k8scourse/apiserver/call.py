@@ -76,24 +76,25 @@ class Call:
     ) -> Attributes:
         """The attributes that admission plugins see; *operation* is CREATE, UPDATE, DELETE or CONNECT."""
         metadata = (new or old or {}).get("metadata", {})
+        # The first ones by position: with more than 15 keywords Python builds a dict for the call, at every write.
         return Attributes(
-            operation=operation,
-            resource=self.resource,
-            subresource=self.info.subresource,
+            operation,
+            self.resource,
+            self.info.subresource,
             # For admission, a namespace lies in itself (requestinfo.go sets both).
-            namespace=self.namespace or (self.info.namespace if self.resource.kind == "Namespace" else ""),
-            name=self.info.name or metadata.get("name", ""),
-            object=new,
-            old_object=old,
-            user=self.user.name,
-            groups=self.user.groups,
-            options=options or {},
-            reader=self.server.storage,
+            self.namespace or (self.info.namespace if self.resource.kind == "Namespace" else ""),
+            self.info.name or metadata.get("name", ""),
+            new,
+            old,
+            self.user.name,
+            self.user.groups,
+            options or {},
+            self.server.storage,
+            self.names,
             # Without a writer, plugins that count cannot leave traces.
             writer=None if self.dry_run else self.server.storage,
             warnings=self.remarks.warnings,
             audit=self.remarks.annotations,
-            names=self.names,
             allows=self._allows,
             judge=self._judge,
             find_kind=self.server.registry.find_kind,

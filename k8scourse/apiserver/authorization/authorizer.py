@@ -33,6 +33,7 @@ class Verdict:
 
 # One object for all: most answers on the way through the authorizers are this one.
 NO_OPINION = Verdict(False)
+_WITHOUT_REASON = Verdict(True)
 
 # Go's html.EscapeString would replace quotes too, but the server uses a replacer of its own (sanitizer).
 _AS_HTML = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;"})
@@ -53,7 +54,7 @@ class SuperuserAuthorizer:
     def authorize(self, user: UserInfo, info: RequestInfo) -> Verdict:
         """Allowed for system:masters; no opinion about others."""
         # Before RBAC: a cluster whose roles were deleted by accident can still be repaired.
-        return Verdict(MASTERS in user.groups)
+        return _WITHOUT_REASON if MASTERS in user.groups else NO_OPINION
 
 
 class Authorizers:
