@@ -58,10 +58,10 @@ docs: $(VENV)/.test
 	@$(BIN)/python -m mkdocs build --quiet && echo "The documentation is in dist/docs."
 
 parity: $(VENV)/.test
-	@$(BIN)/python tools/parity.py $(REAL) --write
+	@$(BIN)/python tools/parity_scenarios.py $(REAL) --write; found=$$?; [ $$found -le 1 ] && $(BIN)/python tools/parity.py $(firstword $(REAL)) --write && exit $$found
 
 bench: $(VENV)/.test
-	@for name in simulator deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site; do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
+	@missed=0; for name in simulator deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site; do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || missed=1; done; exit $$missed
 
 clean:
 	@rm -rf $(VENV) build dist js/node_modules lite/node_modules k8scourse/widgets/static k8scourse/kinds/data/descriptions.json.gz

@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import json
 import sys
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
@@ -29,6 +30,13 @@ from k8scourse.scheduler.profile import MULTI_POINT
 from k8scourse.world import KUBELET_VERSION
 
 PARITY = Path(__file__).resolve().parent.parent / "tests" / "parity" / "last_run.json"
+SCENARIOS = PARITY.with_name("last_scenarios.json")
+WHY_OTHERWISE = {
+    "cronjob-names-its-job-after-the-minute": "the name counts the minutes of the real clock",
+    "image-change-restarts-the-container-in-its-pod": "it asks for an event of a kubelet that runs containers",
+    "storage-recycle-offers-the-volume-again": "the pod that wipes the volume needs a kubelet that runs it",
+}
+"""Of scenarios that fail on a control plane whose kubelets only report."""
 PAGE = Path(__file__).resolve().parent.parent / "docs" / "fidelity.md"
 
 HEAD = f"""\
@@ -101,9 +109,29 @@ def _compared() -> str:
             "",
             "Known reasons: a few refusals say `null` where Go says `{}`; `kubectl explain` lists no allowed values,",
             "as the published descriptions have none; a message that prints a whole patched object has its fields",
-            "in another order.",
+            "in another order; `rollout restart` writes the time into the template, so the hashes differ where the two",
+            "commands ran in different seconds.",
+            "",
+            *_compared_scenarios(),
         ]
     )
+
+
+def _compared_scenarios() -> Iterator[str]:
+    """What came of the conformance scenarios on a real control plane (tools/parity_scenarios.py)."""
+    result = json.loads(SCENARIOS.read_text(encoding="utf-8"))
+    yield "It also runs the scenarios of tests/conformance there, all of which pass in the simulation."
+    yield "Nodes and running pods come from kubelets that only report. Not asked are those that need"
+    yield "containers, a network, addons, drivers, custom kinds, watches, etcd itself or more than 70 seconds."
+    yield f"The last run was on {result['date']}."
+    yield from ("", "| area | the same | otherwise | not asked |", "|---|---|---|---|")
+    everything = {name: verdict for area in result["areas"].values() for name, verdict in area.items()}
+    for area, verdicts in {**result["areas"], "**all**": everything}.items():
+        counts = Counter(verdicts.values())
+        yield f"| {area} | {counts['ok']} | {counts['FAIL']} | {counts['skip']} |"
+    yield ""
+    for name in (name for name, verdict in everything.items() if verdict == "FAIL"):
+        yield f"- `{name}`: {WHY_OTHERWISE.get(name, 'the reason is not known yet')}"
 
 
 def _first_words(commands: Iterable[str]) -> list[str]:

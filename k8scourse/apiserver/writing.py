@@ -278,7 +278,12 @@ def replace(call: Call, obj: Object, old: Object, managers: Managers | None = No
     given = field_management.given_managers(call, obj) if managers is None else managers
     rest.match_namespace(obj, resource, call.namespace)
     key = object_key(resource.group_resource, call.namespace, old["metadata"]["name"])
+    # Only in a PUT the uid is a precondition; a patch that names another one tries to change it (handlers/patch.go).
+    changes_uid = call.request.method == "PATCH" and obj["metadata"].get("uid") != old["metadata"]["uid"]
+    patched_uid = obj["metadata"].pop("uid", None) if changes_uid else None
     rest.carry_system_fields(obj, old, resource, key, unconditional=strategy.allow_unconditional_update)
+    if patched_uid:
+        obj["metadata"]["uid"] = patched_uid
     attributes = call.admit("UPDATE", obj, old)
     mutating_admission(attributes)
     # Status and the like do not allocate anything.
@@ -329,6 +334,9 @@ def _prepare_and_validate(call: Call, strategy: Strategy, obj: Object, old: Obje
     elif rules is not None:
         prepare, validate = rules.prepare, rules.validate
     prepare(obj, old)
+    # What is stored has passed these rules, and most updates leave it as it is.
+    if obj["metadata"] == old["metadata"]:
+        return validate(obj, old)
     errors = validate_object_meta(obj, call.resource)
     errors += check_metadata_update(obj["metadata"], old["metadata"], any_finalizer=True)
     return errors + validate(obj, old)

@@ -8,15 +8,16 @@ it that nothing else is touched. What a scenario needs beyond that can't be aske
 from __future__ import annotations
 
 import json
+import re
 import secrets
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, Protocol, cast
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
-from k8scourse.apiserver.request import JSON, Request, Response, read_url, resource_path
+from k8scourse.apiserver.request import JSON, SUPERUSER, Request, Response, read_url, resource_path
 from k8scourse.kinds.registry import Registry, ResourceInfo, UnknownResource
 from k8scourse.kubectl import Kubectl
 from k8scourse.scenario.answer import Answer
@@ -24,7 +25,7 @@ from k8scourse.scenario.model import Scenario
 from k8scourse.scenario.outcome import Outcome
 from k8scourse.scenario.runner import run_scenario
 from k8scourse.scenario.words import NotSimulated
-from k8scourse.scenario.world import UnknownKind, World
+from k8scourse.scenario.world import World
 
 LONGEST_WAIT = 120 * 10**9
 """ns; a real cluster's time can't be hurried."""
@@ -32,6 +33,8 @@ _PAUSE = 1.0
 """Seconds that controllers are given after a write, before somebody looks."""
 _ACCOUNT = "scenario"
 _FORBIDDEN = 403
+_WARNING = re.compile(r'299 - "((?:[^"\\]|\\.)*)"')
+"""One value of the header Warning (RFC 7234, 5.5)."""
 
 
 class OnlySimulated(NotSimulated):
@@ -45,22 +48,30 @@ class Connection(Protocol):
     """Sends a request to the real API server."""
 
     def __call__(self, method: str, url: str, body: str | None, headers: Mapping[str, str]) -> tuple[int, str, str]:
-        """The code, the body and the warnings of the answer; *url* is what follows the server's address."""
+        """The code, the body and the warnings of the answer; *url* is what follows the server's address.
+
+        Several values of one header are lines.
+        """
         ...
 
 
 def connect(kubeconfig: Path) -> tuple[str, Connection]:
     """The address of a cluster and a connection to it, as the official Python client reads *kubeconfig*."""
     from kubernetes import config  # only for this command
+    from urllib3 import HTTPHeaderDict, disable_warnings, exceptions
 
     client = config.new_client_from_config(str(kubeconfig))
+    if not client.configuration.verify_ssl:
+        # The kubeconfig asks for it (insecure-skip-tls-verify); a warning with every request would bury the report.
+        disable_warnings(exceptions.InsecureRequestWarning)
 
     def send(method: str, url: str, body: str | None, headers: Mapping[str, str]) -> tuple[int, str, str]:
         # Asked for each time: a token of a cloud lives for minutes, and the client renews it here.
         settings = cast("Iterable[dict[str, str]]", client.configuration.auth_settings().values())
         own = {**headers, **{one["key"]: one["value"] for one in settings if one["in"] == "header"}}
+        lines = HTTPHeaderDict([(name, line) for name, value in own.items() for line in value.splitlines()])
         answer = client.rest_client.pool_manager.request(
-            method, f"{client.configuration.host}{url}", body=body, headers=own, timeout=60
+            method, f"{client.configuration.host}{url}", body=body and body.encode(), headers=lines, timeout=60
         )
         return answer.status, answer.data.decode(), answer.headers.get("Warning", "")
 
@@ -68,17 +79,16 @@ def connect(kubeconfig: Path) -> tuple[str, Connection]:
 
 
 class RealWorld:
-    """A real cluster behind those parts of scenario.world.World that one namespace is enough for."""
+    """A real cluster behind those parts of scenario.world.World that its API is enough for."""
 
     raft = None
 
-    def __init__(self, send: Connection, namespace: str) -> None:
-        self._send, self._namespace = send, namespace
+    def __init__(self, send: Connection) -> None:
+        self._send = send
         self._registry = Registry()
         self._wrote = False
-        user = f"system:serviceaccount:{namespace}:{_ACCOUNT}"
-        self._identity = {"Impersonate-User": user, "User-Agent": "k8scourse"}
-        self._kubectl = Kubectl(self.handle, self)
+        self._since = time.monotonic()
+        """When the last action ended: what settling takes counts as a part of the next `run`."""
 
     def __getattr__(self, name: str) -> Any:
         """Everything else that a scenario may ask for needs a cluster of its own."""
@@ -93,7 +103,12 @@ class RealWorld:
         """Wait."""
         if duration > LONGEST_WAIT:
             raise OnlySimulated(f"to wait for {duration // 10**9} seconds")
-        time.sleep(duration / 10**9)
+        self._since += duration / 10**9
+        self.wait(max(0, self._since - time.monotonic()))
+
+    def wait(self, seconds: float) -> None:
+        """Leave the cluster to itself."""
+        time.sleep(seconds)
 
     def run_until(self, predicate: Callable[[], bool], timeout: int) -> bool:
         """Wait until *predicate* holds; whether it did within *timeout*."""
@@ -101,7 +116,8 @@ class RealWorld:
         while not predicate():
             if time.monotonic() > end:
                 return False
-            time.sleep(_PAUSE / 4)
+            self.wait(_PAUSE / 4)
+            self._since = time.monotonic()
         return True
 
     def settle(self) -> None:
@@ -111,32 +127,25 @@ class RealWorld:
         self._wrote = False
 
     def handle(self, request: Request) -> Response:
-        """Send a request as the scenario's account; its namespace is called default on this side."""
-        query = f"?{urlencode(request.query)}" if request.query else ""
-        text = request.body if isinstance(request.body, str) else json.dumps(self._there(request.body))
-        headers = {**self._identity, "Content-Type": request.content_type, "Accept": request.accept}
-        is_read = request.method == "GET"
-        url = f"{request.path}{query}".replace("/namespaces/default", f"/namespaces/{self._namespace}")
-        code, answer, warnings = self._send(request.method, url, None if is_read else text, headers)
-        self._wrote = self._wrote or not is_read
-        answer = answer.replace(self._namespace, "default")
+        """Send a request; one of another user than the superuser goes by impersonation."""
+        url = quote(request.path, safe="/:") + (f"?{urlencode(request.query)}" if request.query else "")
+        text = request.body if request.body is None or isinstance(request.body, str) else json.dumps(request.body)
+        headers = {"user-agent": "k8scourse", **request.headers}
+        if "authorization" in headers or (request.user != SUPERUSER and "impersonate-user" in headers):
+            raise OnlySimulated("to log in as somebody else")
+        if request.info.verb == "watch":
+            raise OnlySimulated("to watch")
+        if request.user != SUPERUSER:
+            headers |= {"impersonate-user": request.user, "impersonate-group": "\n".join(request.groups or ())}
+        headers |= {"content-type": request.content_type, "accept": request.accept}
+        code, answer, warnings = self._send(request.method, url, text, headers)
+        if request.method != "GET":
+            self._wrote, self._since = True, time.monotonic()
         try:
             body = json.loads(answer)
         except ValueError:
             body = answer
-        if code == _FORBIDDEN and _ACCOUNT in answer:
-            raise OnlySimulated(f"what lies outside of one namespace ({request.method} {request.path})")
-        told = tuple(part.strip('"') for part in warnings.split("299 - ")[1:])
-        return Response(code, body, tuple(text.rstrip(', "') for text in told))
-
-    def _there(self, value: Any) -> Any:
-        """*value* with the real name of the namespace wherever one is named."""
-        if isinstance(value, dict):
-            return {
-                key: self._namespace if key == "namespace" and item == "default" else self._there(item)
-                for key, item in value.items()
-            }
-        return [self._there(item) for item in value] if isinstance(value, list) else value
+        return Response(code, body, tuple(re.sub(r"\\(.)", r"\1", one) for one in _WARNING.findall(warnings)))
 
     def give(self, obj: Mapping[str, Any]) -> Answer:
         """Create an object; one with a status would need a cluster in which nobody else writes it."""
@@ -149,8 +158,7 @@ class RealWorld:
         self, command: str, *, stdin: str | None = None, user: str | None = None, groups: Sequence[str] = ()
     ) -> Answer:
         """Run a command line of the simulated kubectl on the real cluster."""
-        _refuse_users(user)
-        output = self._kubectl.run(command, stdin)
+        output = Kubectl(self.handle, self, user=user or SUPERUSER, groups=tuple(groups)).run(command, stdin)
         if output.missing:
             raise OnlySimulated(output.missing)
         return Answer.of_command(output)
@@ -167,10 +175,9 @@ class RealWorld:
         headers: Mapping[str, str] | None = None,
     ) -> Answer:
         """Send one request."""
-        _refuse_users(user)
-        path, query = read_url(url)
-        response = self.handle(Request(method, path, query, body, content_type=content_type or JSON))
-        return Answer.of_response(response)
+        request = Request(method, *read_url(url), body, content_type or JSON, headers=headers or {})
+        request.user, request.groups = user or SUPERUSER, tuple(groups)
+        return Answer.of_response(self.handle(request))
 
     def url(
         self,
@@ -196,16 +203,28 @@ class RealWorld:
         try:
             return self._registry.kind(api_version, kind) if api_version else found[0]
         except (UnknownResource, IndexError):
-            raise UnknownKind(f'no kind "{kind}" is built in') from None
+            raise OnlySimulated(f"{kind}, a kind that is not built in") from None
 
     def why(self, kind: str, namespace: str, name: str) -> str:
         """Nothing: a real cluster keeps no journal."""
         return ""
 
 
-def _refuse_users(user: str | None) -> None:
-    if user is not None:
-        raise OnlySimulated("to act as another user")
+def _confined(send: Connection, namespace: str) -> Connection:
+    """A connection as the account of *namespace*, which is called default on this side."""
+    user = f"system:serviceaccount:{namespace}:{_ACCOUNT}"
+
+    def confined(method: str, url: str, body: str | None, headers: Mapping[str, str]) -> tuple[int, str, str]:
+        if any(name.startswith("impersonate-") for name in headers):
+            raise OnlySimulated("to act as another user")
+        there = url.replace("/namespaces/default", f"/namespaces/{namespace}")
+        body = body and re.sub(r'"namespace": ?"default"', f'"namespace": "{namespace}"', body)
+        code, answer, warnings = send(method, there, body, {**headers, "impersonate-user": user})
+        if code == _FORBIDDEN and user in answer:
+            raise OnlySimulated(f"what lies outside of one namespace ({method} {url.partition('?')[0]})")
+        return code, answer.replace(namespace, "default"), warnings
+
+    return confined
 
 
 @contextmanager
@@ -227,7 +246,7 @@ def real_world(send: Connection, world: Mapping[str, Any]) -> Iterator[World]:
         binding = {"roleRef": role, "subjects": [account]}
         _make(send, f"{rbac}/namespaces/{namespace}/rolebindings", {"name": _ACCOUNT}, **binding)
         time.sleep(_PAUSE)  # until the namespace has its own service account
-        yield cast("World", RealWorld(send, namespace))
+        yield cast("World", RealWorld(_confined(send, namespace)))
     finally:
         send("DELETE", f"/api/v1/namespaces/{namespace}", None, {})
 
@@ -238,10 +257,17 @@ def _make(send: Connection, url: str, metadata: Mapping[str, str], **fields: Any
         raise RuntimeError(f"the cluster refuses a namespace for the scenario: {json.loads(answer).get('message')}")
 
 
-def run_against(send: Connection, scenarios: Iterable[Scenario]) -> Iterator[Outcome]:
-    """Run scenarios on the cluster behind *send*; those that need one of their own are skipped, with the reason."""
+def run_against(
+    send: Connection,
+    scenarios: Iterable[Scenario],
+    make: Callable[[Connection, Mapping[str, Any]], AbstractContextManager[World]] = real_world,
+) -> Iterator[Outcome]:
+    """Run scenarios on the cluster behind *send*; those that need one of their own are skipped, with the reason.
+
+    *make* gives each its world, and clears it away.
+    """
     for scenario in scenarios:
         with ExitStack() as stack:
-            outcome = run_scenario(scenario, lambda world, stack=stack: stack.enter_context(real_world(send, world)))
+            outcome = run_scenario(scenario, lambda world, stack=stack: stack.enter_context(make(send, world)))
         out_of_reach = next((one for one in outcome.failures if one.kind == "not simulated"), None)
         yield outcome if out_of_reach is None else Outcome(scenario, "skip", reason=str(out_of_reach.found))

@@ -1,10 +1,9 @@
-# More conformance scenarios, area annotations: read from the source named in each, not yet run against a real cluster.
+# More conformance scenarios, area annotations: read from the source named in each; `checked: false` where no real control plane has confirmed it.
 # The language is described in scenario.md and checked by scenario.schema.json.
 
 - id: fieldsel-grammar
   area: annotations
   source: staging/src/k8s.io/apimachinery/pkg/fields/selector_test.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: Secret, metadata: {name: a}}
@@ -37,7 +36,6 @@
 - id: sel-without-the-key
   area: annotations
   source: staging/src/k8s.io/apimachinery/pkg/labels/selector_test.go TestRequirementSelectorMatching
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, labels: {x: a}}}
@@ -56,7 +54,6 @@
 - id: size-counts-bytes
   area: annotations
   source: staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go ValidateAnnotationsSize
-  checked: false
   world: {nodes: 0}
   do:
   - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: k, annotations: {a: "${repeat:ü:131072}"}}}
@@ -66,7 +63,6 @@
 - id: label-says-what-it-did
   area: annotations
   source: staging/src/k8s.io/kubectl/pkg/cmd/label/label.go updateDataChangeMsg
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: k, labels: {a: b}}}
@@ -114,7 +110,6 @@
 - id: rollout-undo-to-the-current-revision
   area: annotations
   source: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollback.go
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -131,7 +126,6 @@
 - id: rollout-revisions-of-a-revived-replicaset
   area: annotations
   source: pkg/controller/deployment/util/deployment_util.go SetNewReplicaSetAnnotations
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -163,7 +157,6 @@
   area: annotations
   source: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history_test.go
   note: a revision keeps the annotations that its StatefulSet had when it was made
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: StatefulSet
@@ -183,7 +176,6 @@
 - id: apply-removes-its-own-annotations-only
   area: annotations
   source: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_test.go
-  checked: false
   world: {nodes: 0}
   do:
   - apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: k, annotations: {a: "1", b: "2"}}}
@@ -197,7 +189,6 @@
 - id: apply-set-last-applied
   area: annotations
   source: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_set_last_applied.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: k}}
@@ -216,7 +207,6 @@
 - id: apply-moves-to-the-server
   area: annotations
   source: staging/src/k8s.io/client-go/util/csaupgrade
-  checked: false
   world: {nodes: 0}
   do:
   - apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: k, annotations: {a: "1", b: "1"}}}
@@ -230,7 +220,6 @@
 - id: seccomp-annotation-must-name-a-profile
   area: annotations
   source: pkg/apis/core/validation/validation_test.go TestValidatePod
-  checked: false
   do:
   - create:
       apiVersion: v1
@@ -246,7 +235,6 @@
 - id: apparmor-annotation-of-no-container
   area: annotations
   source: pkg/apis/core/validation/validation_test.go TestValidatePod
-  checked: false
   do:
   - create:
       apiVersion: v1
@@ -262,7 +250,6 @@
 - id: apparmor-annotation-becomes-a-field
   area: annotations
   source: pkg/registry/core/pod/strategy_test.go TestApplyAppArmorVersionSkew
-  checked: false
   do:
   - create:
       apiVersion: v1
@@ -282,7 +269,6 @@
 - id: deletion-cost-forms
   area: annotations
   source: pkg/apis/core/validation/validation_test.go TestValidatePod
-  checked: false
   given:
   - apiVersion: v1
     kind: Pod
@@ -305,7 +291,6 @@
 - id: default-storage-class-for-claims-that-wait
   area: annotations
   source: pkg/controller/volume/persistentvolume/pv_controller_test.go TestRetroactiveStorageClassAssignment
-  checked: false
   given:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -329,7 +314,6 @@
 - id: limit-ranger-tells-what-it-set
   area: annotations
   source: plugin/pkg/admission/limitranger/admission_test.go
-  checked: false
   given:
   - apiVersion: v1
     kind: LimitRange
@@ -373,7 +357,6 @@
 - id: rollout-annotations-that-stay-with-the-deployment
   area: annotations
   source: pkg/controller/deployment/util/deployment_util.go annotationsToSkip
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -396,7 +379,6 @@
   area: annotations
   source: pkg/controller/deployment/rollback.go
   note: left of the field rollbackTo of former versions
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -421,7 +403,6 @@
 - id: pod-security-reads-labels-only
   area: annotations
   source: staging/src/k8s.io/pod-security-admission/api/helpers.go PolicyToEvaluate
-  checked: false
   given:
   - apiVersion: v1
     kind: Namespace
@@ -446,7 +427,6 @@
 - id: patch-with-a-number
   area: annotations
   source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go applyPatchToCurrentObject
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: k, annotations: {a: "1", b: "2"}}}
@@ -465,7 +445,6 @@
 - id: node-ttl-annotation
   area: annotations
   source: pkg/controller/ttl/ttl_controller_test.go
-  checked: false
   given:
   - {apiVersion: v1, kind: Node, metadata: {name: mine}}
   expect:

@@ -1,10 +1,9 @@
-# More conformance scenarios, area concepts: read from the source named in each, not yet run against a real cluster.
+# More conformance scenarios, area concepts: read from the source named in each; `checked: false` where no real control plane has confirmed it.
 # The language is described in scenario.md and checked by scenario.schema.json.
 
 - id: patch-cannot-rename
   area: concepts
   source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go applyPatch; rest.go checkName
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: "1"}}
   do:
@@ -12,21 +11,19 @@
   expect:
   - rejected: {reason: BadRequest, message_contains: the name of the object (z) does not match the name on the URL (c)}
 
-- id: patch-with-another-uid-is-a-conflict
+- id: patch-with-another-uid-is-invalid
   area: concepts
-  source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go Update; apiserver/pkg/storage/interfaces.go Preconditions
-  checked: false
+  source: staging/src/k8s.io/apiserver/pkg/registry/rest/update.go BeforeUpdate
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: "1"}}
   do:
   - patch: {kind: ConfigMap, name: c, type: merge, patch: {metadata: {uid: z}}}
   expect:
-  - rejected: {reason: Conflict, message_contains: "Precondition failed: UID in precondition: z"}
+  - rejected: {code: 422, message: 'ConfigMap "c" is invalid: metadata.uid: Invalid value: "z": field is immutable'}
 
 - id: json-patch-replaces-what-is-not-there
   area: concepts
   source: gopkg.in/evanphx/json-patch.v4 patch.go replace (a missing key of an object is no error)
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: "1"}}
   do:
@@ -37,7 +34,6 @@
 - id: get-endpoints-warns
   area: concepts
   source: staging/src/k8s.io/api/core/v1/lifecycle.go; apiserver/pkg/endpoints/deprecation/deprecation.go WarningMessage
-  checked: false
   given:
   - {apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: {app: web}, ports: [{port: 80}]}}
   do:
@@ -48,7 +44,6 @@
 - id: namespaces-have-no-deletecollection
   area: concepts
   source: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go; apimachinery/pkg/api/errors/errors.go NewGenericServerResponse
-  checked: false
   do:
   - request: {method: DELETE, url: /api/v1/namespaces}
   expect:
@@ -57,7 +52,6 @@
 - id: print-priorityclass
   area: concepts
   source: pkg/printers/internalversion/printers_test.go TestPrintPriorityClass
-  checked: false
   given:
   - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1000}
   expect:
@@ -101,7 +95,6 @@
 - id: ingress-class-field-and-annotation-may-agree
   area: concepts
   source: pkg/apis/networking/validation/validation.go ValidateIngressCreate
-  checked: false
   do:
   - create:
       apiVersion: networking.k8s.io/v1
@@ -114,7 +107,6 @@
 - id: strategic-patch-to-recreate-keeps-rollingupdate
   area: concepts
   source: pkg/apis/apps/validation/validation.go ValidateDeploymentStrategy; apps/v1 types.go (retainKeys is asked for by the client)
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -130,7 +122,6 @@
 - id: indexed-job-scales-completions-with-parallelism
   area: concepts
   source: pkg/apis/batch/validation/validation_test.go TestValidateJobUpdate
-  checked: false
   given:
   - apiVersion: batch/v1
     kind: Job
@@ -168,7 +159,6 @@
 - id: sts-pod-below-the-partition-comes-back-old
   area: concepts
   source: pkg/controller/statefulset/stateful_set_utils.go newVersionedStatefulSetPod
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: StatefulSet
@@ -214,7 +204,6 @@
 - id: cron-sunday-is-not-seven
   area: concepts
   source: robfig/cron v3 parser.go getRange, spec.go dow
-  checked: false
   do:
   - kubectl: create cronjob a --image=x --schedule='0 * * * 7'
   expect:
@@ -223,7 +212,6 @@
 - id: quota-names-containers-without-requests
   area: concepts
   source: pkg/quota/v1/evaluator/core/pods.go Constraints; apiserver resourcequota controller.go CheckRequest
-  checked: false
   given:
   - {apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {limits.memory: 1Gi, requests.cpu: "1"}}}
   do:
@@ -236,7 +224,6 @@
 - id: limitrange-max-is-the-default-too
   area: concepts
   source: pkg/apis/core/v1/defaults_test.go TestSetDefaultLimitRangeItem
-  checked: false
   given:
   - {apiVersion: v1, kind: LimitRange, metadata: {name: l}, spec: {limits: [{type: Container, max: {cpu: "1"}}]}}
   expect:
@@ -245,7 +232,6 @@
 - id: eps-two-slices-where-a-named-port-differs
   area: concepts
   source: staging/src/k8s.io/endpointslice/reconciler_test.go TestReconcileEndpointSlicesNamedPorts
-  checked: false
   given:
   - apiVersion: v1
     kind: Service
@@ -265,7 +251,6 @@
 - id: service-back-to-clusterip-loses-its-nodeport
   area: concepts
   source: pkg/registry/core/service/strategy.go dropTypeDependentFields
-  checked: false
   given:
   - {apiVersion: v1, kind: Service, metadata: {name: s}, spec: {type: NodePort, ports: [{port: 80, nodePort: 30080}]}}
   do:
@@ -276,7 +261,6 @@
 - id: selector-greater-than-compares-numbers
   area: concepts
   source: staging/src/k8s.io/apimachinery/pkg/labels/selector_test.go TestRequirementSelectorMatching
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {size: "5"}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: b, labels: {size: "10"}}}
@@ -317,7 +301,6 @@
 - id: scale-with-a-wrong-precondition
   area: concepts
   source: staging/src/k8s.io/kubectl/pkg/scale/scale.go PreconditionError
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -334,7 +317,6 @@
 - id: apply-without-replicas-that-it-once-set
   area: concepts
   source: staging/src/k8s.io/kubectl/pkg/cmd/apply/patcher.go; pkg/apis/apps/v1/defaults.go SetDefaults_Deployment
-  checked: false
   do:
   - apply:
       apiVersion: apps/v1

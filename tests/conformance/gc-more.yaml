@@ -1,4 +1,4 @@
-# More conformance scenarios, area gc: read from the source named in each, not yet run against a real cluster.
+# More conformance scenarios, area gc: read from the source named in each; `checked: false` where no real control plane has confirmed it.
 # The language is described in scenario.md and checked by scenario.schema.json.
 
 - id: gc-dependents-go-with-the-definition-of-their-owner
@@ -75,7 +75,6 @@
 - id: gc-circle-of-three-owners
   area: gc
   source: test/e2e/apimachinery/garbage_collector.go "should not be blocked by dependency circle"
-  checked: false
   given:
   - {apiVersion: v1, kind: Pod, metadata: {name: pod1}, spec: {containers: [{name: c, image: x}]}}
   - {apiVersion: v1, kind: Pod, metadata: {name: pod2}, spec: {containers: [{name: c, image: x}]}}
@@ -125,7 +124,6 @@
 - id: gc-foreground-twice-with-a-finalizer
   area: gc
   source: test/integration/garbagecollector/garbage_collector_test.go TestDoubleDeletionWithFinalizer
-  checked: false
   given:
   - {apiVersion: v1, kind: Pod, metadata: {name: p, finalizers: [x/y]}, spec: {containers: [{name: c, image: x}]}}
   do:
@@ -141,7 +139,6 @@
   area: gc
   source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go deletionFinalizersForGarbageCollection
   note: what the last deletion says counts, as long as the object is there
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: owner}}
   - apiVersion: v1
@@ -166,7 +163,6 @@
 - id: gc-finalizer-orphan-is-a-standing-policy
   area: gc
   source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go shouldOrphanDependents
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: owner, finalizers: [orphan]}}
   - apiVersion: v1
@@ -184,7 +180,6 @@
 - id: gc-policy-of-the-deletion-beats-the-finalizer
   area: gc
   source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go shouldOrphanDependents
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: owner, finalizers: [orphan]}}
   - apiVersion: v1
@@ -214,7 +209,6 @@
 - id: gc-one-way-to-say-the-policy
   area: gc
   source: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation_test.go TestInvalidDeleteOptions
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}
   do:
@@ -229,7 +223,6 @@
 - id: gc-name-of-a-terminating-object-is-taken
   area: gc
   source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go create
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, finalizers: [example.com/hold]}}
   do:
@@ -241,7 +234,6 @@
 - id: gc-repeated-owner-reference-is-stored-once
   area: gc
   source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/rest.go dedupOwnerReferencesAndAddWarning
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: o}}
   do:
@@ -274,7 +266,6 @@
 - id: gc-cluster-scoped-child-of-a-namespaced-owner-stays
   area: gc
   source: pkg/controller/garbagecollector/garbagecollector_test.go TestConflictingData
-  checked: false
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: owner}}
   do:
@@ -298,7 +289,6 @@
 - id: gc-owner-named-by-another-version
   area: gc
   source: pkg/controller/garbagecollector/garbagecollector_test.go TestConflictingData
-  checked: false
   given:
   - apiVersion: autoscaling/v2
     kind: HorizontalPodAutoscaler
@@ -325,7 +315,6 @@
 - id: gc-finalizer-needs-a-domain
   area: gc
   source: pkg/apis/core/validation/validation.go validateKubeFinalizerName
-  checked: false
   do:
   - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: x, finalizers: [hold]}}
   expect:
@@ -360,7 +349,6 @@
 - id: gc-namespace-tells-what-holds-it
   area: gc
   source: pkg/controller/namespace/deletion/status_condition_utils_test.go
-  checked: false
   given:
   - {apiVersion: v1, kind: Namespace, metadata: {name: t}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: t, finalizers: [example.com/hold]}}
@@ -408,7 +396,6 @@
 - id: gc-namespace-finalizers-change-only-through-finalize
   area: gc
   source: pkg/registry/core/namespace/strategy.go PrepareForUpdate
-  checked: false
   given:
   - {apiVersion: v1, kind: Namespace, metadata: {name: t}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: t, finalizers: [example.com/hold]}}
@@ -423,7 +410,6 @@
 - id: gc-cascade-was-a-boolean
   area: gc
   source: staging/src/k8s.io/kubectl/pkg/cmd/delete/delete_flags.go parseCascadingFlag
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -442,7 +428,6 @@
 - id: gc-new-deployment-adopts-what-an-orphaning-left
   area: gc
   source: test/e2e/apimachinery/garbage_collector.go "should orphan RS created by deployment when deleteOptions.PropagationPolicy is Orphan"
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -568,7 +553,6 @@
 - id: history-revision-revived-by-undo-counts-as-new
   area: gc
   source: pkg/controller/deployment/sync_test.go TestDeploymentController_cleanupDeploymentOrder
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: Deployment
@@ -591,7 +575,6 @@
 - id: history-of-a-statefulset
   area: gc
   source: pkg/controller/statefulset/stateful_set_control.go truncateHistory
-  checked: false
   given:
   - apiVersion: apps/v1
     kind: StatefulSet
@@ -669,7 +652,6 @@
 - id: podgc-terminating-and-never-scheduled
   area: gc
   source: pkg/controller/podgc/gc_controller_test.go TestGCUnscheduledTerminating
-  checked: false
   given:
   - apiVersion: v1
     kind: Pod

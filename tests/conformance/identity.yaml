@@ -55,7 +55,6 @@
 - id: node-loses-the-secret-with-the-pod
   area: rbac
   source: "kubernetes:plugin/pkg/auth/authorizer/node/graph_test.go TestDeleteEdges_locked"
-  checked: false
   world: {nodes: 1}
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: m}}
@@ -75,7 +74,6 @@
 - id: node-lists-its-own-pods-by-field-selector
   area: rbac
   source: 'kubernetes:plugin/pkg/auth/authorizer/node/node_authorizer_test.go "list related pods", "list unrelated pods - selector enabled"'
-  checked: false
   world: {nodes: 2}
   expect:
   - can_request: {user: "system:node:n1", groups: ["system:nodes"], method: GET, url: "/api/v1/pods?fieldSelector=spec.nodeName=n1", allowed: true}
@@ -97,7 +95,6 @@
 - id: node-may-not-label-itself-for-workloads
   area: rbac
   source: 'kubernetes:plugin/pkg/admission/noderestriction/admission_test.go "forbid update of my node: add forbidden labels"'
-  checked: false
   world: {nodes: 1}
   do:
   - patch:
@@ -114,7 +111,6 @@
 - id: node-may-not-touch-its-taints
   area: rbac
   source: 'kubernetes:plugin/pkg/admission/noderestriction/admission_test.go "forbid update of my node: remove taints"'
-  checked: false
   world: {nodes: [{name: n1, taints: ["gpu=true:NoSchedule"]}]}
   do:
   - patch: {kind: Node, name: n1, patch: {spec: {taints: null}}, user: "system:node:n1", groups: ["system:nodes"]}
@@ -124,7 +120,6 @@
 - id: node-evicts-its-own-pods-only
   area: rbac
   source: 'kubernetes:plugin/pkg/admission/noderestriction/admission_test.go "forbid create of eviction for other pod"'
-  checked: false
   world: {nodes: 2}
   given:
   - {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeName: n2, containers: [{name: c, image: nginx}]}}
@@ -163,7 +158,6 @@
 - id: sa-token-is-invalid-without-its-account
   area: rbac
   source: 'kubernetes:pkg/serviceaccount/jwt_test.go "invalid serviceaccount lookup"'
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: ci}}
@@ -179,12 +173,11 @@
       command: create -f - -o jsonpath={.status.error}
       stdin: {apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: "${issued:status.token}"}}
   expect:
-  - output: {exit: 0, stdout: 'serviceaccounts "ci" not found'}
+  - output: {exit: 0, stdout: '[invalid bearer token, serviceaccounts "ci" not found]'}
 
 - id: sa-token-secret-is-filled-and-goes-with-its-account
   area: rbac
   source: 'kubernetes:pkg/controller/serviceaccount/tokens_controller_test.go "added token secret without token data", "deleted service account with token secrets"'
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: ci}}
@@ -208,7 +201,6 @@
 - id: sa-token-request-names-a-pod-of-another-account
   area: rbac
   source: 'kubernetes:pkg/registry/core/serviceaccount/storage/token_test.go; token.go'
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: ci}}
@@ -229,7 +221,6 @@
 - id: sa-pull-secrets-come-from-the-account
   area: rbac
   source: "kubernetes:plugin/pkg/admission/serviceaccount/admission_test.go TestAddImagePullSecrets, TestDoNotAddImagePullSecrets"
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: puller}, imagePullSecrets: [{name: registry}]}

@@ -1,4 +1,4 @@
-# More conformance scenarios, area netpol: read from the source named in each, not yet run against a real cluster.
+# More conformance scenarios, area netpol: read from the source named in each; `checked: false` where no real control plane has confirmed it.
 # The language is described in scenario.md and checked by scenario.schema.json.
 
 fixtures:
@@ -463,7 +463,6 @@ scenarios:
 - id: every-fault-is-told-at-once
   area: netpol
   source: "kubernetes:pkg/apis/networking/validation/validation.go ValidateNetworkPolicySpec"
-  checked: false
   world: {nodes: 0}
   do:
   - apply:
@@ -489,7 +488,6 @@ scenarios:
 - id: leading-zeros-and-odd-spellings-of-blocks
   area: netpol
   source: "kubernetes:staging/src/k8s.io/apimachinery/pkg/util/validation/ip.go parseCIDR"
-  checked: false
   world: {nodes: 0}
   do:
   - apply:
@@ -512,7 +510,6 @@ scenarios:
 - id: describe-tells-what-the-manifest-does-not
   area: netpol
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/describe/describe.go describeNetworkPolicy"
-  checked: false
   world: {nodes: 0}
   do:
   - apply:

@@ -1,4 +1,4 @@
-# More conformance scenarios, area rbac: read from the source named in each, not yet run against a real cluster.
+# More conformance scenarios, area rbac: read from the source named in each; `checked: false` where no real control plane has confirmed it.
 # The language is described in scenario.md and checked by scenario.schema.json.
 
 fixtures:
@@ -50,7 +50,6 @@ scenarios:
   area: rbac
   source: "kubernetes:pkg/apis/rbac/v1/evaluation_helpers.go APIGroupMatches, ResourceMatches"
   note: a version is no part of a group, resources are plural and in lower case, and pods/* is no pattern
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -124,7 +123,6 @@ scenarios:
   area: rbac
   source: "kubernetes:staging/src/k8s.io/apiserver/pkg/endpoints/installer.go registerResourceHandlers"
   note: the path without a namespace can be read alone, whatever roles say
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: c}}
@@ -141,7 +139,6 @@ scenarios:
 - id: url-verbs-are-methods-in-lower-case
   area: rbac
   source: "kubernetes:pkg/apis/rbac/v1/evaluation_helpers.go VerbMatches, NonResourceURLMatches"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -170,7 +167,6 @@ scenarios:
   area: rbac
   source: "kubernetes:pkg/registry/rbac/validation/rule.go VisitRulesFor"
   note: can-i sends the namespace with the question, so that it says yes where the request itself is refused
-  checked: false
   world: {nodes: 1}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -194,7 +190,6 @@ scenarios:
 - id: dangling-is-told-once
   area: rbac
   source: "kubernetes:plugin/pkg/auth/authorizer/rbac/rbac.go Authorize; apimachinery/pkg/util/errors aggregate.Error"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -221,7 +216,6 @@ scenarios:
 - id: dangling-until-the-role-is-there
   area: rbac
   source: "kubernetes:pkg/registry/rbac/validation/rule.go GetRoleReferenceRules"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -249,7 +243,6 @@ scenarios:
   area: rbac
   source: "kubernetes:staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go qualifiedResourceFromContext"
   note: the role is looked up in the context of the request, whose resource the refusal names
-  checked: false
   use: [wes]
   do:
   - create:
@@ -266,7 +259,6 @@ scenarios:
   area: rbac
   source: "kubernetes:pkg/registry/rbac/clusterrole/policybased/storage.go Update"
   note: what remains is granted anew; a role without rules grants nothing
-  checked: false
   use: [wes]
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -288,7 +280,6 @@ scenarios:
 - id: esc-finalizers-are-free
   area: rbac
   source: "kubernetes:pkg/registry/rbac/helpers.go IsOnlyMutatingGCFields"
-  checked: false
   use: [wes]
   do:
   - patch: {kind: ClusterRole, name: cluster-admin, type: merge, patch: {metadata: {finalizers: [example.com/x]}}, user: wes}
@@ -298,7 +289,6 @@ scenarios:
 - id: esc-bind-where-the-binding-is
   area: rbac
   source: "kubernetes:pkg/registry/rbac/escalation_check.go BindingAuthorized"
-  checked: false
   use: [wes]
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -324,7 +314,6 @@ scenarios:
 - id: esc-server-side-apply
   area: rbac
   source: "kubernetes:pkg/registry/rbac/role/policybased/storage.go Update"
-  checked: false
   use: [wes]
   do:
   - apply:
@@ -343,7 +332,6 @@ scenarios:
 - id: aggregate-writes-over-what-stood-there
   area: rbac
   source: "kubernetes:pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go syncClusterRole"
-  checked: false
   world: {nodes: 0}
   do:
   - patch: {kind: ClusterRole, name: view, type: merge, patch: {rules: []}}
@@ -355,7 +343,6 @@ scenarios:
   area: rbac
   source: "kubernetes:pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go applyClusterRoles"
   note: the controller applies no rules then, and owns none that it could remove
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -370,7 +357,6 @@ scenarios:
 - id: aggregate-each-rule-once
   area: rbac
   source: "kubernetes:pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go syncClusterRole"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -402,7 +388,6 @@ scenarios:
 - id: val-agg-selector
   area: rbac
   source: "kubernetes:pkg/apis/rbac/validation/validation.go ValidateClusterRole"
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -422,7 +407,6 @@ scenarios:
 - id: val-role-urls-and-resources
   area: rbac
   source: "kubernetes:pkg/apis/rbac/validation/validation_test.go TestValidateRoleMixedNonResourceAndResource"
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -440,7 +424,6 @@ scenarios:
 - id: val-review-names-nobody
   area: rbac
   source: "kubernetes:pkg/apis/authorization/validation/validation.go ValidateSubjectAccessReviewSpec"
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -453,7 +436,6 @@ scenarios:
 - id: val-local-review-of-another-namespace
   area: rbac
   source: "kubernetes:pkg/apis/authorization/validation/validation.go ValidateLocalSubjectAccessReview"
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -496,7 +478,6 @@ scenarios:
 - id: rule-portforward-by-get-needs-create
   area: rbac
   source: "kubernetes:pkg/registry/core/pod/rest/authorize.go ensureAuthorizedForVerb"
-  checked: false
   use: [reader]
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -570,7 +551,6 @@ scenarios:
 - id: kubectl-rollout-history-needs-replica-sets
   area: rbac
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go getDeploymentReplicaSets"
-  checked: false
   use: [reader]
   do:
   - kubectl: rollout history deployment/web --as=ann
@@ -582,7 +562,6 @@ scenarios:
 - id: kubectl-describe-without-events
   area: rbac
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/describe/describe.go searchEvents"
-  checked: false
   use: [reader]
   do:
   - kubectl: describe pod p --as=ann
@@ -592,7 +571,6 @@ scenarios:
 - id: kubectl-scale-patches-the-subresource
   area: rbac
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/scale/scale.go ScaleSimple"
-  checked: false
   use: [reader]
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -612,7 +590,6 @@ scenarios:
 - id: kubectl-cordon-refused-is-no-failure
   area: rbac
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/cmd/drain/drain.go RunCordonOrUncordon"
-  checked: false
   use: [reader]
   do:
   - kubectl: cordon n1 --as=ann
@@ -624,7 +601,6 @@ scenarios:
 - id: kubectl-create-role-sorts-groups
   area: rbac
   source: "kubernetes:staging/src/k8s.io/kubectl/pkg/cmd/create/create_role.go generateResourcePolicyRules"
-  checked: false
   world: {nodes: 0}
   do:
   - kubectl: create role r --verb=get --resource=deploy,pods/log,rs.apps,svc --resource-name=a
@@ -640,7 +616,6 @@ scenarios:
 - id: kubectl-reconcile-leaves-what-covers
   area: rbac
   source: 'kubernetes:staging/src/k8s.io/component-helpers/auth/rbac/reconciliation/reconcile_role.go computeReconciledRole'
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: rbac.authorization.k8s.io/v1
@@ -669,7 +644,6 @@ scenarios:
 - id: sa-enforces-mountable-secrets
   area: rbac
   source: "kubernetes:plugin/pkg/admission/serviceaccount/admission_test.go TestRejectsUnreferencedSecretVolumes"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: v1
@@ -694,7 +668,6 @@ scenarios:
 - id: sa-keeps-a-mount-that-is-there
   area: rbac
   source: "kubernetes:plugin/pkg/admission/serviceaccount/admission_test.go TestRespectsExistingMount"
-  checked: false
   world: {nodes: 0}
   do:
   - create:
@@ -711,7 +684,6 @@ scenarios:
 - id: sa-token-for-another-uid
   area: rbac
   source: "kubernetes:pkg/registry/core/serviceaccount/storage/token_test.go TestTokenRequest_ServiceAccountUIDValidation"
-  checked: false
   world: {nodes: 0}
   do:
   - request:
@@ -746,7 +718,6 @@ scenarios:
 - id: node-token-for-the-accounts-of-its-pods
   area: rbac
   source: 'kubernetes:plugin/pkg/admission/noderestriction/admission_test.go "forbid create of unbound token"'
-  checked: false
   use: [two-nodes]
   do:
   - request:
@@ -771,7 +742,6 @@ scenarios:
 - id: node-creates-mirror-pods-only
   area: rbac
   source: 'kubernetes:plugin/pkg/admission/noderestriction/admission_test.go "forbid creating a normal pod bound to self"'
-  checked: false
   use: [two-nodes]
   do:
   - create:
@@ -788,7 +758,6 @@ scenarios:
 - id: node-lease-of-its-own
   area: rbac
   source: "kubernetes:plugin/pkg/auth/authorizer/node/node_authorizer.go authorizeLease"
-  checked: false
   use: [two-nodes]
   expect:
   - can_i:
@@ -815,7 +784,6 @@ scenarios:
 - id: node-name-without-the-group
   area: rbac
   source: "kubernetes:pkg/auth/nodeidentifier/default.go NodeIdentity"
-  checked: false
   use: [two-nodes]
   expect:
   - can_i: {user: "system:node:n1", verb: get, resource: nodes, name: n1, allowed: false, reason: ""}
@@ -824,7 +792,6 @@ scenarios:
 - id: default-node-role-is-bound-to-nobody
   area: rbac
   source: "kubernetes:plugin/pkg/auth/authorizer/rbac/bootstrappolicy/testdata/cluster-role-bindings.yaml system:node"
-  checked: false
   world: {nodes: 0}
   expect:
   - field: {kind: ClusterRoleBinding, name: "system:node", path: subjects, absent: true}

@@ -1,4 +1,4 @@
-# More scenarios on storage. Not checked on a real cluster; each names its source.
+# More scenarios on storage. Each names its source; `checked: false` where no real control plane has confirmed it.
 
 fixtures:
   one-node:
@@ -28,7 +28,6 @@ scenarios:
 - id: storage-fewest-modes-before-smallest
   area: storage
   source: "kubernetes:pkg/controller/volume/persistentvolume/index.go allPossibleMatchingAccessModes"
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   do:
@@ -40,7 +39,6 @@ scenarios:
 - id: storage-all-modes-are-needed
   area: storage
   source: "kubernetes:pkg/volume/util/util.go ContainsAllAccessModes"
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   do:
@@ -51,7 +49,6 @@ scenarios:
 - id: storage-reserved-volume-beats-class-and-selector
   area: storage
   source: "kubernetes:staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go FindMatchingVolume"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: v1
@@ -66,7 +63,6 @@ scenarios:
 - id: storage-named-volume-of-another
   area: storage
   source: "kubernetes:pkg/controller/volume/persistentvolume/binder_test.go TestSync 2-5"
-  checked: false
   world: {nodes: 0}
   given:
   - apiVersion: v1
@@ -82,7 +78,6 @@ scenarios:
 - id: storage-named-volume-of-another-class
   area: storage
   source: "kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go checkVolumeSatisfyClaim"
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   do:
@@ -93,7 +88,6 @@ scenarios:
 - id: storage-default-class-hides-plain-volumes
   area: storage
   source: docs
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   do:
@@ -122,7 +116,6 @@ scenarios:
 - id: storage-only-the-word-true-makes-a-default
   area: storage
   source: "kubernetes:pkg/volume/util/storageclass.go IsDefaultAnnotation"
-  checked: false
   world: {nodes: 0}
   do:
   - create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: std, annotations: {storageclass.kubernetes.io/is-default-class: "True"}}, provisioner: disks.example.com}
@@ -176,7 +169,6 @@ scenarios:
 - id: storage-released-is-not-free
   area: storage
   source: "kubernetes:pkg/controller/volume/persistentvolume/binder_test.go TestSync 4-3"
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   given:
@@ -215,7 +207,6 @@ scenarios:
 - id: storage-bound-volume-is-protected
   area: storage
   source: "kubernetes:pkg/controller/volume/pvprotection/pv_protection_controller_test.go"
-  checked: false
   use: [two-volumes]
   world: {nodes: 0}
   given:
@@ -253,7 +244,6 @@ scenarios:
 - id: storage-no-provisioner-runs
   area: storage
   source: docs
-  checked: false
   use: [later-class]
   world: {nodes: 1}
   given:
@@ -304,7 +294,6 @@ scenarios:
 - id: storage-local-volume-elsewhere
   area: storage
   source: "kubernetes:pkg/scheduler/framework/plugins/volumebinding/volume_binding_test.go TestVolumeBinding"
-  checked: false
   world: {nodes: [{name: n1, taints: ["full=yes:NoSchedule"]}, n2]}
   given:
   - apiVersion: v1
@@ -323,7 +312,6 @@ scenarios:
 - id: storage-one-pod-at-a-time
   area: storage
   source: "kubernetes:pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions_test.go TestAccessModeConflicts"
-  checked: false
   world: {nodes: 2}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOncePod], csi: {driver: disks.example.com, volumeHandle: h}}}
@@ -341,7 +329,6 @@ scenarios:
 - id: storage-one-pod-mode-preempts
   area: storage
   source: "kubernetes:KEP-2485 ReadWriteOncePod, preemption"
-  checked: false
   world: {nodes: 2}
   given:
   - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1000}
@@ -448,7 +435,6 @@ scenarios:
 - id: storage-quota-counts-claims-and-size
   area: storage
   source: "kubernetes:pkg/quota/v1/evaluator/core/persistent_volume_claims.go"
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {requests.storage: 4Gi}}}
@@ -461,7 +447,6 @@ scenarios:
 - id: storage-attributes-class-in-use-stays
   area: storage
   source: "kubernetes:pkg/controller/volume/vacprotection/vac_protection_controller_test.go"
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: {name: quick}, driverName: disks.example.com, parameters: {iops: "9000"}}

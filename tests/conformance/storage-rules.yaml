@@ -1,9 +1,8 @@
-# Rules of storage one by one, from the source of 1.36. Not checked on a real cluster; each names its source.
+# Rules of storage one by one, from the source of 1.36. Each names its source; `checked: false` where no real control plane has confirmed it.
 
 - id: storage-class-recycle-refused
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: disks.example.com, reclaimPolicy: Recycle}}
@@ -13,7 +12,6 @@
 - id: storage-class-parameters-fixed
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: disks.example.com, parameters: {type: x}}
@@ -25,7 +23,6 @@
 - id: storage-class-no-provisioner-field
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}}}
@@ -35,7 +32,6 @@
 - id: storage-class-upper-case-provisioner
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: Disks.Example.Com}}
@@ -45,7 +41,6 @@
 - id: storage-class-topology-without-values
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: disks.example.com, allowedTopologies: [{matchLabelExpressions: [{key: zone, values: []}]}]}}
@@ -55,7 +50,6 @@
 - id: storage-class-shown-as-default
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: std, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}, provisioner: disks.example.com}
@@ -67,7 +61,6 @@
 - id: storage-class-defaults
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: disks.example.com}
@@ -79,7 +72,6 @@
 - id: storage-beta-default-annotation
   area: storage
   source: kubernetes:pkg/volume/util/storageclass.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: old, annotations: {storageclass.beta.kubernetes.io/is-default-class: 'true'}}, provisioner: disks.example.com}
@@ -91,7 +83,6 @@
 - id: storage-defaults-of-the-same-second
   area: storage
   source: kubernetes:pkg/volume/util/storageclass.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: b, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}, provisioner: disks.example.com}
@@ -104,7 +95,6 @@
 - id: storage-claim-without-modes
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}}
@@ -114,7 +104,6 @@
 - id: storage-claim-unknown-mode
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteSometimes], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}}
@@ -124,7 +113,6 @@
 - id: storage-claim-one-pod-and-more
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOncePod, ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}}
@@ -134,7 +122,6 @@
 - id: storage-claim-volume-mode-fixed
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}
@@ -146,7 +133,6 @@
 - id: storage-claim-nil-class-to-name
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}}}
@@ -158,7 +144,6 @@
 - id: storage-claim-name-may-be-given-a-volume
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -171,7 +156,6 @@
 - id: storage-claim-data-source-kept
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, dataSource: {kind: PersistentVolumeClaim, name: old}, storageClassName: ''}}}
@@ -182,7 +166,6 @@
 - id: storage-claim-limits-below-requests
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}, limits: {storage: 2Gi}}, storageClassName: ''}}}
@@ -192,7 +175,6 @@
 - id: storage-volume-without-modes
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [], hostPath: {path: /tmp/v}}}}
@@ -202,7 +184,6 @@
 - id: storage-volume-without-size
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {accessModes: [ReadWriteOnce], hostPath: {path: /x}}}}
@@ -212,7 +193,6 @@
 - id: storage-volume-two-sources
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /x}, nfs: {server: s, path: /y}}}}
@@ -222,7 +202,6 @@
 - id: storage-volume-path-upwards
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /x/../y}}}}
@@ -232,7 +211,6 @@
 - id: storage-volume-defaults
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}}
@@ -245,7 +223,6 @@
 - id: storage-volume-capacity-may-change
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -257,7 +234,6 @@
 - id: storage-volume-affinity-fixed
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: z, operator: In, values: [a]}]}]}}}}
@@ -269,7 +245,6 @@
 - id: storage-volume-csi-without-handle
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], csi: {driver: d.example.com}}}}
@@ -279,7 +254,6 @@
 - id: storage-bind-all-modes-of-set
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadOnlyMany, ReadWriteMany], hostPath: {path: /tmp/v}}}
@@ -292,7 +266,6 @@
 - id: storage-bind-writes-annotations
   area: storage
   source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -308,7 +281,6 @@
 - id: storage-new-volume-waits-for-the-next-round
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}
@@ -322,7 +294,6 @@
 - id: storage-new-volume-is-found-in-the-next-round
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}
@@ -336,7 +307,6 @@
 - id: storage-no-volume-no-class
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}
@@ -348,7 +318,6 @@
 - id: storage-class-does-not-exist
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: fast}}
@@ -360,7 +329,6 @@
 - id: storage-no-consumer-yet
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: w}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
@@ -373,7 +341,6 @@
 - id: storage-consumers-not-scheduled
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: w}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
@@ -388,7 +355,6 @@
 - id: storage-claimed-volume-binds-unchecked
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, storageClassName: gold, claimRef: {namespace: default, name: c}}}
@@ -402,7 +368,6 @@
 - id: storage-named-volume-comes-later
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, volumeName: v, storageClassName: ''}}
@@ -415,7 +380,6 @@
 - id: storage-named-volume-marked-for-deletion
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v, finalizers: [example.com/hold]}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -429,7 +393,6 @@
 - id: storage-reserved-with-foreign-uid
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, claimRef: {namespace: default, name: c, uid: 11111111-2222-3333-4444-555555555555}}}
@@ -443,7 +406,6 @@
 - id: storage-released-same-name-waits
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -461,7 +423,6 @@
 - id: storage-uid-removed-reserves
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -481,7 +442,6 @@
 - id: storage-hostpath-deleter
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/v}, persistentVolumeReclaimPolicy: Delete}}
@@ -497,7 +457,6 @@
 - id: storage-hostpath-deleter-tmp
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, persistentVolumeReclaimPolicy: Delete}}
@@ -589,7 +548,6 @@
 - id: storage-claim-not-found-doubled
   area: storage
   source: docs
-  checked: false
   world: {nodes: [{name: n1}]}
   given:
   - {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: 'nginx:1.27'}], volumes: [{name: v0, persistentVolumeClaim: {claimName: nix}}]}}
@@ -601,7 +559,6 @@
 - id: storage-unbound-immediate
   area: storage
   source: docs
-  checked: false
   world: {nodes: [{name: n1}]}
   given:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: ''}}
@@ -614,7 +571,6 @@
 - id: storage-no-volume-to-bind
   area: storage
   source: docs
-  checked: false
   world: {nodes: [{name: n1}]}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: l}, provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}
@@ -628,7 +584,6 @@
 - id: storage-lost-claim-stops-pods
   area: storage
   source: docs
-  checked: false
   world: {nodes: [{name: n1}]}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -650,7 +605,6 @@
 - id: storage-grow-without-class
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -726,7 +680,6 @@
 - id: storage-attributes-without-parameters
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   do:
   - {create: {apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: {name: a}, driverName: disks.example.com}}
@@ -736,7 +689,6 @@
 - id: storage-attributes-fixed
   area: storage
   source: kubernetes:pkg/apis/storage/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: {name: a}, driverName: disks.example.com, parameters: {iops: '1'}}
@@ -748,7 +700,6 @@
 - id: storage-attributes-class-on-unbound-claim
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: {name: a}, driverName: disks.example.com, parameters: {iops: '1'}}
@@ -761,7 +712,6 @@
 - id: storage-quota-text
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.storage: 4Gi}}}
@@ -819,7 +769,6 @@
 - id: storage-set-templates-fixed
   area: storage
   source: docs
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: w}, spec: {serviceName: w, replicas: 2, selector: {matchLabels: {a: w}}, template: {metadata: {labels: {a: w}}, spec: {containers: [{name: c, image: 'nginx:1.27'}]}}, volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: now, resources: {requests: {storage: 1Gi}}}}]}}
@@ -860,7 +809,6 @@
 - id: storage-no-provisioner-immediate
   area: storage
   source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go provisionClaimOperationExternal
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: l}, provisioner: kubernetes.io/no-provisioner}
@@ -873,7 +821,6 @@
 - id: storage-volume-affinity-new-label
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go ValidatePersistentVolumeUpdate
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: failure-domain.beta.kubernetes.io/zone, operator: In, values: [a]}]}]}}}}
@@ -885,7 +832,6 @@
 - id: storage-volume-affinity-new-label-and-value
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go ValidatePersistentVolumeUpdate
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: failure-domain.beta.kubernetes.io/zone, operator: In, values: [a]}]}]}}}}
@@ -897,7 +843,6 @@
 - id: storage-volume-affinity-added-later
   area: storage
   source: kubernetes:pkg/apis/core/validation/validation.go ValidatePersistentVolumeUpdate
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -909,7 +854,6 @@
 - id: storage-uid-taken-from-a-bound-volume
   area: storage
   source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go syncBoundClaim
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -925,7 +869,6 @@
 - id: storage-claimref-taken-from-a-bound-volume
   area: storage
   source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go syncBoundClaim
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}
@@ -942,7 +885,6 @@
 - id: storage-two-claims-one-volume
   area: storage
   source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller_test.go
-  checked: false
   world: {nodes: 0}
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 9Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/v}}}

@@ -1,9 +1,8 @@
-# More scenarios on scheduling: pods and their claims. Not checked on a real cluster; each names its source.
+# More scenarios on scheduling: pods and their claims. Each names its source; `checked: false` where no real control plane has confirmed it.
 
 - id: sched-claim-missing
   area: taints
   source: 'pkg/scheduler/framework/plugins/volumebinding/volume_binding_test.go TestVolumeBinding "PVC does not exist"'
-  checked: false
   world: {nodes: [{name: n1, labels: {zone: a}}, {name: n2, labels: {zone: b}}]}
   do:
   - create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: nope}}], containers: [{name: c, image: x}]}}
@@ -13,7 +12,6 @@
 - id: sched-claim-unbound
   area: taints
   source: 'pkg/scheduler/framework/plugins/volumebinding/volume_binding_test.go TestVolumeBinding "immediate claims not bound"'
-  checked: false
   world: {nodes: [{name: n1, labels: {zone: a}}, {name: n2, labels: {zone: b}}]}
   do:
   - create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: d}, spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
@@ -24,7 +22,6 @@
 - id: sched-volume-on-other-nodes
   area: taints
   source: 'pkg/scheduler/framework/plugins/volumebinding/volume_binding_test.go TestVolumeBinding "bound and unbound unsatisfied"'
-  checked: false
   world: {nodes: [{name: n1, labels: {zone: a}}, {name: n2, labels: {zone: b}}]}
   do:
   - create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv}, spec: {storageClassName: "", capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], local: {path: /d}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [z]}]}]}}}}
@@ -37,7 +34,6 @@
 - id: sched-claim-for-one-pod
   area: taints
   source: 'pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions_test.go TestAccessModeConflicts'
-  checked: false
   world: {nodes: [{name: n1, labels: {zone: a}}, {name: n2, labels: {zone: b}}]}
   do:
   - create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv}, spec: {storageClassName: "", capacity: {storage: 1Gi}, accessModes: [ReadWriteOncePod], csi: {driver: d.e, volumeHandle: h}}}

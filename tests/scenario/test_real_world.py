@@ -48,6 +48,11 @@ scenarios:
   source: none
   world: {nodes: [a, b]}
   expect: [{exists: {kind: Node, name: a}}]
+- id: as-somebody-else
+  area: core
+  source: none
+  do: [{kubectl: get pods --as=ann}]
+  expect: [{rejected: {code: 403}}]
 - id: outside-of-its-namespace
   area: core
   source: none
@@ -81,6 +86,7 @@ def test_each_runs_in_a_namespace_of_its_own_or_says_why_not(
     assert verdicts == {"a-typo-is-refused": "ok", "a-deployment-has-pods": "ok", "this-differs": "FAIL"}, said
     assert "can't be asked of a real cluster: a world with nodes" in said
     assert "what lies outside of one namespace (POST /api/v1/namespaces)" in said
+    assert "to act as another user" in said
     assert code == 1
     cluster[0].run("1m")
     names = [one["metadata"]["name"] for one in cluster[0].list("namespaces")]
@@ -95,5 +101,5 @@ def test_nothing_happens_without_a_plain_yes(
     monkeypatch.setattr("sys.stdin", type("Typed", (), {"readline": staticmethod(lambda: "y\n")}))
     before = cluster[0].revision
     assert main(["scenario", "run", str(tmp_path / "some.yaml"), "--against", cluster[1]]) == 2
-    assert "Run 5 scenarios on https://127.0.0.1" in capsys.readouterr().err
+    assert "Run 6 scenarios on https://127.0.0.1" in capsys.readouterr().err
     assert cluster[0].revision == before

@@ -25,6 +25,9 @@ def review_token(call: Call) -> Object:
         bearer = call.server.tokens.authenticate(spec["token"], spec.get("audiences") or AUDIENCES, call.remarks)
     except TokenError as error:
         # A bad token is an answer and no error: the question was whose it is.
-        return {**review, "status": {"user": {}, "error": str(error)}}
+        # The authenticator of the server's own loopback token is asked first, and its refusal is told, too
+        # (server/config.go AuthorizeClientBearerToken).
+        first = "invalid bearer token"
+        return {**review, "status": {"user": {}, "error": first if str(error) == first else f"[{first}, {error}]"}}
     found = {"authenticated": True, "user": user_fields(bearer.user), "audiences": list(bearer.audiences)}
     return {**review, "status": found}

@@ -35,7 +35,7 @@ def test_a_token_ends_a_minute_after_its_time(tokens: Any):
     assert tokens.code(token) == 200
     tokens.cluster.run("1s")
     assert tokens.code(token) == 401
-    assert tokens.review(token) == {"user": {}, "error": "service account token has expired"}
+    assert tokens.review(token) == {"user": {}, "error": "[invalid bearer token, service account token has expired]"}
 
 
 @pytest.mark.parametrize(("kind", "name"), [("Pod", "web"), ("Secret", "s"), ("Node", "n1")])
@@ -47,7 +47,7 @@ def test_a_token_dies_with_the_object_it_is_bound_to(tokens: Any, kind: str, nam
     assert tokens.code(bound) == 200
     cluster.delete(kind, name, gracePeriodSeconds=0)
     assert tokens.code(bound) == 401
-    assert tokens.review(bound)["error"] == "service account token has been invalidated"
+    assert tokens.review(bound)["error"] == "[invalid bearer token, service account token has been invalidated]"
     assert tokens.code(free) == 200
 
 
@@ -56,14 +56,15 @@ def test_a_new_account_of_the_same_name_does_not_revive_old_tokens(tokens: Any):
     tokens.cluster.delete("sa", "default")
     assert tokens.cluster.get("sa", "default"), "the controller makes another one"
     assert tokens.code(token) == 401
-    assert tokens.review(token)["error"].startswith("service account UID (")
+    assert tokens.review(token)["error"].startswith("[invalid bearer token, service account UID (")
 
 
 def test_a_token_for_others_is_none_for_the_api_server(tokens: Any):
     token = tokens.issue(audiences=["vault"])
     assert tokens.code(token) == 401
     assert tokens.review(token)["error"] == (
-        'token audiences ["vault"] is invalid for the target audiences ["https://kubernetes.default.svc.cluster.local"]'
+        "[invalid bearer token, "
+        'token audiences ["vault"] is invalid for the target audiences ["https://kubernetes.default.svc.cluster.local"]]'
     )
     assert tokens.review(token, "vault", "other")["audiences"] == ["vault"]
 

@@ -1,0 +1,92 @@
+"""Runs the scenarios of tests/conformance on real control planes, and prints those that come out otherwise there.
+
+Usage: python tools/parity_scenarios.py REAL... [--id ID]... [--write]      (make parity REAL=...)
+
+Each REAL is the kubeconfig of a control plane without nodes that nobody needs, with the admission plugin
+NodeRestriction; several share the work, most of which is waiting.
+--write notes the result in tests/parity/last_scenarios.json, which docs/fidelity.md shows; with --id, the
+results of the other scenarios stay.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import re
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+from pathlib import Path
+
+from reporting_kubelet import call
+from spare_control_plane import spare_world
+
+from k8scourse.scenario import report
+from k8scourse.scenario.loader import load_files
+from k8scourse.scenario.model import Scenario
+from k8scourse.scenario.outcome import Outcome
+from k8scourse.scenario.real_world import Connection, connect, run_against
+from k8scourse.scenario.rules import merged_given
+from k8scourse.scenario.values import nanoseconds
+
+TESTS = Path(__file__).resolve().parent.parent / "tests"
+RESULT = TESTS / "parity" / "last_scenarios.json"
+LONGEST = nanoseconds("70s")
+_BEYOND = re.compile(
+    r'\{"(etcd\.|raft\.|kubelet\.|autoscaling\.|scheduler\.|image_|connect|request_attributes|cron_next|duration_text)'
+    r'|\{"(build|container|dns|route|metric|watch)":|": "(exec|logs|debug) |2026-01-01T|CustomResourceDefinition'
+)
+"""Words of scenarios that ask a kubelet, the network, a pure function or the simulated clock, and custom kinds."""
+
+
+def can_be_asked(scenario: Scenario) -> bool:
+    """Whether a control plane may be enough for a scenario, as far as its text tells."""
+    steps = [one.value for one in (*merged_given(scenario), *scenario.do, *scenario.expect)]
+    waits = sum(nanoseconds(step["run"]) for step in steps if "run" in step)
+    return waits <= LONGEST and not _BEYOND.search(json.dumps(steps))
+
+
+def ask(send: Connection, waiting: Iterator[Scenario]) -> list[Outcome]:
+    """Run scenarios until none is *waiting*. One that fails gets a second try: real controllers race."""
+    outcomes: list[Outcome] = []
+    for scenario in waiting:
+        tries = run_against(send, [scenario, scenario], spare_world)
+        first = next(tries)
+        outcome = next(tries) if first.failures else first
+        print(report.scenario_line(outcome), flush=True)
+        if outcome.failures:
+            print(report.outcome_text(outcome), flush=True)
+        outcomes.append(outcome)
+    return outcomes
+
+
+def main() -> int:
+    """Compare, print and perhaps write; 1 if anything differs."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("real", type=Path, nargs="+")
+    parser.add_argument("--id", action="append", help="only this scenario (repeatable)")
+    parser.add_argument("--write", action="store_true")
+    options = parser.parse_args()
+    connections = dict(map(connect, options.real))
+    for address, send in connections.items():
+        if call(send, "GET", "/api/v1/nodes")["items"]:
+            parser.error(f"{address} has nodes, so somebody may need it: use `k8scourse scenario run --against` there")
+    files, _ = load_files([str(path) for path in sorted((TESTS / "conformance").glob("*.yaml"))])
+    chosen = [one for file in files for one in file.scenarios if not options.id or one.id in options.id]
+    waiting = iter([one for one in chosen if can_be_asked(one)])
+    with ThreadPoolExecutor(len(connections)) as pool:
+        outcomes = [one for some in pool.map(lambda send: ask(send, waiting), connections.values()) for one in some]
+    print(report.totals(outcomes, 0))
+    if options.write:
+        areas = json.loads(RESULT.read_text(encoding="utf-8"))["areas"] if options.id else {}
+        verdicts = {one.scenario.id: one.verdict for one in outcomes}
+        for one in chosen:
+            areas.setdefault(one.area, {})[one.id] = verdicts.get(one.id, "skip")
+        result = {"date": datetime.now(UTC).strftime("%Y-%m-%d"), "areas": areas}
+        RESULT.write_text(json.dumps(result, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+    return report.exit_code(outcomes, 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,79 @@
+"""Kubelets that run nothing and only report, as KWOK's do: nodes and running pods for a bare control plane.
+
+They share no code with the simulated kubelet, so that a comparison does not ask the simulator twice.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Mapping
+from typing import Any
+
+from k8scourse.machinery.objects import Object
+from k8scourse.machinery.timestamps import format_micro_time, format_time
+from k8scourse.scenario.real_world import Connection, OnlySimulated
+
+_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+_RENEWAL = 10
+"""Seconds between two signs of life."""
+_CONDITIONS = ("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled")
+_PROGRAMS = {"command", "args", "readinessProbe", "livenessProbe", "startupProbe", "lifecycle", "envFrom"}
+"""Fields of a container whose outcome only a real kubelet knows."""
+
+
+def call(send: Connection, method: str, url: str, body: Any = None, *, patch: str = "merge-patch") -> Object:
+    """The answer to one request, an object or a Status."""
+    form = f"application/{patch}+json" if method == "PATCH" else "application/json"
+    return json.loads(send(method, url, None if body is None else json.dumps(body), {"content-type": form})[1])
+
+
+class ReportingKubelets:
+    """Those of all `nodes`; they act when `report` is called."""
+
+    def __init__(self, send: Connection) -> None:
+        self._send = send
+        self.nodes: dict[str, float] = {}
+        """When each gave its last sign of life."""
+        self.held: set[str] = set()
+        """Uids of pods whose status somebody else gives."""
+        self._addresses = 0
+
+    def report(self) -> None:
+        """Renew leases, start what was bound, remove what was deleted. Raises OnlySimulated for pods with programs."""
+        for name, renewed in self.nodes.items():
+            if time.monotonic() - renewed > _RENEWAL:
+                self.nodes[name] = time.monotonic()
+                spec = {"holderIdentity": name, "renewTime": format_micro_time(time.time_ns())}
+                if call(self._send, "PATCH", f"{_LEASES}/{name}", {"spec": spec})["kind"] == "Status":
+                    call(self._send, "POST", _LEASES, {"metadata": {"name": name}, "spec": spec})
+        for pod in call(self._send, "GET", "/api/v1/pods?resourceVersion=0")["items"] if self.nodes else ():
+            if pod["spec"].get("nodeName") in self.nodes and pod["metadata"]["uid"] not in self.held:
+                self._sync(pod)
+
+    def _sync(self, pod: Object) -> None:
+        metadata, phase = pod["metadata"], pod["status"]["phase"]
+        url = f"/api/v1/namespaces/{metadata['namespace']}/pods/{metadata['name']}"
+        same = {"uid": metadata["uid"]}  # not a successor of the same name
+        if "deletionTimestamp" not in metadata:
+            if phase == "Pending":
+                change = {"metadata": same, "status": self._running(pod["spec"])}
+                call(self._send, "PATCH", f"{url}/status", change, patch="strategic-merge-patch")
+        elif phase in ("Pending", "Running"):
+            call(self._send, "PATCH", f"{url}/status", {"metadata": same, "status": {"phase": "Failed"}})
+        elif metadata["deletionGracePeriodSeconds"]:
+            call(self._send, "DELETE", url, {"gracePeriodSeconds": 0, "preconditions": same})
+
+    def _running(self, spec: Mapping[str, Any]) -> Object:
+        if "initContainers" in spec or any(_PROGRAMS & one.keys() for one in spec["containers"]):
+            raise OnlySimulated("a kubelet that runs programs")
+        now = format_time(time.time_ns())
+        self._addresses += 1
+        runs = {"ready": True, "started": True, "restartCount": 0, "state": {"running": {"startedAt": now}}}
+        return {
+            "phase": "Running",
+            "startTime": now,
+            "podIP": f"10.244.{self._addresses // 250}.{self._addresses % 250 + 1}",
+            "conditions": [{"type": kind, "status": "True", "lastTransitionTime": now} for kind in _CONDITIONS],
+            "containerStatuses": [{"name": one["name"], "image": one["image"], **runs} for one in spec["containers"]],
+        }

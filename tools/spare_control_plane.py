@@ -1,0 +1,130 @@
+"""The world of a scenario on a real control plane that nobody needs: with its nodes, its users, and all namespaces.
+
+Afterwards everything is put back as it was found. For a cluster that others use there is `scenario run --against`.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, cast
+
+from reporting_kubelet import ReportingKubelets, call
+
+from k8scourse.apiserver.request import resource_path
+from k8scourse.kinds.registry import Registry
+from k8scourse.machinery.objects import Object
+from k8scourse.machinery.timestamps import format_time
+from k8scourse.scenario.answer import Answer
+from k8scourse.scenario.real_world import Connection, OnlySimulated, RealWorld
+from k8scourse.scenario.world import World
+from k8scourse.world import read_world
+
+_QUIET = 1.2
+"""Seconds without a write after which the controllers count as settled; those of Jobs and slices gather for one."""
+_LOOK = 0.2
+"""Seconds between two looks."""
+_PATIENCE = 30
+"""Seconds after which a cluster that goes on writing is taken as it is."""
+_ITS_OWN = ("componentstatuses", "ipaddresses", "apiservices", "events.events.k8s.io")
+"""What the API server makes and removes by itself, or shows twice."""
+
+
+class SpareWorld(RealWorld):
+    """A whole real control plane, whose kubelets report while the scenario waits."""
+
+    def __init__(self, send: Connection) -> None:
+        super().__init__(send)
+        self._kubelets = ReportingKubelets(send)
+
+    def wait(self, seconds: float) -> None:
+        end = time.monotonic() + seconds
+        while (left := end - time.monotonic()) > 0:
+            self._kubelets.report()
+            time.sleep(min(left, _LOOK))
+
+    def settle(self) -> None:
+        """Wait until nobody writes any more."""
+        begun = changed = time.monotonic()
+        seen = ""
+        while self._wrote and time.monotonic() < min(changed + _QUIET, begun + _PATIENCE):
+            # Every list tells the revision of the whole store; this one is short.
+            revision = call(self._send, "GET", "/api/v1/podtemplates")["metadata"]["resourceVersion"]
+            if revision != seen:
+                seen, changed = revision, time.monotonic()
+            self.wait(_LOOK)
+        self._wrote = False
+
+    def give(self, obj: Mapping[str, Any]) -> Answer:
+        """Create or replace an object, and write its status."""
+        url = self.url(obj["kind"], obj["apiVersion"], namespace=obj["metadata"].get("namespace"))
+        answer = self.request("POST", url, body=obj)
+        if answer.code == 409:
+            answer = self.request("PUT", f"{url}/{obj['metadata']['name']}", body=obj)
+        if answer.ok and (status := obj.get("status")):
+            name = answer.body["metadata"]["name"]
+            call(self._send, "PATCH", f"{url}/{name}/status", {"status": status})
+            self._kubelets.held.add(answer.body["metadata"]["uid"])
+            conditions = {one["type"]: one["status"] for one in status.get("conditions", ())}
+            if obj["kind"] == "Node" and conditions.get("Ready") == "True":
+                self._kubelets.nodes[name] = 0
+        return answer
+
+    def try_request(self, method: str, url: str, **identity: Any) -> Answer:
+        """A request that changes nothing: a dry run."""
+        dry = "" if method == "GET" else f"{'&' if '?' in url else '?'}dryRun=All"
+        return self.request(method, url + dry, **identity)
+
+
+@contextmanager
+def spare_world(send: Connection, world: Mapping[str, Any]) -> Iterator[World]:
+    """The control plane behind *send* with the nodes of *world*. Raises OnlySimulated for a world with more."""
+    if more := sorted(world.keys() - {"nodes"}):
+        raise OnlySimulated(f"a world with {', '.join(more)}")
+    found = _everything(send)
+    try:
+        made = SpareWorld(send)
+        for node in read_world({**world, "clock": format_time(time.time_ns())}).nodes:
+            made.give(node)
+        yield cast("World", made)
+    finally:
+        _put_back(send, found)
+
+
+def _everything(send: Connection) -> dict[str, Object]:
+    """All objects of built-in kinds, by their URL."""
+    found: dict[str, Object] = {}
+    for one in Registry():
+        if "delete" in one.verbs and not one.group_resource.startswith(_ITS_OWN):
+            place = (one.group, one.version, one.plural)
+            for obj in call(send, "GET", f"{resource_path(*place)}?resourceVersion=0")["items"]:
+                found[resource_path(*place, obj["metadata"].get("namespace", ""), obj["metadata"]["name"])] = obj
+    return found
+
+
+def _content(obj: Object) -> Object:
+    """What somebody has written, without what the server keeps of it."""
+    metadata = {key: obj["metadata"][key] for key in ("name", "labels", "annotations") if key in obj["metadata"]}
+    return {**{key: value for key, value in obj.items() if key != "status"}, "metadata": metadata}
+
+
+def _put_back(send: Connection, found: Mapping[str, Object]) -> None:
+    """Remove what has come and restore what has changed, until controllers make nothing new. Raises RuntimeError."""
+    for _ in range(_PATIENCE):
+        now = _everything(send)
+        new = sorted(now.keys() - found.keys(), reverse=True)  # owners, in /apis, before their pods
+        for url in new:
+            call(send, "DELETE", url, {"gracePeriodSeconds": 0, "propagationPolicy": "Background"})
+            if now[url]["metadata"].get("finalizers"):
+                call(send, "PATCH", url, {"metadata": {"finalizers": None}})
+        for url, obj in found.items():
+            if url not in now:
+                call(send, "POST", url.rpartition("/")[0], _content(obj))
+            elif "/leases/" not in url and _content(now[url]) != _content(obj):
+                call(send, "PUT", url, _content(obj))
+        if not new:
+            return
+        # The controller of namespaces waits five seconds before it begins.
+        time.sleep(6 if any(url.rpartition("/")[0] == "/api/v1/namespaces" for url in new) else _QUIET / 2)
+    raise RuntimeError("the control plane can't be put back as it was; start a new one")
