@@ -1,5 +1,7 @@
 """What holds for all tests: properties try the same examples in every run, however slow the machine is."""
 
+import gc
+
 from hypothesis import HealthCheck, settings
 
 # Whoever looks for new examples runs `make fuzz`, or gives another profile.
@@ -11,3 +13,10 @@ settings.register_profile(
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
 )
 settings.load_profile("tests")
+
+# Thousands of tests and their modules live to the end: the cycle collector need not walk over them again and again.
+gc.set_threshold(50_000)
+
+
+def pytest_collection_finish() -> None:
+    gc.freeze()

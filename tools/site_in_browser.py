@@ -56,7 +56,7 @@ class Site:
             page.goto(f"{self.url}lab/index.html?path={path}")
         # JupyterLab first shows what was open in this browser the last time.
         page.wait_for_function(_IS_CURRENT, arg=path, timeout=180_000)
-        page.wait_for_selector(".jp-Notebook .jp-Cell", timeout=180_000)
+        page.wait_for_selector(".jp-Notebook .jp-Cell:visible", timeout=180_000)
         page.wait_for_function(_IDLE, timeout=180_000)
 
     def run_all(self, page: Page) -> None:
