@@ -26,7 +26,7 @@ spec:
   maxReplicaCount: 60
   triggers:
   - type: rabbitmq
-    metadata: {queueName: orders, mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}
+    metadata: {queueName: orders, mode: QueueLength, value: "10", host: "http://guest:guest@rabbitmq/"}
 """
 
 

@@ -32,14 +32,15 @@ class ClusterLoad:
         service: str = "1s",
         cpu: str = "",
         queue: Mapping[str, Any] | None = None,
-        counts_in_hands: bool = True,
+        counts_in_hands: bool | None = None,
         prefetch: int = 1,
         acknowledges_first: bool = False,
     ) -> None:
         """Give the pods of a workload work: *orders* come in the course of a day, and each takes a pod *service* long.
 
         *cpu* is what a pod uses while it works. *queue* says, in the words of `cluster.measure`, which instrument shows
-        how many orders are not done, *counts_in_hands* whether it counts those that pods hold. A pod takes *prefetch*
+        how many orders are not done, *counts_in_hands* whether it counts those that pods hold (by default as the
+        trigger of that ScaledObject does now, else yes). A pod takes *prefetch*
         orders out of the queue at a time; the others can't have them. If it dies they go back, unless it
         *acknowledges_first*: then they are lost. Raises ApiError 404 for a workload that is not there, ValueError for
         what makes no sense.
@@ -49,6 +50,8 @@ class ClusterLoad:
         """
         workload = self._workload(target, namespace)
         what = None if queue is None else read_metric({"value": 0, **queue}, namespace)[0]
+        if counts_in_hands is None:
+            counts_in_hands = self._counts_in_hands(queue or {}, namespace)
         job = Job(
             read_arrivals(orders), what, counts_in_hands, parse_quantity(cpu) if cpu else None, acknowledges_first
         )
@@ -60,6 +63,15 @@ class ClusterLoad:
                 self._cluster.open_metrics(measured)
         self._shops.employ(workload, job, seconds, prefetch)
         self._cluster.settle()
+
+    def _counts_in_hands(self, queue: Mapping[str, Any], namespace: str) -> bool:
+        place = queue.get("name", ""), queue.get("namespace", namespace)
+        scaled, index = self._cluster.informers.get("scaledobjects.keda.sh", *place), queue.get("trigger", 0)
+        if scaled is None or index not in range(len(scaled["spec"]["triggers"])):
+            return True
+        from k8scourse.addons.keda.scaled_object import counts_unacknowledged  # only clusters with KEDA load it
+
+        return counts_unacknowledged(scaled["spec"]["triggers"][index])
 
     def deliver(self, scaled_job: str, messages: int, *, namespace: str = "default", trigger: int = 0) -> None:
         """Put *messages* into the queue that a trigger of a ScaledJob counts; each pod that begins takes one out of it.

@@ -29,7 +29,7 @@ starter: |
         queueName: $(q.app)
         mode: QueueLength
         value: "50"
-        host: amqp://guest:guest@rabbitmq:5672/
+        host: http://guest:guest@rabbitmq/
 scenario:
   world: {nodes: 2}
   needs: [keda]

@@ -13,7 +13,7 @@ solution: |
         queueName: $(q.app)
         mode: QueueLength
         value: "8"
-        host: amqp://guest:guest@rabbitmq:5672/
+        host: http://guest:guest@rabbitmq/
 alternatives:
 - why: One pod that stays awake is paid by fewer orders for each.
   answer: |
@@ -24,7 +24,7 @@ alternatives:
       scaleTargetRef: {name: $(q.app)}
       minReplicaCount: 1
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "http://guest:guest@rabbitmq/"}}
 - why: Who never sleeps may let more orders wait for each pod.
   answer: |
     apiVersion: keda.sh/v1alpha1
@@ -35,7 +35,7 @@ alternatives:
       minReplicaCount: 1
       maxReplicaCount: 20
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "12", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "12", host: "http://guest:guest@rabbitmq/"}}
 wrong:
 - answer: |
     apiVersion: keda.sh/v1alpha1
@@ -45,7 +45,7 @@ wrong:
       scaleTargetRef: {name: $(q.app)}
       minReplicaCount: 8
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "http://guest:guest@rabbitmq/"}}
   caught_by: sale
   misconception: Whoever has enough pods for the sale all day long has understood scaling.
 - answer: |
@@ -56,7 +56,7 @@ wrong:
       scaleTargetRef: {name: $(q.app)}
       maxReplicaCount: 2
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "http://guest:guest@rabbitmq/"}}
   caught_by: sale
   misconception: A low maximum saves money without anybody noticing.
 - answer: |
@@ -66,7 +66,7 @@ wrong:
     spec:
       scaleTargetRef: {name: $(q.app)}
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "60", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "60", host: "http://guest:guest@rabbitmq/"}}
   caught_by: sale
   misconception: The value is how many orders a pod serves in a minute.
 - answer: |
@@ -76,7 +76,7 @@ wrong:
     spec:
       scaleTargetRef: {name: $(q.app)}
       triggers:
-      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "http://guest:guest@rabbitmq/"}}
   caught_by: rush
   luck: true
   misconception: What was cheap on one day is cheap on every day.

@@ -64,6 +64,16 @@ def least(spec: Object) -> int:
     return spec.get("minReplicaCount") or 0
 
 
+def counts_unacknowledged(trigger: Object) -> bool:
+    """Whether a trigger's queue includes what pods have in hands; RabbitMQ tells that over HTTP alone (keda#638)."""
+    metadata = trigger.get("metadata") or {}
+    if trigger.get("type") != "rabbitmq":
+        return True
+    protocol = metadata.get("protocol", "auto")
+    is_amqp = (metadata.get("host", "") if protocol == "auto" else protocol).startswith("amqp")
+    return not is_amqp and metadata.get("excludeUnacknowledged") != "true"
+
+
 def check_bounds(spec: Object) -> str:
     """What is wrong with idle, min and max; "" if nothing (CheckReplicaCountBoundsAreValid)."""
     lower = 0 if spec.get("minReplicaCount") is None else max(spec["minReplicaCount"], 1)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, cast
 
-from k8scourse.addons.keda.scaled_object import autoscaler_name, is_paused
+from k8scourse.addons.keda.scaled_jobs import JobPoll
+from k8scourse.addons.keda.scaled_object import autoscaler_name, condition_status, is_paused, least
 from k8scourse.addons.keda.scaled_objects import Poll, ScaledObjectController
 from k8scourse.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController, Looked
 from k8scourse.machinery.objects import Object
@@ -92,14 +93,19 @@ def explain_scaled_object(
     conditions = {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}
     ready, active = conditions.get("Ready", {}), conditions.get("Active", {}).get("status") == "True"
     notes = _next_turns(cluster, ref, name)
-    if not polls and ready.get("status") != "False":
-        headline, tone = f"{subject} was not looked at: does the operator of KEDA run?", BAD
-    elif ready.get("status") == "False":
+    # With a minimum KEDA never takes the pods away, and what activates it makes no difference.
+    stays_awake = least(obj["spec"]) and obj["spec"].get("idleReplicaCount") is None
+    if ready.get("status") == "False":
         headline, tone = f"{subject} does not work: {ready.get('message', '')}.", BAD
     elif is_paused(obj):
         headline, tone = f"{subject} is paused: neither loop changes anything.", PLAIN
-    elif active:
-        headline, tone = f"{subject} is active: {name} decides how many pods there are.", GOOD
+    elif not polls:
+        headline, tone = f"{subject} was not looked at: does the operator of KEDA run?", BAD
+    elif active or stays_awake:
+        state = "is active" if active else "is not active, but has a minReplicaCount"
+        headline, tone = f"{subject} {state}: {name} decides how many pods there are.", GOOD
+        if cluster.informers.get(AUTOSCALERS, name, ref[1]) is not None:
+            notes += tuple(f"In {name}, which follows it: {trial}." for trial in what_if(cluster, name, ref[1])[1])
     else:
         headline, tone = f"{subject} is not active: KEDA decides when the pods go.", PLAIN
     return Explanation(subject, headline, tone, cluster.origins.place(reference(obj), ()), tuple(steps), notes=notes)
@@ -114,5 +120,30 @@ def _next_turns(cluster: Cluster, ref: Reference, name: str) -> tuple[str, ...]:
     return tuple(f"{who} at {clock(time - cluster.world.clock)}." for time, who in sorted(found))
 
 
-EXPLAINERS = {AUTOSCALERS: explain_autoscaler, "scaledobjects.keda.sh": explain_scaled_object}
+def explain_scaled_job(
+    cluster: Cluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
+) -> Explanation:
+    """How many Jobs the last polls of a ScaledJob have created, and by which sum."""
+    polls = [(one, one.detail) for one in decisions if isinstance(one.detail, JobPoll)][-_TURNS:]
+    if obj is None or not polls or is_paused(obj) or condition_status(obj, "Ready") != "True":
+        return explain_any(cluster, obj, ref, decisions)
+    steps: list[Step] = []
+    for one, poll in polls:
+        made = poll.created.jobs if poll.demand.is_active else 0
+        seen = f"a queue of {poll.demand.queue} asks for {poll.demand.jobs}; {poll.running} are unfinished"
+        steps.append(
+            Step(one.time - cluster.world.clock, one.component, f"created {count(made, 'Job')}", (seen, one.rule))
+        )
+    state = (
+        "is active: each poll creates the Jobs that are missing" if polls[-1][1].demand.is_active else "waits for work"
+    )
+    subject = title(reference(obj))
+    return Explanation(subject, f"{subject} {state}.", GOOD, cluster.origins.place(reference(obj), ()), tuple(steps))
+
+
+EXPLAINERS = {
+    AUTOSCALERS: explain_autoscaler,
+    "scaledobjects.keda.sh": explain_scaled_object,
+    "scaledjobs.keda.sh": explain_scaled_job,
+}
 """The stories of this subject, by resource."""

@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 import copy
+from collections.abc import Mapping
 
-from k8scourse.addons.keda.scaled_object import least
+from k8scourse.addons.keda.scaled_object import (
+    annotations_of,
+    check_bounds,
+    counts_unacknowledged,
+    is_on,
+    least,
+    modifiers,
+    paused_replicas,
+)
 from k8scourse.addons.keda.scalers import ScalerError, build
 from k8scourse.autoscaling.load.forecast import ByCPU, ByQueue, Fixed, Strategy
-from k8scourse.kinds.autoscaling.horizontal_pod_autoscaler import DEFAULT_CPU_UTILIZATION, default_autoscaler
+from k8scourse.kinds.autoscaling.horizontal_pod_autoscaler import default_autoscaler
 from k8scourse.machinery.objects import Object
 from k8scourse.machinery.quantity import parse_quantity
 
@@ -27,8 +36,30 @@ def way(obj: Object) -> Strategy:
     if obj.get("kind") == "HorizontalPodAutoscaler":
         return _by_autoscaler(obj)
     if obj.get("kind") == "ScaledObject":
-        return _by_scaled_object(spec)
+        try:
+            held = paused_replicas(obj)
+            return _by_scaled_object(obj) if held is None else Fixed(held)
+        except ScalerError as error:
+            raise NoWay(str(error)) from None
     raise NoWay(f"a {obj.get('kind')} scales nothing; write a {', a '.join(KINDS[:-1])} or a {KINDS[-1]}")
+
+
+def _refuse(features: Mapping[str, object]) -> None:
+    """A forecast that left out a part of the manifest would show another day than the cluster."""
+    for name, is_used in features.items():
+        if is_used:
+            raise NoWay(f"a forecast knows nothing of {name}; a cluster does: see `cluster.load.employ`")
+
+
+def _has_tolerance(behavior: Object | None) -> bool:
+    return any("tolerance" in rules for rules in (behavior or {}).values())
+
+
+def _cpu_percent(metric: Object) -> int:
+    source = metric.get("resource") or metric["containerResource"]
+    if source["name"] != "cpu" or not source["target"].get("averageUtilization"):
+        raise NoWay("of resources, a forecast knows the CPU, with a target in percent (Utilization)")
+    return source["target"]["averageUtilization"]
 
 
 def _by_autoscaler(obj: Object) -> Strategy:
@@ -37,28 +68,38 @@ def _by_autoscaler(obj: Object) -> Strategy:
     spec = filled["spec"]
     lowest, most, behavior = spec["minReplicas"], spec["maxReplicas"], spec.get("behavior")
     metric = spec["metrics"][0]
-    if metric["type"] == "Resource" and metric["resource"]["name"] == "cpu":
-        percent = metric["resource"]["target"].get("averageUtilization") or DEFAULT_CPU_UTILIZATION
-        return ByCPU(percent, lowest, most, behavior)
+    _refuse({"several metrics": spec["metrics"][1:], "tolerances": _has_tolerance(behavior)})
+    if metric["type"] == "Resource":
+        return ByCPU(_cpu_percent(metric), lowest, most, behavior)
     target = (metric.get("external") or metric.get("object") or {}).get("target") or {}
     if "averageValue" in target:
         return ByQueue(parse_quantity(target["averageValue"]).as_float(), lowest, most, behavior=behavior)
     raise NoWay("a forecast needs the use of the CPU, or the average value of a queue")
 
 
-def _by_scaled_object(spec: Object) -> Strategy:
-    try:
-        scaler = build(spec["triggers"][0], 0, "default", {}, {})
-    except ScalerError as error:
-        raise NoWay(str(error)) from None
+def _by_scaled_object(obj: Object) -> Strategy:
+    spec = obj["spec"]
+    if fault := check_bounds(spec):
+        raise NoWay(fault)
+    trigger, *others = spec["triggers"]
+    _refuse(
+        {
+            "several triggers": others,
+            "scalingModifiers": modifiers(spec),
+            "idleReplicaCount": spec.get("idleReplicaCount") is not None,
+            "authenticationRef": trigger.get("authenticationRef"),
+            "pausing": any(is_on(obj, key) for key in annotations_of(obj) if "keda.sh/paused" in key),
+        }
+    )
+    scaler = build(trigger, 0, "default", {}, {})
     autoscaler = {"maxReplicas": 1, "metrics": [scaler.spec]}
     given = ((spec.get("advanced") or {}).get("horizontalPodAutoscalerConfig") or {}).get("behavior")
     filled: Object = {"spec": {**autoscaler, **({"behavior": copy.deepcopy(given)} if given else {})}}
     default_autoscaler(filled)
     behavior, most = filled["spec"].get("behavior"), spec.get("maxReplicaCount", 100)
+    _refuse({"tolerances": _has_tolerance(behavior)})
     if not scaler.metric:
-        percent = scaler.spec.get("resource", {}).get("target", {}).get("averageUtilization", DEFAULT_CPU_UTILIZATION)
-        return ByCPU(percent, max(1, least(spec)), most, behavior)
+        return ByCPU(_cpu_percent(scaler.spec), max(1, least(spec)), most, behavior)
     if scaler.type == "cron" or scaler.is_by_value:
         raise NoWay("a forecast needs a trigger that reads a queue, with a target for each pod")
     return ByQueue(
@@ -68,6 +109,6 @@ def _by_scaled_object(spec: Object) -> Strategy:
         scaler.activation,
         spec.get("pollingInterval", 30),
         spec.get("cooldownPeriod", 300),
-        counts_in_hands=scaler.values.get("excludeUnacknowledged") != "true",
+        counts_in_hands=counts_unacknowledged(trigger),
         behavior=behavior,
     )

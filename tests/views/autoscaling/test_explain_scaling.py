@@ -85,3 +85,31 @@ def test_an_operator_that_does_not_run_is_the_first_thing_to_know() -> None:
     cluster.apply(SCALED)
     cluster.run("1m")
     assert "was not looked at: does the operator of KEDA run?" in str(cluster.explain("so/web"))
+
+
+def explained(manifest: str, kind: str = "ScaledObject") -> str:
+    """What is said of it a minute after 70 orders have come."""
+    cluster = Cluster(addons=["keda"])
+    cluster.measure(kind=kind, name="web", value=70)
+    cluster.apply(f"{DEPLOYMENT}---{manifest}")
+    cluster.run("1m")
+    return str(cluster.explain(f"{kind.lower()}/web"))
+
+
+def test_one_that_was_paused_from_the_start_is_no_sign_of_a_missing_operator() -> None:
+    paused = 'metadata: {annotations: {autoscaling.keda.sh/paused: "true"}, name'
+    assert "is paused" in explained(SCALED.replace("metadata: {name", paused))
+
+
+def test_with_a_minimum_the_autoscaler_decides_below_the_activation_too() -> None:
+    bounded = SCALED + "  minReplicaCount: 1\n  maxReplicaCount: 4\n"
+    text = explained(bounded.replace("mode:", 'activationValue: "100", mode:'))
+    assert "is not active, but has a minReplicaCount: keda-hpa-web decides" in text
+    assert "a higher maxReplicas" in text
+
+
+def test_a_scaled_job_tells_its_polls() -> None:
+    job = "jobTargetRef: {template: {spec: {containers: [{name: c, image: nginx}]}}}"
+    text = explained(SCALED.replace("Object", "Job").replace("scaleTargetRef: {name: web}", job), "ScaledJob")
+    assert "created 7 Jobs" in text
+    assert "a queue of 70 asks for 7; 7 are unfinished" in text
