@@ -16,10 +16,12 @@ from k8scourse.client.informers import Key, Object
 from k8scourse.component_helpers.storage_classes import class_of
 from k8scourse.controllers.csi_sidecar import CSISidecar
 from k8scourse.controllers.pvc_protection import with_finalizer, without
+from k8scourse.machinery.duration import MINUTE, SECOND
 from k8scourse.machinery.objects import key_of
 from k8scourse.machinery.status import ApiError
+from k8scourse.machinery.timestamps import parse_time
 from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.provisioning import driver_of, provisioned_volume
+from k8scourse.storage.provisioning import Refusal, driver_of, provisioned_volume
 from k8scourse.storage.topology import segment_of, segments
 from k8scourse.storage.well_known import (
     ATTACHMENTS,
@@ -34,6 +36,9 @@ from k8scourse.storage.well_known import (
 
 PROVISIONING = 'External provisioner is provisioning volume for claim "{claim}"'
 PROVISIONED = "Successfully provisioned volume {volume}"
+FAILED = 'failed to provision volume with StorageClass "{name}": {error}'
+LONGEST_PAUSE = 5 * MINUTE
+"""Between two tries (--retry-interval-max)."""
 CSI_NODES = "csinodes.storage.k8s.io"
 
 
@@ -91,6 +96,13 @@ class CSIProvisioner(CSISidecar):
         driver = driver_of(storage_class)
         recorder = self._recorder_of(driver)
         recorder.event(claim, "Normal", "Provisioning", PROVISIONING.format(claim="/".join(key_of(claim))))
+        if refusal := self.refusal(claim, storage_class):
+            text = FAILED.format(name=storage_class["metadata"]["name"], error=refusal.message)
+            recorder.event(claim, "Warning", "ProvisioningFailed", text)
+            # The chosen node stays, as another one would not help. A pause as long as the claim is old doubles.
+            age = self.engine.now - parse_time(claim["metadata"]["creationTimestamp"])
+            self.enqueue_after(key_of(claim), min(age + SECOND, LONGEST_PAUSE))
+            return
         volume = self.make_volume(claim, storage_class, node)
         try:
             self.client.create(VOLUMES, volume)
@@ -100,6 +112,10 @@ class CSIProvisioner(CSISidecar):
                 raise
             return
         recorder.event(claim, "Normal", "ProvisioningSucceeded", PROVISIONED.format(volume=volume["metadata"]["name"]))
+
+    def refusal(self, claim: Object, storage_class: Object) -> Refusal | None:
+        """Why it makes no volume for a claim. The drivers that a world merely names make every one."""
+        return None
 
     def make_volume(self, claim: Object, storage_class: Object, node: str | None) -> Object:
         """The volume for a claim whose pod goes to *node*, if that is known."""

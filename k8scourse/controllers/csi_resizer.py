@@ -45,8 +45,14 @@ class CSIResizer(CSISidecar):
     reporter = "external-resizer"
 
     def start(self) -> None:
-        """Watch claims."""
+        """Watch claims and attributes classes."""
         self.informers.subscribe(CLAIMS, self.name, "claim_changed")
+        self.informers.subscribe(ATTRIBUTES_CLASSES, self.name, "class_changed")
+
+    def class_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: claims may have waited for a new attributes class."""
+        for claim in self.informers.list(CLAIMS) if old is None else ():
+            self.claim_changed(None, claim)
 
     def claim_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a claim wants a larger volume, or one of another attributes class."""
@@ -104,11 +110,13 @@ class CSIResizer(CSISidecar):
         name = claim["spec"]["volumeAttributesClassName"]
         # The class may come later; the claim waits.
         if self.informers.get(ATTRIBUTES_CLASSES, name) is None:
-            return claim, volume
+            waits = {"modifyVolumeStatus": {"targetVolumeAttributesClassName": name, "status": "Pending"}}
+            return self.client.update_status(CLAIMS, {**claim, "status": {**claim["status"], **waits}}), volume
         about = {"claim": claim["metadata"]["name"], "name": name}
         self.recorder.event(claim, "Normal", "VolumeModify", MODIFY.format(**about))
         volume = self.client.update(VOLUMES, {**volume, "spec": {**volume["spec"], "volumeAttributesClassName": name}})
         status = {**claim["status"], "currentVolumeAttributesClassName": name}
+        status.pop("modifyVolumeStatus", None)
         claim = self.client.update_status(CLAIMS, {**claim, "status": status})
         self.recorder.event(claim, "Normal", "VolumeModifySuccessful", MODIFIED.format(**about))
         return claim, volume

@@ -16,6 +16,13 @@ _READ_ONLY = ("configMap", "secret", "downwardAPI", "projected", "image")
 READ_ONLY = "Read-only file system"
 
 
+def is_read_only(mount: Object, volume: Object) -> bool:
+    """Whether the mount says so, the volume's source (`persistentVolumeClaim.readOnly`, ...), or its kind."""
+    return bool(mount.get("readOnly")) or any(
+        kind in _READ_ONLY or (isinstance(source, dict) and source.get("readOnly")) for kind, source in volume.items()
+    )
+
+
 def mounted_folders(pod: Object, container: Object) -> frozenset[str]:
     """The mount points that are certainly folders: a subPath or a hostPath may be a single file."""
     of_host = {volume["name"] for volume in pod["spec"].get("volumes") or () if "hostPath" in volume}
@@ -32,8 +39,7 @@ def refusal_of_writing(pod: Object, container: Object) -> Callable[[str], str] |
     closed = bool(context.get("readOnlyRootFilesystem"))
     volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()}
     mounts = {
-        mount["mountPath"].rstrip("/"): bool(mount.get("readOnly"))
-        or any(kind in volumes.get(mount["name"], ()) for kind in _READ_ONLY)
+        mount["mountPath"].rstrip("/"): is_read_only(mount, volumes.get(mount["name"], {}))
         for mount in container.get("volumeMounts") or ()
     }
     if not closed and not any(mounts.values()):

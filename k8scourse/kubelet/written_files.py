@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from k8scourse.client.informers import Informers
 from k8scourse.kubelet.runtime import ContainerRuntime, container_id
+from k8scourse.kubelet.writable import is_read_only
 from k8scourse.machinery.objects import Object
 from k8scourse.storage.disks import Disks, Files, disk_of
 from k8scourse.storage.well_known import CLAIMS, VOLUMES
@@ -42,8 +43,8 @@ def disk_mounts(pod: Object, container: Object, node: str, informers: Informers)
         disk = _disk(pod, volumes.get(mount["name"], {}), node, informers)
         if disk is not None:
             folder = mount.get("subPath", "").strip("/")
-            is_read_only = bool(mount.get("readOnly"))
-            found.append(Mount(mount["mountPath"].rstrip("/"), disk, folder and f"{folder}/", is_read_only))
+            closed = is_read_only(mount, volumes[mount["name"]])
+            found.append(Mount(mount["mountPath"].rstrip("/"), disk, folder and f"{folder}/", closed))
     return tuple(found)
 
 

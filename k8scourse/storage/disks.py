@@ -13,6 +13,18 @@ Files = Mapping[str, str]
 """Path below the disk's root -> content. Never changed: a write makes another mapping."""
 
 _EMPTY: Files = {}
+_NAMED_BY = {
+    "awsElasticBlockStore": ("volumeID",),
+    "azureDisk": ("diskURI",),
+    "azureFile": ("secretName", "shareName"),
+    "cinder": ("volumeID",),
+    "fc": ("targetWWNs", "lun", "wwids"),
+    "gcePersistentDisk": ("pdName",),
+    "iscsi": ("targetPortal", "iqn", "lun"),
+    "portworxVolume": ("volumeID",),
+    "vsphereVolume": ("volumePath",),
+}
+"""The older kinds of disks on a network, and the fields that say which one is meant."""
 
 
 def disk_of(source: Mapping[str, Any], node: str) -> str | None:
@@ -27,6 +39,9 @@ def disk_of(source: Mapping[str, Any], node: str) -> str | None:
     for kind in ("hostPath", "local"):
         if source.get(kind) is not None:
             return f"node/{node}{source[kind]['path'].rstrip('/')}"
+    for kind in source:
+        if kind in _NAMED_BY and source[kind] is not None:
+            return "/".join([kind, *(str(source[kind].get(field, "")) for field in _NAMED_BY[kind])])
     return None
 
 
@@ -47,6 +62,11 @@ class Disks:
         if changes:
             files = {**self.read(disk), **changes}
             self._files[disk] = {path: text for path, text in files.items() if text is not None}
+
+    def clone(self, source: Mapping[str, Any], target: Mapping[str, Any]) -> None:
+        """Give the disk behind the spec of one volume the files of another."""
+        if (original := disk_of(source, "")) and (copy := disk_of(target, "")):
+            self.write(copy, self.read(original))
 
     def erase(self, source: Mapping[str, Any]) -> None:
         """Delete the disk behind the spec of a volume; of a path on a node, the one of every node."""

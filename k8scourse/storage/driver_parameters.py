@@ -7,13 +7,12 @@ gcp-compute-persistent-disk-csi-driver pkg/parameters/parameters.go
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Collection, Iterator, Mapping
 from difflib import get_close_matches
 from typing import NamedTuple
 
 from k8scourse.machinery.objects import Object
-from k8scourse.storage.provisioning import FS_TYPE
+from k8scourse.storage.provisioning import FS_TYPE, unknown_sidecar_keys
 
 Parameters = Mapping[str, str]
 
@@ -40,9 +39,16 @@ _EBS_KEYS = (
     "inodeSize",
     "bytesPerInode",
     "numberOfInodes",
+    "fsType",
+    "ext4BigAlloc",
+    "ext4ClusterSize",
+    "ext4EncryptionSupport",
+    "allowAutoIOPSIncreaseOnModify",
+    "volumeInitializationRate",
+    "blockAttachUntilInitialized",
 )
-_EBS_IOPS = {"gp3": (3000, 16_000), "io1": (100, 64_000), "io2": (100, 64_000)}
-_FILE_SYSTEMS = ("ext2", "ext3", "ext4", "xfs")
+_EBS_IOPS = {"gp3": (3000, 16_000), "io1": (100, 64_000), "io2": (100, 256_000)}
+_FILE_SYSTEMS = ("ext3", "ext4", "xfs", "ntfs")
 _PD_KEYS = (
     "type",
     "replication-type",
@@ -56,7 +62,12 @@ _PD_KEYS = (
     "resource-tags",
 )
 _PD_REPLICATION = ("none", "regional-pd")
-_TAG = re.compile(r"tagspecification_\d+")
+_PD_TYPES = ("pd-standard", "pd-balanced", "pd-ssd", "pd-extreme")
+
+
+def is_ebs_key(key: str) -> bool:
+    """Whether Amazon's driver knows a parameter; only in tags does it care about the case."""
+    return key.startswith("tagSpecification") or key.lower() in map(str.lower, _EBS_KEYS)
 
 
 def check_driver_parameters(storage_class: Object) -> list[Finding]:
@@ -67,10 +78,12 @@ def check_driver_parameters(storage_class: Object) -> list[Finding]:
 
 def _unknown(parameters: Parameters, keys: Collection[str]) -> Iterator[Finding]:
     """Keys that the driver does not know; it does not care about their case."""
+    for key in unknown_sidecar_keys(parameters):
+        yield Finding(key, "its provisioner knows no such parameter (the case counts here)")
     known = {key.lower(): key for key in keys}
     for key in parameters:
         lower = key.lower()
-        if lower in known or key.startswith("csi.storage.k8s.io/") or _TAG.fullmatch(lower):
+        if lower in known or key.startswith("csi.storage.k8s.io/"):
             continue
         near = get_close_matches(lower, known, n=1)
         hint = f"; did you mean {known[near[0]]}?" if near else ""
@@ -78,7 +91,7 @@ def _unknown(parameters: Parameters, keys: Collection[str]) -> Iterator[Finding]
 
 
 def _ebs(parameters: Parameters) -> Iterator[Finding]:
-    yield from _unknown(parameters, _EBS_KEYS)
+    yield from _unknown({key: value for key, value in parameters.items() if not is_ebs_key(key)}, _EBS_KEYS)
     given = {key.lower(): (key, value) for key, value in parameters.items()}
     kind = given.get("type", ("type", "gp3"))[1].lower()
     if kind not in _EBS_TYPES:
@@ -90,11 +103,16 @@ def _ebs(parameters: Parameters) -> Iterator[Finding]:
         yield Finding(given["iopspergb"][0], "iops and iopsPerGB exclude each other")
     if "iops" in given:
         yield from _ebs_iops(*given["iops"], kind)
+    for key, value in (given[name] for name in ("throughput", "iopspergb") if name in given):
+        if not value.isdigit():
+            yield Finding(key, f'"{value}" is no number')
+    if "fstype" in given:
+        yield Finding(given["fstype"][0], f"is deprecated; write {FS_TYPE}", refuses=False)
     if "throughput" in given and kind != "gp3":
         yield Finding(given["throughput"][0], f"has no effect on {kind}, only on gp3", refuses=False)
     for key in ("encrypted", "blockexpress", "allowautoiopspergbincrease"):
         if key in given and given[key][1] not in ("true", "false"):
-            yield Finding(given[key][0], 'must be "true" or "false"')
+            yield Finding(given[key][0], 'counts as "false", like everything but "true"', refuses=False)
 
 
 def _ebs_iops(key: str, value: str, kind: str) -> Iterator[Finding]:
@@ -112,8 +130,8 @@ def _pd(parameters: Parameters) -> Iterator[Finding]:
     yield from _unknown(parameters, _PD_KEYS)
     given = {key.lower(): value for key, value in parameters.items()}
     kind = given.get("type", "pd-standard").lower()
-    if not kind.startswith(("pd-", "hyperdisk-")):
-        yield Finding("type", f'"{kind}" is no disk type; they begin with pd- or hyperdisk-')
+    if kind not in _PD_TYPES and not kind.startswith("hyperdisk-"):
+        yield Finding("type", f'"{kind}" is no disk type; there are {", ".join(_PD_TYPES)} and hyperdisk-...')
     replication = given.get("replication-type", "none").lower()
     if replication not in _PD_REPLICATION:
         yield Finding("replication-type", f'"{replication}" is neither none nor regional-pd')

@@ -6,7 +6,9 @@ kubernetes-sigs/sig-storage-lib-external-provisioner controller/controller.go pr
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from k8scourse.machinery.objects import Object
 from k8scourse.machinery.quantity import canonical
@@ -16,6 +18,56 @@ from k8scourse.storage.well_known import MIGRATED, PROVISIONED_BY, PROVISIONER_F
 FS_TYPE = "csi.storage.k8s.io/fstype"
 """The parameter that Kubernetes' sidecars read themselves; the others are for the driver."""
 _READ_BY_SIDECARS = "csi.storage.k8s.io/"
+_SIDECAR_KEYS = re.compile(
+    r"fstype|((provisioner|controller-(publish|expand|modify)|node-(stage|publish|expand))-)?secret-name(space)?"
+)
+
+
+class Refusal(NamedTuple):
+    """Why a provisioner makes no volume."""
+
+    message: str
+    """In its own words."""
+    reason: str
+    """In plain ones."""
+    size: str = ""
+    """The nearest size that it would make, where that is the trouble."""
+
+
+def unknown_sidecar_keys(parameters: Mapping[str, str]) -> list[str]:
+    """Keys with the prefix of the sidecars that these do not know; here the case counts."""
+    own = (key for key in sorted(parameters) if key.startswith(_READ_BY_SIDECARS))
+    return [key for key in own if not _SIDECAR_KEYS.fullmatch(key.removeprefix(_READ_BY_SIDECARS))]
+
+
+def sidecar_refusal(claim: Object, storage_class: Object, original: Object | None) -> Refusal | None:
+    """What the provisioner refuses before it asks its driver; *original* is the claim that `dataSource` names."""
+    if claim["spec"].get("selector") is not None:
+        return Refusal("claim Selector is not supported", "a selector only chooses among volumes that are there")
+    source = claim["spec"].get("dataSource")
+    if source and (fault := _source_fault(claim, source, original)):
+        text = f"error getting handle for DataSource Type {source['kind']} by Name {source['name']}: {fault}"
+        return Refusal(text, f"{source['kind']} {source['name']} can't be copied into it")
+    for key in unknown_sidecar_keys(storage_class.get("parameters") or {}):
+        text = f'found unknown parameter key "{key}" with reserved namespace {_READ_BY_SIDECARS}'
+        return Refusal(f"failed to strip CSI Parameters of prefixed keys: {text}", f"it knows no parameter {key}")
+    return None
+
+
+def _source_fault(claim: Object, source: Object, original: Object | None) -> str:
+    """A clone is made of a bound claim that is no larger (getPVCSource)."""
+    name, namespace = source["name"], claim["metadata"]["namespace"]
+    if source["kind"] != "PersistentVolumeClaim":
+        return "snapshots and populators are not simulated"
+    if original is None:
+        missing = f'persistentvolumeclaim "{name}" not found'
+        return f'error getting PVC {name} (namespace "{namespace}") from api server: {missing}'
+    if original["status"].get("phase") != "Bound":
+        return f"the PVC DataSource {name} must have a status of Bound."
+    if requested(claim) < requested(original):
+        sizes = f"requested {requested(claim).value()} but source is {requested(original).value()}"
+        return f"error, new PVC request must be greater than or equal in size to the specified PVC data source, {sizes}"
+    return ""
 
 
 def driver_of(storage_class: Object) -> str:

@@ -10,8 +10,9 @@ ADDON = Addon(
     components=(EBSNodePlugin, EBSProvisioner, EBSResizer),
     not_simulated={
         "Amazon's part": "volumes are made at once and cost nothing; what a parameter does to their speed is not felt",
-        "refusals of the driver": "a parameter that the driver would refuse is taken; k8scourse.views.check_parameters "
-        "tells of them",
+        "values of parameters": "access modes, sizes and unknown parameters are refused (Amazon's own words are "
+        "shortened); a wrong value is taken, and k8scourse.views.check_parameters tells of it",
+        "growth": "ends at 16Ti for every type, and is not rounded to whole GiB",
         "snapshots": "there are none",
     },
 )

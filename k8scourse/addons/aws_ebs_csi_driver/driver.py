@@ -7,11 +7,15 @@ from __future__ import annotations
 
 from hashlib import sha256
 
+from k8scourse.addons.aws_ebs_csi_driver.refusals import driver_refusal, gibibytes
 from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
 from k8scourse.controllers.csi_provisioner import CSI_NODES, CSIProvisioner
 from k8scourse.controllers.csi_resizer import CSIResizer
+from k8scourse.machinery.quantity import canonical
 from k8scourse.machinery.well_known import ZONE_LABEL
+from k8scourse.storage.provisioning import Refusal, sidecar_refusal
+from k8scourse.storage.well_known import CLAIMS, VOLUMES
 
 DRIVER = "ebs.csi.aws.com"
 MOST_VOLUMES = 25
@@ -26,6 +30,23 @@ class EBSProvisioner(CSIProvisioner):
     user = _CONTROLLER
     groups = ("system:authenticated",)
     drivers = (DRIVER,)
+
+    def refusal(self, claim: Object, storage_class: Object) -> Refusal | None:
+        """Why it makes no volume for a claim."""
+        return sidecar_refusal(claim, storage_class, self._original(claim)) or driver_refusal(claim, storage_class)
+
+    def make_volume(self, claim: Object, storage_class: Object, node: str | None) -> Object:
+        """A disk of whole GiB; a clone has the files of its original."""
+        volume = super().make_volume(claim, storage_class, node)
+        volume["spec"]["capacity"] = {"storage": canonical(f"{gibibytes(claim)}Gi")}
+        original = self._original(claim)
+        if original and (source := self.informers.get(VOLUMES, original["spec"]["volumeName"])):
+            self.context.disks.clone(source["spec"], volume["spec"])
+        return volume
+
+    def _original(self, claim: Object) -> Object | None:
+        name = (claim["spec"].get("dataSource") or {}).get("name", "")
+        return self.informers.get(CLAIMS, name, claim["metadata"]["namespace"])
 
 
 class EBSResizer(CSIResizer):

@@ -19,7 +19,7 @@ def _meaning(policy: Policy) -> list[str]:
     pods = subject_text(policy)
     lines: list[str] = []
     for direction, verb, rest in (
-        (INGRESS, "accept", "what comes from their own node gets in all the same"),
+        (INGRESS, "accept", "their node itself (not its pods) gets in all the same"),
         (EGRESS, "may connect to", "answers to others need no rule"),
     ):
         rules = policy.rules[direction]

@@ -8,9 +8,12 @@ from typing import TYPE_CHECKING
 from k8scourse.component_helpers.storage_classes import class_of
 from k8scourse.machinery.objects import Object
 from k8scourse.machinery.status import ApiError
+from k8scourse.storage.provisioning import driver_of
 from k8scourse.storage.well_known import CLASSES, VOLUMES
+from k8scourse.views.explain.explanation import BAD
 from k8scourse.views.remedies.edits import ADD, CHANGE, DROP, Edit, smallest_first
 from k8scourse.views.remedies.search import Remedy, Search, search
+from k8scourse.views.storage.turn import refusal_of, running_drivers, turn_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
@@ -35,7 +38,10 @@ def claim_search(cluster: Cluster, claim: Object) -> Search:
         except ApiError:
             return None
         if (now.get("status") or {}).get("phase") != "Bound":
-            return None
+            storage_class = fork.informers.get(CLASSES, class_of(now))
+            is_served = storage_class is not None and driver_of(storage_class) in running_drivers(fork)
+            is_healthy = is_served and turn_of(fork, now).tone != BAD
+            return Remedy(Edit("", ()), f"claim {name} would get a volume with its first pod") if is_healthy else None
         return Remedy(Edit("", ()), f"claim {name} would get volume {now['spec']['volumeName']}")
 
     return search(claim, edits, works)
@@ -48,6 +54,11 @@ def _edits(cluster: Cluster, claim: Object) -> Iterator[Edit]:
     for field in ("selector", "volumeName", "volumeMode", "storageClassName", "volumeAttributesClassName"):
         if field in spec:
             yield Edit(DROP, ("spec", field), spec[field])
+    stored = cluster.get("pvc", claim["metadata"]["name"], namespace=claim["metadata"]["namespace"])
+    if refusal := refusal_of(cluster, stored):
+        yield _set(claim, ("spec", "accessModes"), ["ReadWriteOnce"])
+        if refusal.size:
+            yield _set(claim, ("spec", "resources", "requests", "storage"), refusal.size)
     for name in names:
         yield _set(claim, ("spec", "storageClassName"), name)
     for volume in volumes:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from k8scourse.component_helpers.node_affinity import required_node_affinity
 from k8scourse.component_helpers.storage_classes import class_of
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.machinery.timestamps import parse_time
@@ -23,6 +24,7 @@ from k8scourse.storage.matching import (
     requested_volume_obstacle,
     wish_of,
 )
+from k8scourse.storage.topology import reaches
 from k8scourse.storage.well_known import BOUND_BY_CONTROLLER, CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
 from k8scourse.views.explain.common import explain_any
 from k8scourse.views.explain.explanation import BAD, GOOD, PLAIN, Explanation, Step
@@ -96,6 +98,8 @@ def _candidates(cluster: Cluster, claim: Object) -> Step:
     if len(verdicts) > MOST_VOLUMES:
         lines.append(f"and {len(verdicts) - MOST_VOLUMES} more")
     text = f"none of {len(volumes)} volumes" if len(volumes) != 1 else "the only volume does not do"
+    if fitting := sum(rule is None for _, rule in verdicts):
+        text = f"{fitting} of {len(volumes)} would do"
     text = text if volumes else "there are no volumes"
     place = _place(cluster, claim, verdicts[0][1]) if len({rule for _, rule in verdicts}) == 1 else None
     return Step(cluster.now - cluster.world.clock, BINDER, text, tuple(lines), place)
@@ -111,8 +115,17 @@ def first_rule(cluster: Cluster, volume: Object, claim: Object) -> Rule | None:
     delayed = storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
     rule = first_obstacle(offer_of(volume), wish_of(claim), whose, delayed=delayed)
     if rule is Rule.FIRST_CONSUMER:  # what the scheduler will find is worth more than that it has not looked
-        return first_obstacle(offer_of(volume), wish_of(claim), whose) or rule
+        return first_obstacle(offer_of(volume), wish_of(claim), whose) or _out_of_reach(cluster, volume, claim) or rule
     return rule
+
+
+def _out_of_reach(cluster: Cluster, volume: Object, claim: Object) -> Rule | None:
+    """The rule about nodes, if a pod of the claim selects none that reaches the volume."""
+    reaching = [node for node in cluster.informers.list("nodes") if reaches(node, volume)]
+    for pod in cluster.informers.pods_with_claim(claim["metadata"]["namespace"], claim["metadata"]["name"]):
+        if not any(map(required_node_affinity(pod).matches, reaching)):
+            return Rule.NODE
+    return None
 
 
 def _place(cluster: Cluster, claim: Object, rule: Rule | None) -> Place | None:

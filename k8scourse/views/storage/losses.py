@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -16,6 +17,8 @@ if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
 
 DESTROYED, KEPT, FORGOTTEN = "destroyed", "kept", "kept, and forgotten"
+_DELETES = re.compile(r"\s*(-\S+\s+([^-\s]\S*\s+)?)*delete\s")
+"""Flags may stand before the command."""
 
 
 class Fate(NamedTuple):
@@ -83,19 +86,23 @@ def what_would_be_lost(cluster: Cluster, command: str, *, within: str = "2m") ->
     The command runs on a fork, which is then given time; the cluster stays as it is.
     """
     fork = cluster.fork()
-    at_once = " --wait=false" if command.startswith("delete ") and "--wait" not in command else ""
+    at_once = " --wait=false" if _DELETES.match(command) and "--wait" not in command else ""
     output = fork.kubectl(command + at_once)  # what is in use would have kubectl wait for ever
-    if output.exit_code:
+    # A command that fails for one object has done its work on the others.
+    if output.exit_code and fork.revision == cluster.revision:
         return Losses(command, output.stderr.strip(), ())
     fork.run(within)
     users = _end_users(fork)
     if users:
         fork.run(within)
     after = {volume["metadata"]["name"]: volume for volume in fork.informers.list(VOLUMES)}
+    # As they were at their end: the command may have changed their policy.
+    removed = (one.previous.value for one in fork.store.changes(cluster.revision) if one.previous and not one.record)
+    gone = {one["metadata"]["name"]: one for one in removed if one["kind"] == "PersistentVolume"}
     fates: list[Fate] = []
-    for volume in filter(_is_bound, cluster.informers.list(VOLUMES)):
+    for volume in filter(_was_used, cluster.informers.list(VOLUMES)):
         name = volume["metadata"]["name"]
-        fate = _fate(volume, after.get(name))
+        fate = _fate(volume, after.get(name), gone.get(name))
         if fate:
             fates.append(Fate(name, capacity(volume), _claim(volume), fate))
     return Losses(command, "", tuple(fates), users)
@@ -110,12 +117,19 @@ def _end_users(fork: Cluster) -> tuple[str, ...]:
     return tuple(name for _, name in users)
 
 
-def _fate(before: Object, after: Object | None) -> str:
+def _fate(before: Object, after: Object | None, last: Object | None) -> str:
+    policy = (after or last or before)["spec"]["persistentVolumeReclaimPolicy"]
     if after is None:
-        return DESTROYED if before["spec"]["persistentVolumeReclaimPolicy"] == "Delete" else FORGOTTEN
-    if _is_bound(after) and after["spec"]["claimRef"].get("uid") == before["spec"]["claimRef"].get("uid"):
+        return DESTROYED if policy == "Delete" else FORGOTTEN
+    is_same_claim = (after["spec"].get("claimRef") or {}).get("uid") == before["spec"]["claimRef"]["uid"]
+    if is_same_claim and _is_bound(after) == _is_bound(before):
         return ""
-    return DESTROYED if before["spec"]["persistentVolumeReclaimPolicy"] == "Recycle" else KEPT
+    return DESTROYED if policy == "Recycle" else KEPT
+
+
+def _was_used(volume: Object) -> bool:
+    """Whether it may hold data of a claim: it is bound, or was."""
+    return bool((volume["spec"].get("claimRef") or {}).get("uid"))
 
 
 def _is_bound(volume: Object) -> bool:

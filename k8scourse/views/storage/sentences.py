@@ -76,5 +76,5 @@ _TEXTS: Mapping[Rule, Callable[[Object, Object], str]] = {
     Rule.CLASS: lambda volume, claim: (
         f"has {class_text(class_of(volume))}, the claim asks for {class_text(class_of(claim))}"
     ),
-    Rule.NODE: lambda volume, claim: "is not reached from the node",
+    Rule.NODE: lambda volume, claim: "is not reached from a node that the pod may have (its nodeAffinity)",
 }

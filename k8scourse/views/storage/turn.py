@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.component_helpers.storage_classes import class_of, has_class
+from k8scourse.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.storage.expansion import CONTROLLER_INFEASIBLE, NODE_PENDING, resize_state, wants_more
-from k8scourse.storage.provisioning import driver_of
-from k8scourse.storage.well_known import CLASSES, NO_PROVISIONER, SELECTED_NODE
+from k8scourse.storage.matching import best_match
+from k8scourse.storage.provisioning import Refusal, driver_of
+from k8scourse.storage.well_known import CLASSES, NO_PROVISIONER, SELECTED_NODE, VOLUMES
 from k8scourse.views.explain.explanation import BAD, GOOD, PLAIN
 
 if TYPE_CHECKING:
@@ -35,6 +37,8 @@ def turn_of(cluster: Cluster, claim: Object) -> Turn:
         return Turn(YOU, f"it goes when the pods that use it are gone ({', '.join(pods) or 'none is left'})", PLAIN)
     if phase == "Lost":
         return Turn(YOU, "its volume is gone, and the data with it: restore a backup into a new claim", BAD)
+    if waits := (claim.get("status") or {}).get("modifyVolumeStatus"):
+        return Turn(YOU, f'there is no VolumeAttributesClass "{waits.get("targetVolumeAttributesClassName")}"', BAD)
     if phase == "Bound":
         return _growing(cluster, claim) if wants_more(claim) else Turn(NOBODY, "nothing is left to do", GOOD)
     return _waiting(cluster, claim)
@@ -56,14 +60,21 @@ def _waiting(cluster: Cluster, claim: Object) -> Turn:
     if name:
         return Turn(YOU, f"it names the volume {name}, which it does not get", BAD)
     wanted = class_of(claim)
+    storage_class = cluster.informers.get(CLASSES, wanted)
+    delayed = storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
+    volumes = cluster.informers.list(VOLUMES)
+    if found := best_match(claim, volumes, delayed=delayed):
+        return Turn(BINDER, f"{found['metadata']['name']} suits, and the binder looks again within 15 seconds", PLAIN)
     if not wanted:
         why = "it has no class" if not has_class(claim) else 'storageClassName "" asks for none'
         return Turn(YOU, f"no volume without a class suits, and {why}, so nobody will make one", BAD)
-    storage_class = cluster.informers.get(CLASSES, wanted)
     if storage_class is None:
         return Turn(YOU, f'no volume suits, and there is no StorageClass "{wanted}" by which one could be made', BAD)
     driver = driver_of(storage_class)
-    if storage_class.get("volumeBindingMode") == "WaitForFirstConsumer":
+    # The scheduler prefers a volume that is there, and then nobody asks the driver.
+    if (refusal := refusal_of(cluster, claim)) and not best_match(claim, volumes, delayed=False):
+        return Turn(YOU, f"{driver} will not make such a volume: {refusal.reason}", BAD)
+    if delayed:
         if SELECTED_NODE not in (claim["metadata"].get("annotations") or {}):
             return _first_consumer(cluster, claim, driver)
     elif driver == NO_PROVISIONER:
@@ -81,8 +92,17 @@ def _first_consumer(cluster: Cluster, claim: Object, driver: str) -> Turn:
     if by_hand:
         text = f"pod {by_hand[0]} names its node itself, so that the scheduler never chooses one: use a nodeSelector"
         return Turn(YOU, text, BAD)
-    made = " and no volume is there by hand" if driver == NO_PROVISIONER else ""
+    made = ", and needs one that reaches a suitable volume made by hand" if driver == NO_PROVISIONER else ""
     return Turn(SCHEDULER, f"pod {pods[0]['metadata']['name']} has no node yet{made}: ask why", BAD)
+
+
+def refusal_of(cluster: Cluster, claim: Object) -> Refusal | None:
+    """What the provisioner of a claim's class says, or will say when it is asked."""
+    storage_class = cluster.informers.get(CLASSES, class_of(claim))
+    for component in cluster.components:
+        if storage_class and isinstance(component, CSIProvisioner) and driver_of(storage_class) in component.drivers:
+            return component.refusal(claim, storage_class)
+    return None
 
 
 def running_drivers(cluster: Cluster) -> set[str]:

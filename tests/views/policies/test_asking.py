@@ -139,7 +139,8 @@ def test_policies_are_read_aloud() -> None:
     lines = policies.read_aloud(shop(f"db: {spec}", DENY), "shop/db").to_dict()["NetworkPolicy shop/db"]
     assert lines == [
         "Pods of namespace shop with app=db accept TCP 5432 from pods with app=api of the same namespace or all pods "
-        "of namespace test. Nothing else, unless another policy allows it; what comes from their own node gets in all "
+        "of namespace test. Nothing else, unless another policy allows it; their node itself (not its pods) "
+        "gets in all "
         "the same.",
         "What they connect to is not restricted by this policy.",
     ]
