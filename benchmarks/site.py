@@ -32,13 +32,14 @@ def visit(site: Site, browser: BrowserContext) -> tuple[float, float, int]:
     page.on("requestfinished", requests.append)
     start = time.perf_counter()
     page.goto(f"{site.url}playground/")
-    page.locator("#explainer .k8s-view").first.wait_for()
+    # Asked every 20 ms: a locator pauses for up to half a second between two looks.
+    page.wait_for_function("() => document.querySelector('#explainer .k8s-view') !== null", polling=20)
     picture = time.perf_counter() - start
     page.get_by_role("textbox", name="kubectl").fill("get pods")
     page.keyboard.press("Enter")
-    page.get_by_role("log").get_by_text("train").first.wait_for()
+    page.wait_for_function("() => document.getElementById('terminal').textContent.includes('train')", polling=20)
     answer = time.perf_counter() - start
-    size = sum(request.sizes()["responseBodySize"] for request in requests)
+    size = sum(max(0, request.sizes()["responseBodySize"]) for request in requests)
     page.close()
     return picture, answer, size
 

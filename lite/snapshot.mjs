@@ -7,5 +7,5 @@ import { loadPyodide } from "pyodide";
 const [archive, memory, files] = process.argv.slice(2);
 const python = await loadPyodide({ _makeSnapshot: true, stdLibURL: archive });
 writeFileSync(files, python.runPython("import playground_page; playground_page.warm_up()"));
-writeFileSync(memory, gzipSync(python.makeMemorySnapshot(), { level: 9 }));
+writeFileSync(memory, gzipSync(python.makeMemorySnapshot()));
 process.exit(0); // Pyodide keeps Node alive

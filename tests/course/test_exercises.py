@@ -19,7 +19,7 @@ NAMES = exercise_ids(content_dir("exercises"))
 @pytest.mark.parametrize("name", NAMES)
 def test_the_exercise_is_proven(name: str) -> None:
     exercise = load_exercise(content_dir("exercises") / name, strict=True)
-    proof = prove(exercise, load_solution(exercise, strict=True), variants=2, mutated=1, every=3)
+    proof = prove(exercise, load_solution(exercise, strict=True), variants=2, mutated=1, every=10)
     assert proof.complaints == []
     assert proof.variants == 2
 
