@@ -40,10 +40,9 @@ class ClusterLoad:
 
         *cpu* is what a pod uses while it works. *queue* says, in the words of `cluster.measure`, which instrument shows
         how many orders are not done, *counts_in_hands* whether it counts those that pods hold (by default as the
-        trigger of that ScaledObject does now, else yes). A pod takes *prefetch*
-        orders out of the queue at a time; the others can't have them. If it dies they go back, unless it
-        *acknowledges_first*: then they are lost. Raises ApiError 404 for a workload that is not there, ValueError for
-        what makes no sense.
+        trigger of that ScaledObject does now, else yes). A pod takes *prefetch* orders out of the queue at a time; the
+        others can't have them. If it dies they go back, unless it *acknowledges_first*: then they are lost. Raises
+        ApiError 404 for a workload that is not there, ValueError for what makes no sense.
 
         >>> cluster.load.employ("deployment/shop", "07:00 2/s, 12:00 40/s, 12:30 2/s, 22:00 0",
         ...                     queue={"kind": "ScaledObject", "name": "shop"})

@@ -32,7 +32,7 @@ def authenticate(request: Request, bearers: Bearers, remarks: Remarks) -> UserIn
     bearer = bearers.identify(authorization, remarks) if authorization else None
     if bearer is not None:
         return bearer
-    return _user(request.user, request.groups)
+    return _user(request.user, None if request.groups is None else tuple(request.groups))
 
 
 @lru_cache(maxsize=4096)  # the same components and nodes send nearly all requests

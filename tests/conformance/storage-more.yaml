@@ -360,6 +360,22 @@ scenarios:
   - scheduled: {pod: again, node: n1}
   - unschedulable: {pod: second, message_contains: 1 node(s) exceed max volume count}
 
+- id: storage-in-tree-disks-count-for-their-driver
+  area: storage
+  source: "kubernetes:pkg/scheduler/framework/plugins/nodevolumelimits/csi.go getCSIDriverInfo"
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n1, allocatable: {count: 1}}]}}
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], awsElasticBlockStore: {volumeID: vol-a}}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 6Gi}}}}
+  - {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: a}}], containers: [{name: c, image: nginx}]}}
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: b}, spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], awsElasticBlockStore: {volumeID: vol-b}}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: b}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 6Gi}}}}
+  - {apiVersion: v1, kind: Pod, metadata: {name: b}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: b}}], containers: [{name: c, image: nginx}]}}
+  expect:
+  - scheduled: {pod: a, node: n1}
+  - unschedulable: {pod: b, message_contains: 1 node(s) exceed max volume count}
+
 - id: storage-driver-has-no-room
   area: storage
   source: "kubernetes:pkg/scheduler/framework/plugins/volumebinding/binder_test.go TestCapacity"

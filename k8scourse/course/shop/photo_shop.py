@@ -42,7 +42,7 @@ class Visit:
 
     def _repr_html_(self) -> str:
         manifest = manifest_of(self.chapter)
-        text = element("pre", manifest, style="white-space: pre-wrap")
+        text = element("pre", manifest, style="white-space: pre-wrap; padding: 0.6em")
         return view(
             "promises",
             f"The photo shop after chapter {self.chapter}",

@@ -23,10 +23,19 @@ from k8scourse.scheduler.node_info import NodeInfo
 from k8scourse.scheduler.pod_info import PodInfo
 from k8scourse.storage.objects import StorageObjects
 from k8scourse.storage.provisioning import driver_of
+from k8scourse.storage.well_known import MIGRATED
 
 _REFUSAL = Status(Code.UNSCHEDULABLE, (messages.TOO_MANY_VOLUMES,), "NodeVolumeLimits")
 Disk = tuple[str, str]
 """A driver, and its name for a volume (or the claim that will get one)."""
+_IN_TREE = {
+    "awsElasticBlockStore": ("aws-ebs", "volumeID"),
+    "azureDisk": ("azure-disk", "diskURI"),
+    "cinder": ("cinder", "volumeID"),
+    "gcePersistentDisk": ("gce-pd", "pdName"),
+    "portworxVolume": ("portworx-volume", "volumeID"),
+}
+"""Their plugin, and the field that names the disk (utils.go isCSIMigrationOn)."""
 
 
 def limits_of(csi_node: Object | None) -> dict[str, int]:
@@ -37,13 +46,21 @@ def limits_of(csi_node: Object | None) -> dict[str, int]:
     return {name: count for name, count in counts.items() if count is not None}
 
 
+def _migrated(spec: Object) -> Disk | None:
+    """A disk of a kind that Kubernetes once attached itself counts for the driver that does it now."""
+    for kind, (plugin, field) in _IN_TREE.items():
+        if spec.get(kind) is not None:
+            return MIGRATED[f"kubernetes.io/{plugin}"], spec[kind][field]
+    return None
+
+
 def _disk_of(claim: Object, storage: StorageObjects) -> Disk | None:
     """What will be attached for a claim; a volume that is still to be made counts by its class's driver."""
     volume = storage.volume(claim["spec"].get("volumeName", ""))
     if volume is not None:
         # By the driver's own name for it: two claims may lead to one volume, and it is attached once.
         source = volume["spec"].get("csi")
-        return (source["driver"], source["volumeHandle"]) if source is not None else None
+        return (source["driver"], source["volumeHandle"]) if source is not None else _migrated(volume["spec"])
     storage_class = storage.storage_class(class_of(claim))
     if storage_class is None:
         return None

@@ -37,8 +37,9 @@ def turn_of(cluster: Cluster, claim: Object) -> Turn:
         return Turn(YOU, f"it goes when the pods that use it are gone ({', '.join(pods) or 'none is left'})", PLAIN)
     if phase == "Lost":
         return Turn(YOU, "its volume is gone, and the data with it: restore a backup into a new claim", BAD)
-    if waits := (claim.get("status") or {}).get("modifyVolumeStatus"):
-        return Turn(YOU, f'there is no VolumeAttributesClass "{waits.get("targetVolumeAttributesClassName")}"', BAD)
+    awaited = ((claim.get("status") or {}).get("modifyVolumeStatus") or {}).get("targetVolumeAttributesClassName")
+    if awaited and awaited == claim["spec"].get("volumeAttributesClassName"):
+        return Turn(YOU, f'there is no VolumeAttributesClass "{awaited}"', BAD)
     if phase == "Bound":
         return _growing(cluster, claim) if wants_more(claim) else Turn(NOBODY, "nothing is left to do", GOOD)
     return _waiting(cluster, claim)
