@@ -83,6 +83,9 @@ def given_managers(call: Call, obj: Object) -> Managers | None:
 def creation(call: Call, obj: Object) -> FieldOwnership:
     """The ownership of a creation; *obj* as it is before admission."""
     writer, now, without = writer_of(call), call.server.engine.now, ignored(call.resource, "")
+    # Two in five writes of components are events, to which admission adds nothing.
+    if call.resource.group_resource == "events" and call.request.content_type == PROTOBUF:
+        return FieldOwnership.created_as_is(writer, now, obj, without)
     given = given_managers(call, obj)
     # Kept as a recipe (who wrote which object) and not as sets of fields: most objects are never asked for their
     # managers.

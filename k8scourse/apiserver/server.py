@@ -77,7 +77,7 @@ class APIServer(ServerState):
         if remarks.record is not None:
             remarks.record.end(code, body, remarks.annotations)
         # The same warning once, though several steps may give it (as clients see it too).
-        return Response(code, body, tuple(dict.fromkeys(remarks.warnings)), remarks.user)
+        return Response(code, body, tuple(dict.fromkeys(remarks.warnings)) if remarks.warnings else (), remarks.user)
 
     def _serve(self, request: Request, remarks: Remarks) -> tuple[int, Any]:
         info = request.info
@@ -93,7 +93,7 @@ class APIServer(ServerState):
         if not info.is_resource_request:
             # After authorization, since discovery is bound to a role as well.
             return 200, discover(request.path, request.accept, self)
-        if info.group_version in self.aggregated:
+        if self.aggregated and info.group_version in self.aggregated:
             return 200, self.engine.components[self.aggregated[info.group_version]].serve(info)
         try:
             resource = self.registry.resource(info.group_version, info.resource)

@@ -107,6 +107,9 @@ class Storage:
     def list(self, group_resource: str, namespace: str = "") -> list[Object]:
         """The objects of one namespace, or of all, in the order of their keys."""
         prefix = key_prefix(group_resource)
+        # Each write asks for policies, quotas and limits, of which most clusters have none.
+        if not self.store.may_have(prefix):
+            return []
         if namespace:
             prefix += f"{namespace}/"
         return [record.value for _, record in self.store.range(prefix)]

@@ -7,10 +7,12 @@ ApiError that a person would get.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from k8scourse.apiserver.request import (
     APPLY_PATCH,
+    JSON,
     JSON_PATCH,
     MERGE_PATCH,
     PROTOBUF,
@@ -53,6 +55,13 @@ def _parts(resource: str) -> tuple[str, str, str]:
     return plural, group, version
 
 
+@lru_cache(maxsize=4096)  # an object is written several times in a row, and all new ones go to their collection
+def _path(resource: str, namespace: str, name: str, subresource: str) -> str:
+    """Subresources have their object's path with one more part: binding and eviction are no kinds to be listed."""
+    plural, group, version = _parts(resource)
+    return resource_path(group, version, plural, namespace, name, subresource)
+
+
 class Client:
     """Sends requests as one user; every method raises ApiError when the API server refuses.
 
@@ -89,14 +98,8 @@ class Client:
     ) -> Any:
         # The one road for all verbs: the request that goes out here has the same form as one that came over
         # HTTP.
-        plural, group, version = _parts(resource)
-        # Subresources go to the same path with one more part: binding and eviction are no kinds that could be listed.
-        path = resource_path(group, version, plural, namespace, name, subresource)
-        request = Request(
-            method, path, body=body, content_type=content_type, fresh=fresh, user=self.user, groups=self.groups
-        )
-        if query is not None:
-            request.query = query
+        path = _path(resource, namespace, name, subresource)
+        request = Request(method, path, query or {}, body, content_type, fresh, JSON, self.user, self.groups, {})
         response = self._handler(request)
         # The body of a refusal is a Status object; ApiError keeps it whole, with causes and retryAfterSeconds.
         if response.code >= 400:

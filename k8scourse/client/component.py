@@ -90,7 +90,8 @@ class Component:
         """The same component, with the same state, in another context."""
         # `__init__` must not change the cluster, since forks run it as well; that is what `start` is for.
         twin = type(self)(context)
-        twin.recorder = self.recorder.fork(twin.client, twin.engine)
+        if self.recorder.has_told:  # most have never said anything, and a new recorder is as good
+            twin.recorder = self.recorder.fork(twin.client, twin.engine)
         twin.copy_state(self)
         return twin
 

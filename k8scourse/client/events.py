@@ -47,13 +47,14 @@ def event_name(engine: Engine, metadata: Object) -> str:
 class EventRecorder:
     """Writes events of one component; the same event again only raises its count."""
 
-    __slots__ = ("_client", "_correlator", "_engine", "_seen", "component", "host")
+    __slots__ = ("_client", "_correlator", "_engine", "_seen", "component", "has_told", "host")
 
     def __init__(self, client: Client, engine: Engine, component: str, host: str = "") -> None:
         self._client = client
         self._engine = engine
         self.component = component
         self.host = host
+        self.has_told = False
         self._seen: dict[_EventKey, tuple[str, int]] = {}
         self._correlator = EventCorrelator()
 
@@ -65,6 +66,7 @@ class EventRecorder:
         *field_path* names a part of it, as in spec.containers{app}; *host* the node that reports it.
         """
         metadata = obj["metadata"]
+        self.has_told = True
         host = self.host if host is None else host
         # Events about cluster-scoped objects, such as nodes, live in the namespace default.
         namespace = metadata.get("namespace") or "default"
@@ -158,6 +160,7 @@ class EventRecorder:
     def fork(self, client: Client, engine: Engine) -> Self:
         """The same recorder in another cluster."""
         twin = type(self)(client, engine, self.component, self.host)
+        twin.has_told = self.has_told
         twin._seen = self._seen.copy()
         twin._correlator = self._correlator.fork()
         return twin

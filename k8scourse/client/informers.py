@@ -132,7 +132,8 @@ class Informers:
             self._index_node(key, old, new)
             if old is None or new is None:
                 self._index_claims(key, obj, is_there=new is not None)
-        self._index_controller(resource, key, old, new)
+        if resource in _ADOPTABLE or "ownerReferences" in metadata or (old and "ownerReferences" in old["metadata"]):
+            self._index_controller(resource, key, old, new)
         for handler in self._handlers.get(resource, ()):
             handler(old, new)
         for handler in self._handlers.get("*", ()):

@@ -6,6 +6,7 @@ Source: kubernetes staging/src/k8s.io/endpointslice/{utils.go,util/controller_ut
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from k8scourse.component_helpers.pod_requests import is_sidecar
@@ -106,6 +107,7 @@ def _subset_port_hash(port: Mapping[str, Any]) -> int:
     )
 
 
+@lru_cache(maxsize=1024)  # each change of a Service hashes all of its addresses again
 def _fnv128a(text: str) -> int:
     """FNV-1a of 128 bits over the text that Go's spew prints (deepHashObjectToString)."""
     value = _OFFSET

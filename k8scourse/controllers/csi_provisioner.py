@@ -125,12 +125,11 @@ class CSIProvisioner(CSISidecar):
 
     def _segment(self, claim: Object, storage_class: Object, node: str | None) -> dict[str, str] | None:
         """The place for a volume: that of the chosen node, else one that follows from the claim's name."""
-        storage = StorageObjects(self.informers.list(CSI_NODES))
         if node is not None:
             found = self.informers.get("nodes", node)
             driver = driver_of(storage_class)
-            return segment_of(found, storage.csi_node(node), driver) if found is not None else None
-        places = segments(storage_class, self.informers.list("nodes"), storage)
+            return segment_of(found, self.informers.get(CSI_NODES, node), driver) if found is not None else None
+        places = segments(storage_class, self.informers.list("nodes"), StorageObjects(self.informers.list(CSI_NODES)))
         # Spread over the places as chance would do it, and the same in each run.
         number = int(sha256("/".join(key_of(claim)).encode()).hexdigest(), 16)
         return places[number % len(places)] if places else None

@@ -77,7 +77,7 @@ class DisruptionController(Controller):
         if pod is None:
             return
         namespace, name = pod["metadata"]["namespace"], pod["metadata"]["name"]
-        budgets = self._budgets_of(pod)
+        budgets = self._budgets_of(pod) if self.informers.has(BUDGETS) else ()
         if budgets:
             # Late: many pods change when a node goes, and the budget is counted once.
             self.enqueue_late((namespace, budgets[0]["metadata"]["name"]))

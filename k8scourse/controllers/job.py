@@ -67,6 +67,9 @@ class JobController(OwningController):
 
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a pod's Job looks at it; one without a Job loses its finalizer or is adopted."""
+        # Without Jobs, only a finalizer that one has left behind matters.
+        if not self.informers.has(self.resource) and (new is None or not has_finalizer(new)):
+            return
         job = self.wake_controllers(old, new)
         if new is None:
             return

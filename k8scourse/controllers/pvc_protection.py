@@ -32,10 +32,11 @@ class PersistentVolumeClaimProtectionController(Controller):
 
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a pod that is gone or done no longer holds its claims."""
-        for pod in (old, new):
-            for name in claim_names(pod) if pod is not None else ():
-                claim = self.informers.get(CLAIMS, name, pod["metadata"]["namespace"]) if pod is not None else None
-                self.claim_changed(None, claim)
+        # Either version will do: the volumes of a pod never change.
+        pod = new or old
+        if pod is not None and self.informers.has(CLAIMS):
+            for name in claim_names(pod):
+                self.claim_changed(None, self.informers.get(CLAIMS, name, pod["metadata"]["namespace"]))
 
     def sync(self, key: Key) -> None:
         """Take the finalizer off a claim that is being deleted and unused; give it to one that lacks it."""

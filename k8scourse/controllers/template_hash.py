@@ -6,6 +6,9 @@ Sources: pkg/controller/controller_utils.go (ComputeHash), pkg/controller/histor
 
 from __future__ import annotations
 
+import json
+from functools import lru_cache
+
 from k8scourse.client.informers import Object
 from k8scourse.controllers.pod_template_dump import dump_pod_template
 from k8scourse.machinery.go_format import go_json
@@ -23,7 +26,12 @@ _PRIME = 16777619
 
 def template_hash(template: Object, collisions: int | None = None) -> str:
     """The hash of a Deployment's or DaemonSet's *template*; *collisions* counts the hashes that were taken."""
-    data = dump_pod_template(template).encode()
+    return _hash_of(json.dumps(template), collisions)
+
+
+@lru_cache(maxsize=256)  # byte by byte over kilobytes of text; forks and a class's answers roll out the same templates
+def _hash_of(template: str, collisions: int | None) -> str:
+    data = dump_pod_template(json.loads(template)).encode()
     if collisions is not None:
         # PutUint32 fills the first four of eight bytes, and all eight are hashed.
         data += collisions.to_bytes(4, "little") + b"\0\0\0\0"
@@ -53,9 +61,7 @@ def equal_templates(left: Object, right: Object) -> bool:
 
     What is empty counts as absent.
     """
-    left, right = _without_hash(left), _without_hash(right)
-    # The quick comparison first: most templates are equal to the letter.
-    return left == right or _compact(left) == _compact(right)
+    return _alike(_without_hash(left), _without_hash(right))
 
 
 def _without_hash(template: Object) -> Object:
@@ -67,10 +73,16 @@ def _without_hash(template: Object) -> Object:
     return {**template, "metadata": {**metadata, "labels": labels}}
 
 
-def _compact(value: object) -> object:
-    if isinstance(value, dict):
-        compacted = {name: _compact(item) for name, item in value.items()}
-        return {name: item for name, item in compacted.items() if item not in (None, {}, [])}
-    if isinstance(value, list):
-        return [_compact(item) for item in value]
-    return value
+def _alike(left: object, right: object) -> bool:
+    """Equal, where empty counts as absent; only parts that differ to the letter are looked into."""
+    if left == right:
+        return True
+    if isinstance(left, dict | None) and isinstance(right, dict | None):
+        left, right = left or {}, right or {}
+        return all(
+            _alike(left.get(name), right.get(name)) for name in left | right if left.get(name) != right.get(name)
+        )
+    if isinstance(left, list | None) and isinstance(right, list | None):
+        left, right = left or [], right or []
+        return len(left) == len(right) and all(map(_alike, left, right))
+    return False

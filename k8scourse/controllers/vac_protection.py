@@ -34,6 +34,8 @@ class VolumeAttributesClassProtectionController(Controller):
 
     def user_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a claim or volume that is gone or changed may have been the last of its class."""
+        if not self.informers.has(ATTRIBUTES_CLASSES):
+            return
         # Only classes that it does not name any more.
         for name in _classes_of(old) - _classes_of(new):
             self.class_changed(None, self.informers.get(ATTRIBUTES_CLASSES, name))

@@ -27,7 +27,7 @@ from k8scourse.scenario.findings import Reviewed, Wanted
 from k8scourse.scenario.model import Located, only_item
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.words import NotSimulated
-from k8scourse.simulation.engine import StepBudgetExceeded
+from k8scourse.simulation.engine import StepBudgetExceeded, collector_at_rest
 
 REMEMBERED = 1024
 """How many judgements are kept; each has some kilobytes."""
@@ -78,7 +78,9 @@ def judge(
 
     *phases* are the moments of the loops that the first load may meet. Raises ExerciseBroken.
     """
-    return _Judging(exercise, seed, budget, meaning, to_the_end, phases).judgement()
+    # Forks that are looked at only when they are garbage go at once; earlier, they would be walked again and again.
+    with collector_at_rest():
+        return _Judging(exercise, seed, budget, meaning, to_the_end, phases).judgement()
 
 
 LUCK = "While KEDA and the autoscaler looked at other moments, it went well. That was luck."

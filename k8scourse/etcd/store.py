@@ -87,7 +87,7 @@ class Store:
     The revision starts at 1, as in an empty etcd. *history* is how many changes are kept at least.
     """
 
-    __slots__ = ("_added", "_log", "_records", "_sorted", "compacted", "left_out", "revision")
+    __slots__ = ("_added", "_log", "_records", "_sorted", "_unused", "compacted", "left_out", "revision")
 
     def __init__(self, *, history: int = 200_000) -> None:
         # An empty etcd answers with revision 1, and the first write gets 2. Clients rely on it: resourceVersion 0 means
@@ -101,6 +101,8 @@ class Store:
         self._log: SharedLog[Change] = SharedLog(first=2, limit=history)
         self._sorted: list[str] = []  # never changed in place: forks share it
         self._added: list[str] = []  # in order, too
+        self._unused: tuple[str, ...] = ()
+        """Prefixes that were asked for and that no key has."""
 
     def __len__(self) -> int:
         return len(self._records)
@@ -108,6 +110,17 @@ class Store:
     def get(self, key: str) -> KeyValue | None:
         """What *key* holds, or None."""
         return self._records.get(key)
+
+    def may_have(self, prefix: str) -> bool:
+        """False if surely no key starts with *prefix*. The answer is remembered: for a few prefixes, asked often."""
+        if prefix in self._unused:
+            return False
+        for keys in (self._sorted, self._added):
+            index = bisect_left(keys, prefix)
+            if index < len(keys) and keys[index].startswith(prefix):
+                return True
+        self._unused += (prefix,)
+        return False
 
     def range(self, prefix: str) -> Iterator[tuple[str, KeyValue]]:
         """The (key, record) pairs whose key starts with *prefix*, in lexical order."""
@@ -129,6 +142,8 @@ class Store:
 
     def _add_key(self, key: str) -> None:
         """Note a key that had no record: most keys lie in a long list that forks share, the newest in a short one."""
+        if key.startswith(self._unused):
+            self._unused = ()
         index = bisect_left(self._sorted, key)
         if index < len(self._sorted) and self._sorted[index] == key:
             return  # it was deleted since the long list was made

@@ -67,6 +67,8 @@ class ResourceInfo:
     """The name in messages and RBAC tables: 'pods', 'deployments.apps'."""
     group_kind: str = field(init=False, repr=False, compare=False)
     """The name in validation messages: 'Pod', 'Deployment.apps'."""
+    names: tuple[str, ...] = field(init=False, repr=False, compare=False)
+    """Every lower-case word that kubectl accepts for it, plural first."""
 
     def __post_init__(self) -> None:
         """Work out the combined names."""
@@ -75,13 +77,9 @@ class ResourceInfo:
             ("group_version", f"{group}/{self.version}" if group else self.version),
             ("group_resource", f"{self.plural}.{group}" if group else self.plural),
             ("group_kind", f"{self.kind}.{group}" if group else self.kind),
+            ("names", tuple(dict.fromkeys((self.plural, self.singular or self.kind.lower(), *self.short_names)))),
         ):
             object.__setattr__(self, name, value)  # frozen for everybody else
-
-    @property
-    def names(self) -> tuple[str, ...]:
-        """Every lower-case word that kubectl accepts for it, plural first."""
-        return tuple(dict.fromkeys((self.plural, self.singular or self.kind.lower(), *self.short_names)))
 
 
 _GA, _BETA, _ALPHA = 2, 1, 0

@@ -11,7 +11,7 @@ from k8scourse.component_helpers.annotations import ReadListener, nobody_listens
 from k8scourse.kinds.schemas import Schemas
 from k8scourse.kubectl import command_table, help_texts
 from k8scourse.kubectl.api import Api, Handler
-from k8scourse.kubectl.command_line import HelpRequested, Parser, find_command, flag_table, split, suggestions
+from k8scourse.kubectl.command_line import HelpRequested, Parser, find_command, split, suggestions
 from k8scourse.kubectl.discovery import Discovery
 from k8scourse.kubectl.errors import (
     ExitSilently,
@@ -132,7 +132,7 @@ class Kubectl:
         if words and words[0] == "kubectl":
             words = words[1:]
         # Flags may stand before the command: `kubectl -n web get pods`.
-        name, rest = find_command(words, flag_table(command_table.GLOBAL_FLAGS))
+        name, rest = find_command(words, command_table.flags_of(""))
         if name is None:
             return self._without_command(rest, terminal)
         if name == "help":

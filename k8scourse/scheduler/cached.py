@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from heapq import heappop, heappush
 
 from k8scourse.scheduler.cycle import (
@@ -23,7 +23,7 @@ from k8scourse.scheduler.cycle import (
     refused,
     run_pre_filter,
 )
-from k8scourse.scheduler.framework import CycleState, Group, Reads, Status
+from k8scourse.scheduler.framework import SKIP, CycleState, Group, Reads, Status
 from k8scourse.scheduler.node_info import NodeInfo
 from k8scourse.scheduler.plugins.pod_topology_spread import soft_constraints
 from k8scourse.scheduler.pod_info import PodInfo, PodTraits
@@ -294,17 +294,30 @@ class Evaluator:
     def evaluate(self, pod: PodInfo) -> ScheduleResult:
         """The outcome that cycle.evaluate gives; statuses and scores of single nodes may be left out of it."""
         snapshot = self.snapshot
-        # Such pods concern a few nodes only, or claims and disks that are theirs alone: similar pods share their view,
-        # not their volumes.
-        is_narrow = pod.node_name or pod.traits.only_nodes is not None or pod.volumes is not NO_VOLUMES
+        # Such pods concern a few nodes only.
+        is_narrow = pod.node_name or pod.traits.only_nodes is not None
         if not snapshot.nodes or is_narrow or self._meets_nominated(pod):
             return evaluate(pod, snapshot, self.profile)
+        if pod.volumes is not NO_VOLUMES:
+            # Similar pods share their view, not their volumes: it serves where these make no difference.
+            if not self._volumes_fit_everywhere(pod):
+                return evaluate(pod, snapshot, self.profile)
+            pod = replace(pod, volumes=NO_VOLUMES)
         view = self._view(pod)
         # A pod for which victims have left goes to that node without a look at the others (evaluateNominatedNode).
         nominated = snapshot.nodes.get(pod.nominated_node)
         if nominated is not None and filter_with_nominated(view.state, pod, nominated) is None:
             return ScheduleResult(pod.key, nominated.name, len(snapshot.nodes), 1)
         return view.decide(pod)
+
+    def _volumes_fit_everywhere(self, pod: PodInfo) -> bool:
+        state = CycleState(self.snapshot)
+        for plugin in self.profile.filters:
+            if not plugin.reads_volumes or (result := plugin.pre_filter(state, pod)) == SKIP:
+                continue
+            if result is not None or any(plugin.filter(state, pod, node) for node in self.snapshot.nodes.values()):
+                return False
+        return True
 
     def _meets_nominated(self, pod: PodInfo) -> bool:
         # Nominated pods of the same or higher priority count as if they ran; groups of equal nodes know nothing of

@@ -123,6 +123,8 @@ class Plugin:
 
     name: ClassVar[str]
     reads: ClassVar[Reads] = Reads.NODE
+    reads_volumes: ClassVar[bool] = False
+    """Whether it looks at the pod's claims and disks, which similar pods do not share; it skips pods without any."""
     filters: ClassVar[bool] = False
     scores: ClassVar[bool] = False
     normalizes: ClassVar[bool] = False

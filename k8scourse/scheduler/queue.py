@@ -5,12 +5,13 @@ Plain data without a clock: every method takes the time (ns). Source: kubernetes
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum
+from functools import lru_cache
 from heapq import heapify, heappop, heappush
 
-from k8scourse.scheduler.framework import Event, HintContext, Interest
+from k8scourse.scheduler.framework import Event, HintContext, Interest, Plugin
 from k8scourse.scheduler.plugins.priority_sort import PrioritySort
 from k8scourse.scheduler.pod_info import Key, PodInfo
 from k8scourse.scheduler.profile import DEFAULT_PROFILE, Profile
@@ -96,17 +97,23 @@ _LateOrder = tuple[int, int, int, int, Key]
 """When the backoff ends, and then as Order."""
 
 
+@lru_cache(maxsize=8)  # each fork makes a queue
+def _interests(plugins: tuple[Plugin, ...]) -> Mapping[Event, list[tuple[str, Interest]]]:
+    """What plugins wait for, by event: an event concerns few plugins, and each of them few pods."""
+    found: dict[Event, list[tuple[str, Interest]]] = {}
+    for plugin in plugins:
+        for item in plugin.interests:
+            for action in item.actions:
+                found.setdefault(Event(item.resource, action), []).append((plugin.name, item))
+    return found
+
+
 class SchedulingQueue:
     """Active pods by priority and age; the others wait for time or for events."""
 
     def __init__(self, profile: Profile = DEFAULT_PROFILE) -> None:
         self._profile = profile
-        # By event: an event concerns few plugins, and each of them few pods.
-        self._interests: dict[Event, list[tuple[str, Interest]]] = {}
-        for plugin in profile.plugins:
-            for item in plugin.interests:
-                for action in item.actions:
-                    self._interests.setdefault(Event(item.resource, action), []).append((plugin.name, item))
+        self._interests = _interests(profile.plugins)
         self._pods: dict[Key, QueuedPod] = {}
         self._active: list[Order] = []
         self._backoff: list[_LateOrder] = []

@@ -196,8 +196,9 @@ class Scheduler(Component):
         # Pods of other schedulers are none of our business until they are bound: then they take room.
         if new["spec"].get("schedulerName", DEFAULT_SCHEDULER) != DEFAULT_SCHEDULER:
             return
-        waiting = self.queue.get((new["metadata"]["namespace"], new["metadata"]["name"]))
-        info = pod_info(new, waiting.info if waiting else None)
+        key = (new["metadata"]["namespace"], new["metadata"]["name"])
+        waiting = self.queue.get(key)
+        info = pod_info(new, waiting.info if waiting else self.snapshot.pod(key))
         # Not in the queue, not assumed on a node: it is new to the scheduler, for instance because another scheduler's
         # name was on it before.
         if old is None or (waiting is None and self.snapshot.pod(info.key) is None and not info.terminating):

@@ -14,7 +14,7 @@ from k8scourse.machinery.objects import Object, key_of
 from k8scourse.machinery.well_known import BIND_COMPLETED_ANNOTATION
 from k8scourse.storage.matching import Claimed, capacity, claimed, first_obstacle, offer_of, requested, wish_of
 from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.topology import allows, has_room, reaches
+from k8scourse.storage.topology import allows, has_room, reaches, reports_room
 from k8scourse.storage.well_known import NO_PROVISIONER, SELECTED_NODE
 
 
@@ -73,6 +73,18 @@ def sort_claims(claims: Iterable[Object], storage: StorageObjects) -> PodClaims:
         else:
             immediate.append(claim)
     return PodClaims(tuple(bound), tuple(delayed), tuple(immediate))
+
+
+def fit_anywhere(claims: PodClaims, storage: StorageObjects) -> bool:
+    """Whether `place` finds no conflict on any node: nothing is tied to a place yet, and all can be made everywhere."""
+    for claim in claims.delayed:
+        storage_class = storage.storage_class(class_of(claim))
+        if storage_class is None or SELECTED_NODE in (claim["metadata"].get("annotations") or ()):
+            return False
+        is_limited = storage_class.get("allowedTopologies") or reports_room(storage_class, storage)
+        if is_limited or storage_class["provisioner"] == NO_PROVISIONER:
+            return False
+    return not claims.bound
 
 
 def place(claims: PodClaims, node: Object, storage: StorageObjects) -> Placement:

@@ -39,10 +39,15 @@ def _holds(term: Mapping[str, Any], labels: Labels) -> bool:
     return bool(expressions) and all(labels.get(one["key"]) in one["values"] for one in expressions)
 
 
+def reports_room(storage_class: Object, storage: StorageObjects) -> bool:
+    """Whether the driver of a class tells the scheduler how much room it has left (CSIDriver spec.storageCapacity)."""
+    driver = storage.driver(driver_of(storage_class))
+    return driver is not None and bool(driver["spec"].get("storageCapacity"))
+
+
 def has_room(claim: Object, storage_class: Object, labels: Labels, storage: StorageObjects) -> bool:
     """Whether the driver of a class has room for a claim near a node; drivers that do not report count as endless."""
-    driver = storage.driver(driver_of(storage_class))
-    if driver is None or not driver["spec"].get("storageCapacity"):
+    if not reports_room(storage_class, storage):
         return True
     size, name = requested(claim).value(), storage_class["metadata"]["name"]
     for capacity in storage.all("CSIStorageCapacity"):

@@ -42,6 +42,7 @@ class PodSecurity:
     """Refuses (enforce), warns of (warn) and takes down (audit) pods that violate the standards of their namespace."""
 
     name = "PodSecurity"
+    resources = ("namespaces", "pods", *_WITH_TEMPLATE)
 
     def validate(self, attributes: Attributes) -> None:
         """Raise ApiError 403 for a pod that violates the enforced standard, 422 for labels that can't be read."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from k8scourse.apiserver.authorization.authorizer import Verdict
 from k8scourse.apiserver.authorization.rules import Rule
 from k8scourse.apiserver.users import UserInfo
 from k8scourse.machinery.go_format import go_quote
@@ -96,6 +97,11 @@ class Policy:
         # A request that several bindings allow is explained by the first, and cluster-wide ones are asked first
         # (VisitRulesFor).
         self.bindings = (*cluster_role_bindings, *role_bindings)
+        self.answers: dict[tuple[str, tuple[str, ...], str, str, str, str], Verdict] = {}
+        """By user, groups, verb, API group, resource and subresource: what is allowed for every name and namespace.
+
+        Components ask the same all the time. It is kept here, because forks share their policy until a role changes.
+        """
         self._by_user: dict[str, list[tuple[int, int]]] = {}
         self._by_group: dict[str, list[tuple[int, int]]] = {}
         # Indexed by subject, because each request asks "what does this user have" and none asks "who has this".

@@ -15,9 +15,6 @@ from k8scourse.apiserver.request import RequestInfo
 from k8scourse.apiserver.storage import Storage
 from k8scourse.apiserver.users import UserInfo
 
-_Question = tuple[str, tuple[str, ...], str, str, str, str]
-"""User, groups, verb, API group, resource, subresource."""
-
 
 class Found(NamedTuple):
     """What allows a request."""
@@ -69,8 +66,6 @@ class RBACAuthorizer:
         """*policy* is that of the storage, where it is known already; else it is worked out when it is asked for."""
         self._storage = storage
         self._policy = policy
-        self._everywhere: dict[_Question, Verdict] = {}
-        """Answers that hold for every name and namespace: the cluster's components ask the same all the time."""
         storage.listeners.append(self)
 
     @property
@@ -85,18 +80,18 @@ class RBACAuthorizer:
         # Roles change rarely and are asked all the time; starting anew is simpler than following each change.
         if group_resource.endswith(GROUP):
             self._policy = None
-            self._everywhere.clear()
 
     def authorize(self, user: UserInfo, info: RequestInfo) -> Verdict:
         """Whether a rule allows the request, and through which binding."""
         # Neither namespace nor name: that is what makes the answer reusable.
         question = (user.name, user.groups, info.verb, info.group, info.resource, info.subresource)
-        known = self._everywhere.get(question) if info.is_resource_request else None
+        everywhere = self.policy.answers
+        known = everywhere.get(question) if info.is_resource_request else None
         if known is not None:
             return known
         found = find_grant(self.policy, user, info)
         if found is None:
             return refuse(self.policy, user, info)
         if found.for_every_name and info.is_resource_request:
-            self._everywhere[question] = allow(found)
+            everywhere[question] = allow(found)
         return allow(found)

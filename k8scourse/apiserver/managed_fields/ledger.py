@@ -21,8 +21,11 @@ from k8scourse.apiserver.managed_fields.walking import Comparison, compare
 from k8scourse.kinds.shapes import Shape
 from k8scourse.machinery.objects import Object
 
-MAX_CHAIN = 12
-"""A compromise: each record in a chain keeps one old version of the object alive."""
+MAX_CHAIN = 64
+"""A compromise: each record in a chain keeps one old version of the object alive, as the history does anyway.
+
+A rollout writes its Deployment some twenty times, and should not pay for managers that nobody reads.
+"""
 
 
 class Kind:
@@ -73,6 +76,11 @@ class FieldOwnership:
         return cls(writer, time, ignored, after=skeleton_of(obj))
 
     @classmethod
+    def created_as_is(cls, writer: Writer, time: int, obj: Object, ignored: FieldSet) -> FieldOwnership:
+        """The record of a creation whose *obj* gets nothing more than the metadata that nobody manages."""
+        return cls(writer, time, ignored, after=obj)
+
+    @classmethod
     def known(cls, managers: Managers) -> FieldOwnership:
         """The record of a write that worked the managers out."""
         return cls(None, 0, EMPTY, managers=managers)
@@ -107,7 +115,7 @@ class FieldOwnership:
         if self._writer is None:
             return managers
         if self._before is None:
-            change = _creation(kind, self._after)
+            change = _creation(kind, skeleton_of(self._after) if isinstance(self._after, dict) else self._after)
         elif not managers:
             # The kind was served without bookkeeping, or a writer has reset it: an update does not bring it back.
             return managers  # managers of objects without any are not tracked (skipnonapplied.go)

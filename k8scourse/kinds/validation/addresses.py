@@ -6,6 +6,7 @@ Source: kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/ip.go (ga
 import ipaddress
 import re
 from collections.abc import Collection, Sequence
+from functools import lru_cache
 
 from k8scourse.kinds.validation.support import Errors
 from k8scourse.machinery.field import invalid
@@ -139,6 +140,7 @@ def is_dual_stack(values: Sequence[str]) -> bool:
     return len({":" in value for value in values}) == 2
 
 
+@lru_cache(maxsize=1024)  # each status of a pod and each list of endpoints repeats them
 def _address(value: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
     if "%" in value:  # a zone, which Go's parser does not take
         return None

@@ -4,10 +4,11 @@ Source: kubernetes staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/v
 """
 
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Any
 
 from k8scourse.kinds.validation.support import Errors, check
-from k8scourse.machinery.field import forbidden, invalid, required
+from k8scourse.machinery.field import FieldError, forbidden, invalid, required
 from k8scourse.machinery.labels import Selector, SelectorError, selector_from
 from k8scourse.machinery.names import is_label_value, is_qualified_name
 
@@ -18,9 +19,16 @@ UNKNOWN_OPERATOR = "not a valid selector operator"
 
 def check_labels(errors: Errors, labels: Mapping[str, str], path: str) -> None:
     """Check keys and values of labels (or of a nodeSelector); all faults are reported on the map itself."""
-    for key, value in labels.items():
+    errors += _faults_of_labels(tuple(labels.items()), path)
+
+
+@lru_cache(maxsize=256)  # pods of one template have the same labels, and each write checks them
+def _faults_of_labels(labels: tuple[tuple[str, str], ...], path: str) -> tuple[FieldError, ...]:
+    errors: Errors = []
+    for key, value in labels:
         check(errors, path, key, is_qualified_name)
         check(errors, path, value, is_label_value)
+    return tuple(errors)
 
 
 def check_label_selector(errors: Errors, selector: Mapping[str, Any] | None, path: str) -> None:

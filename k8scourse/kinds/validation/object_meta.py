@@ -5,6 +5,7 @@ about finalizers: pkg/apis/core/validation/validation.go ValidateObjectMeta, Val
 """
 
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Any
 
 from k8scourse.kinds.registry import ResourceInfo
@@ -80,6 +81,9 @@ def check_metadata_update(
 ) -> list[FieldError]:
     """Return the faults of changing metadata *old* (stored) to *new*."""
     errors: Errors = []
+    # What is stored has passed these rules, and a new status leaves it as it is.
+    if new == old and new.get("resourceVersion"):
+        return errors
     # Whoever deletes it would wait for a finalizer that came after the decision.
     if old.get("deletionTimestamp"):
         _check_no_finalizer_added(errors, new.get("finalizers") or (), old.get("finalizers") or (), path)
@@ -101,14 +105,15 @@ def check_metadata_update(
 
 def check_annotations(errors: Errors, annotations: Mapping[str, str], path: str) -> None:
     """Check the keys (in any case) and the total size of annotations."""
-    size = 0
-    for key, value in annotations.items():
-        # Case doesn't matter, as for annotations in general.
-        for message in is_qualified_name(key.lower()):
-            errors.append(invalid(path, key, message))
-        size += len(key.encode()) + len(value.encode())
-    if size > ANNOTATIONS_LIMIT:
+    errors += _faults_of_keys(tuple(annotations), path)
+    if len("".join((*annotations, *annotations.values())).encode()) > ANNOTATIONS_LIMIT:
         errors.append(too_long(path, "", ANNOTATIONS_LIMIT))
+
+
+@lru_cache(maxsize=256)  # controllers write the same few keys on all of their objects
+def _faults_of_keys(keys: tuple[str, ...], path: str) -> tuple[FieldError, ...]:
+    # Case doesn't matter, as for annotations in general.
+    return tuple(invalid(path, key, message) for key in keys for message in is_qualified_name(key.lower()))
 
 
 def check_finalizers(errors: Errors, finalizers: Sequence[str], path: str) -> None:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Collection
+from functools import lru_cache
 from typing import Any
 
 from k8scourse.machinery.field import FieldError, invalid, not_supported, required
@@ -19,8 +20,13 @@ _HTTP_PATH = re.compile(r"[A-Za-z0-9/\-._~%!$&'()*+,;=:]+")
 
 def check(errors: Errors, path: str, value: str, rule: Rule) -> None:
     """Report each fault that *rule* (of machinery.names) finds in *value*."""
-    for message in rule(value):
+    for message in _faults(rule, value):
         errors.append(invalid(path, value, message))
+
+
+@lru_cache(maxsize=1024)  # an object's name and namespace are checked several times in each of its writes
+def _faults(rule: Rule, value: str) -> tuple[str, ...]:
+    return tuple(rule(value))
 
 
 def check_nonnegative(errors: Errors, path: str, value: int | None) -> None:

@@ -104,6 +104,7 @@ class NodeVolumeLimits(Plugin):
     name = "NodeVolumeLimits"
     reads = Reads.PODS
     filters = True
+    reads_volumes = True
     interests = (
         interest("CSINode", "Add"),
         interest("CSINode", "Update", hint=_takes_more),

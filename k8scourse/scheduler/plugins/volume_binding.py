@@ -19,7 +19,7 @@ from k8scourse.scheduler.framework import (
 from k8scourse.scheduler.node_info import NodeInfo
 from k8scourse.scheduler.pod_info import PodInfo
 from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.placement import Conflict, Placement, place, sort_claims
+from k8scourse.storage.placement import Conflict, Placement, fit_anywhere, place, sort_claims
 
 _TEXTS: Mapping[Conflict, str] = {
     Conflict.UNREACHABLE: messages.VOLUME_NODE_AFFINITY,
@@ -82,6 +82,7 @@ class VolumeBinding(Plugin):
 
     name = "VolumeBinding"
     filters = True
+    reads_volumes = True
     interests = (
         interest("StorageClass", "Add", "Update", hint=_allows_other_places),
         interest("PersistentVolumeClaim", "Add", "Update", hint=_is_of_the_pod),
@@ -107,11 +108,13 @@ class VolumeBinding(Plugin):
         if claims.immediate:
             return _UNBOUND
         # Claims with WaitForFirstConsumer: which volume is right depends on the node.
-        state.data[self.name] = claims
+        state.data[self.name] = None if fit_anywhere(claims, storage) else claims
         return None
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Refuse a node from which a bound volume cannot be reached, or for which none can be found or made."""
+        if state.data[self.name] is None:
+            return None
         # Several conflicts can be named at once, other than in most plugins.
         conflicts = place(state.data[self.name], node.node, state.snapshot.storage).conflicts
         return _refusal(*(_TEXTS[conflict] for conflict in conflicts)) if conflicts else None

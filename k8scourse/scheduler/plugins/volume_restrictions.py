@@ -73,6 +73,7 @@ class VolumeRestrictions(Plugin):
     name = "VolumeRestrictions"
     reads = Reads.PODS
     filters = True
+    reads_volumes = True
     interests = (
         interest("Pod", "Delete", hint=_frees_something),
         interest("Node", "Add"),

@@ -48,6 +48,7 @@ class VolumeZone(Plugin):
 
     name = "VolumeZone"
     filters = True
+    reads_volumes = True
     interests = (
         interest("StorageClass", "Add"),
         interest("PersistentVolumeClaim", "Add", "Update", hint=_is_of_the_pod),
