@@ -30,8 +30,9 @@ from k8scourse.course.judgement import judge
 from k8scourse.course.proving import as_answers
 from k8scourse.course.roster import Learner, variant_for
 from k8scourse.grading.grader import Entry, Grader
-from k8scourse.grading.judging import Reply, Task, perform
+from k8scourse.grading.judging import perform
 from k8scourse.grading.submissions import Submission
+from k8scourse.grading.tasks import Reply, Task
 
 EXERCISES = 8
 LEARNERS = 20

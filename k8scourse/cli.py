@@ -7,6 +7,8 @@ that it went wrong, 2 that the command line itself has no meaning, 130 that it w
 from __future__ import annotations
 
 import argparse
+import atexit
+import gc
 import os
 import sys
 from collections.abc import Mapping, Sequence
@@ -51,6 +53,11 @@ COMMANDS: Mapping[str, Command] = {
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command line *arguments* (by default those of the process); gives the exit code."""
     words = list(sys.argv[1:] if arguments is None else arguments)
+    if arguments is None:
+        # The process is ours. Most of what it makes lives to its end (modules, grades), and the collector would walk
+        # through all of that again and again, and once more on the way out.
+        gc.set_threshold(100_000)
+        atexit.register(gc.freeze)
     try:
         return _run(words)
     except ModuleNotFoundError as error:

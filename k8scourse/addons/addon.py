@@ -9,11 +9,14 @@ from dataclasses import dataclass, field
 from functools import cache
 from importlib import import_module
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from k8scourse import addons
-from k8scourse.client.component import Component
 from k8scourse.machinery.objects import Object
 from k8scourse.machinery.yaml import read_documents
+
+if TYPE_CHECKING:
+    from k8scourse.client.component import Component
 
 MANIFESTS = (".json", ".yaml")
 """Endings of the files that are applied. JSON is read much faster: for large CustomResourceDefinitions."""

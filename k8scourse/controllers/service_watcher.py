@@ -43,8 +43,6 @@ class ServiceWatcher(Controller):
 
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: the Services that select or selected a pod that changed for them look again."""
-        if not self.informers.has(SERVICES):
-            return
         # Most updates of a pod change nothing for endpoints, and there are many of them.
         pod = new if new is not None else old
         if pod is None or (old is not None and new is not None and not _matters(old, new)):

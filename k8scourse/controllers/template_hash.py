@@ -79,9 +79,7 @@ def _alike(left: object, right: object) -> bool:
         return True
     if isinstance(left, dict | None) and isinstance(right, dict | None):
         left, right = left or {}, right or {}
-        return all(
-            _alike(left.get(name), right.get(name)) for name in left | right if left.get(name) != right.get(name)
-        )
+        return all(_alike(left.get(name), right.get(name)) for name in left | right)
     if isinstance(left, list | None) and isinstance(right, list | None):
         left, right = left or [], right or []
         return len(left) == len(right) and all(map(_alike, left, right))

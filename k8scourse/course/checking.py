@@ -13,19 +13,20 @@ from dataclasses import replace
 from k8scourse import __version__
 from k8scourse.course.answers import Unreadable
 from k8scourse.course.blame import wrong_type
-from k8scourse.course.exercise import Check, Exercise
+from k8scourse.course.exercise import DEFAULT_BUDGET, Check, Exercise
 from k8scourse.course.judgement import Failed, judge
+from k8scourse.course.memory import recall_or_judge
 from k8scourse.course.phases import PHASES, Phase, first_load
-from k8scourse.course.playing import DEFAULT_BUDGET, ExerciseBroken
+from k8scourse.course.playing import ExerciseBroken
 from k8scourse.course.reading import Reading, read_answer
-from k8scourse.course.result import CheckResult, Problem, Result, Verdict
+from k8scourse.course.result import CheckResult, Memory, Problem, Result, Verdict
 from k8scourse.course.variants import Variant
 from k8scourse.machinery.fieldpath import FieldPathError, parse_path
 from k8scourse.machinery.manifest_faults import faults_of, position_of
 from k8scourse.machinery.yaml import Document
 from k8scourse.scenario.answer import Answer
 
-__all__ = ["DEFAULT_BUDGET", "ExerciseBroken", "check_answer", "earns_all"]
+__all__ = ["ExerciseBroken", "check_answer", "earns_all"]
 
 LONGEST_QUOTE = 120
 """Characters of a line that feedback repeats."""
@@ -41,13 +42,14 @@ def check_answer(
     *,
     budget: int = DEFAULT_BUDGET,
     phases: Sequence[Phase] = PHASES,
+    memory: Memory | None = None,
 ) -> Result:
     """Judge *answers* (the text of each part; "" names the only one) and say what was right and what was not.
 
-    *budget* limits the simulated steps, *phases* are the moments of loops that a load may meet. Never raises for what
-    an answer holds; ExerciseBroken for the exercise.
+    *budget* limits the simulated steps, *phases* are the moments of loops that a load may meet; what *memory* knows
+    is not simulated again. Never raises for what an answer holds; ExerciseBroken for the exercise.
     """
-    return _Checking(exercise, variant, answers).result(budget, tuple(phases), to_the_end=True)
+    return _Checking(exercise, variant, answers).result(budget, tuple(phases), to_the_end=True, memory=memory)
 
 
 def earns_all(
@@ -75,14 +77,19 @@ class _Checking:
         self.task = exercise.task(variant)
         self.answers = answers
 
-    def result(self, budget: int, phases: tuple[Phase, ...], *, to_the_end: bool) -> Result:
+    def result(
+        self, budget: int, phases: tuple[Phase, ...], *, to_the_end: bool, memory: Memory | None = None
+    ) -> Result:
         try:
             reading = read_answer(self.exercise, self.task, self.answers)
         except Unreadable as error:
             return self._result(self._unjudged("waiting"), problem=error.problem)
         if len(reading.missing) == len(self.exercise.parts):
             return self._result(self._unjudged("unanswered"))
-        judgement = judge(self.exercise, self.variant.seed, budget, reading.meaning, to_the_end, phases)
+        if memory is not None:
+            judgement = recall_or_judge(memory, self.exercise, self.variant, budget, reading.meaning, phases)
+        else:
+            judgement = judge(self.exercise, self.variant.seed, budget, reading.meaning, to_the_end, phases)
         notes = [Problem("missing", "this part has no answer yet", part) for part in reading.missing]
         notes += [_placed(reading, failed) for failed in judgement.failed]
         checks = [

@@ -16,6 +16,9 @@ from k8scourse.scenario.model import Located, Path, ScenarioFile
 Kind = Literal["predict", "repair", "build", "explain"]
 AnswerKind = Literal["manifest", "kubectl", "commands", "choice", "dockerfile"]
 
+DEFAULT_BUDGET = 2_000
+"""Simulated steps, and writes, for one answer; the solutions of the course need less than 300 of either."""
+
 _JUDGED = ("points", "variables", "scenario", "checks")
 """The parts of exercise.yaml that decide about points; a change in one makes another version."""
 
@@ -144,11 +147,16 @@ class Exercise:
 
     def variant(self, seed: str) -> Variant:
         """The variant for *seed*; equal seeds give equal variants."""
-        return choose(self.raw.get("variables", {}), self.id, seed)
+        return _variant(self, seed)
 
     def task(self, variant: Variant) -> Task:
         """The exercise with the variant's values filled in. Raises UnknownVariable."""
         return _task(self, variant.seed)
+
+
+@lru_cache(maxsize=4096)  # grading asks several times for each answer of a class
+def _variant(exercise: Exercise, seed: str) -> Variant:
+    return choose(exercise.raw.get("variables", {}), exercise.id, seed)
 
 
 @lru_cache(maxsize=256)

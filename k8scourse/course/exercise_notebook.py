@@ -11,7 +11,6 @@ from typing import Any
 
 from k8scourse.course.answers import OPEN
 from k8scourse.course.exercise import Exercise, Part, Task
-from k8scourse.course.practice_cell import begun, practice_cell
 from k8scourse.course.variants import SELF_STUDY, Variant
 
 FORMAT = 1
@@ -92,13 +91,16 @@ def _cell(identity: str, kind: str, text: str) -> dict[str, Any]:
 
 
 def _cells(exercise: Exercise, variant: Variant) -> Iterator[tuple[str, str]]:
+    # It brings the simulator along, which those who only ask for `answer_cell` do without.
+    from k8scourse.course.practice_cell import begun, practice_cell
+
     task = exercise.task(variant)
     yield "markdown", _introduction(exercise, task)
     yield "markdown", _FIRST
     # %load_ext complains when it is run again; %reload_ext loads what is not loaded, and is silent.
     yield "code", f"%reload_ext k8scourse\n%exercise {exercise.id} {variant.seed}"
     if exercise.kind != "predict":
-        yield "markdown", f"{_PRACTICE} {_trying(exercise, task)}"
+        yield "markdown", f"{_PRACTICE} {_trying(exercise, task, is_begun=bool(begun(exercise, task)))}"
         yield "code", practice_cell(exercise, task)
     for part in exercise.parts:
         heading = f"## Your answer: {part.name}" if part.name else "## Your answer"
@@ -108,12 +110,12 @@ def _cells(exercise: Exercise, variant: Variant) -> Iterator[tuple[str, str]]:
     yield "code", f"%hint {exercise.id}"
 
 
-def _trying(exercise: Exercise, task: Task) -> str:
+def _trying(exercise: Exercise, task: Task, *, is_begun: bool) -> str:
     if task.world.get("raft"):
         return '`lab.do("campaign 1", "settle")` takes steps, `lab.back()` takes one back, `lab.help()` lists them.'
     if any(part.kind == "commands" for part in exercise.parts):
         return '`cluster.etcdctl("...")`, `cluster.etcdutl("...")` and `cluster.kubectl("...")` try a command.'
-    return _TRYING[bool(begun(exercise, task))]
+    return _TRYING[is_begun]
 
 
 def answer_cell(exercise: Exercise, task: Task, part: Part) -> str:

@@ -17,7 +17,7 @@ from k8scourse.course.checking import check_answer
 from k8scourse.course.exercise import Exercise
 from k8scourse.course.exercise_loader import SOLUTION, Solution, load_solution
 from k8scourse.course.proving import as_answers
-from k8scourse.course.result import CheckResult, Result
+from k8scourse.course.result import CheckResult, Memory, Result
 from k8scourse.course.variants import SELF_STUDY, Variant
 
 _GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])")
@@ -27,7 +27,9 @@ Failures = frozenset[tuple[str, str, str]]
 """Of each check that fails its id, what was expected and what was found. Bindings count without their names."""
 
 
-def misconceptions_of(exercise: Exercise, variant: Variant, result: Result, budget: int) -> tuple[str, ...]:
+def misconceptions_of(
+    exercise: Exercise, variant: Variant, result: Result, budget: int, memory: Memory | None = None
+) -> tuple[str, ...]:
     """The misconceptions that *result* shows, in the order of its checks; none where solution.yaml has no such answer.
 
     Questions are looked at one by one, all other checks together. What an option itself calls a misconception is left
@@ -36,7 +38,7 @@ def misconceptions_of(exercise: Exercise, variant: Variant, result: Result, budg
     solution = _solution(exercise)
     if solution is None or result.problem is not None:
         return ()
-    found = (_shown(exercise, variant, solution, group, budget) for group in _groups(exercise, variant, result))
+    found = (_shown(exercise, variant, solution, group, budget, memory) for group in _groups(exercise, variant, result))
     return tuple(filter(None, found))
 
 
@@ -81,25 +83,27 @@ def _values(value: Any, name: str = "") -> Iterator[tuple[str, str]]:
         yield name, str(value)
 
 
-def _shown(exercise: Exercise, variant: Variant, solution: Solution, failures: Failures, budget: int) -> str:
+def _shown(
+    exercise: Exercise, variant: Variant, solution: Solution, failures: Failures, budget: int, memory: Memory | None
+) -> str:
     """The misconception of the only known answer with these failures; "" where there is none or more than one."""
     caught_by = {name for name, _, _ in failures}
     candidates = [index for index, wrong in enumerate(solution.wrong) if set(wrong.caught_by) == caught_by]
     for seed in dict.fromkeys((SELF_STUDY, variant.seed)):
-        same = [index for index in candidates if _known(exercise, seed, index, budget) == failures]
+        same = [index for index in candidates if _known(exercise, seed, index, budget, memory) == failures]
         if same:
-            alone = len(same) == 1 and _known(exercise, seed, None, budget) != failures
+            alone = len(same) == 1 and _known(exercise, seed, None, budget, memory) != failures
             return solution.wrong[same[0]].misconception if alone else ""
     return ""
 
 
 @lru_cache(maxsize=1024)
-def _known(exercise: Exercise, seed: str, index: int | None, budget: int) -> Failures:
+def _known(exercise: Exercise, seed: str, index: int | None, budget: int, memory: Memory | None) -> Failures:
     """How a known wrong answer fails; None is the untouched answer cell."""
     variant, solution = exercise.variant(seed), _solution(exercise)
     if index is None or solution is None:
         answers = exercise.task(variant).starter
     else:
         answers = as_answers(exercise, solution.wrong[index].answer, variant)
-    result = check_answer(exercise, variant, answers, budget=budget)
+    result = check_answer(exercise, variant, answers, budget=budget, memory=memory)
     return _failures([check for check in result.checks if check.verdict == "wrong"], variant)

@@ -13,16 +13,13 @@ from typing import Any
 
 from k8scourse.course import history, load_words
 from k8scourse.course.answer_world import AnswerWorld
-from k8scourse.course.exercise import Exercise, Option, Task
+from k8scourse.course.exercise import DEFAULT_BUDGET, Exercise, Option, Task
 from k8scourse.course.phases import PHASES, Phase, first_load, has_loops
 from k8scourse.course.variants import Variant
 from k8scourse.scenario.model import Located, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
 from k8scourse.scenario.runner import Run
-
-DEFAULT_BUDGET = 2_000
-"""Simulated steps, and writes, for one answer; the solutions of the course need less than 300 of either."""
 
 WORDS = (history.ready_pods, load_words.ledger)
 """Words that exercises have beside those of scenarios; importing their module registers them."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, Literal
+from typing import Any, Literal, Protocol
 
 Verdict = Literal["right", "wrong", "waiting", "unanswered"]
 """waiting: a check that it needs has not passed; unanswered: the answer is missing."""
@@ -145,3 +145,18 @@ class Result:
     def _repr_pretty_(self, printer: Any, cycle: bool) -> None:
         """IPython's hook: a notebook stores the feedback's text form."""
         printer.text(str(self))
+
+
+class Memory(Protocol):
+    """Where results are kept, as texts by key.
+
+    What was put in may be gone later: whoever asks must be able to find it out again.
+    """
+
+    def get(self, key: str) -> str | None:
+        """The text under *key*, or None."""
+        ...
+
+    def put(self, key: str, text: str) -> None:
+        """Keep *text* under *key*."""
+        ...

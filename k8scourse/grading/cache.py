@@ -6,24 +6,11 @@ import sqlite3
 import threading
 from collections import OrderedDict
 from pathlib import Path
-from typing import Protocol
 
 FILE = "results.db"
 
 SIZE = 4096
 """How many texts are kept; the one that was not asked for longest goes first."""
-
-
-class Results(Protocol):
-    """Texts by key. What was put in may be gone later: whoever asks must be able to find it out again."""
-
-    def get(self, key: str) -> str | None:
-        """The text under *key*, or None."""
-        ...
-
-    def put(self, key: str, text: str) -> None:
-        """Keep *text* under *key*."""
-        ...
 
 
 class Recent:

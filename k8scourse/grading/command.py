@@ -169,7 +169,7 @@ def _grade(args: argparse.Namespace, group: _Class, out: TextIO) -> int:
         return _watch(args, group, out)
     resume = args.resume or args.preview
     results = Stored(args.out / RESULTS, resume=resume)
-    group = replace(group, grader=replace(group.grader, results=results))
+    group = replace(group, grader=replace(group.grader, results=results, memory=args.out / RESULTS))
     entries = group.entries(args)
     gradebook = Gradebook(args.gradebook or f"sqlite:///{args.out / 'gradebook.db'}")
     journal = Journal(args.out / FILE, resume=resume)

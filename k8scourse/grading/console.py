@@ -15,7 +15,7 @@ from rich.table import Table
 from rich.text import Text
 
 from k8scourse.course.exercise import Exercise
-from k8scourse.grading.exports import MARKS, People
+from k8scourse.grading.exports import CLASS, MARKS, People
 from k8scourse.grading.gradebook.history import Change
 from k8scourse.grading.grader import Entry
 from k8scourse.grading.grades import FOR_A_CLASS, FOR_SELF_STUDY, UNCHANGED, Grade, LearnerGrades, misconceptions
@@ -25,6 +25,9 @@ _REMEDIES = {
     FOR_A_CLASS: "grade with --roster and the --secret-file they were assigned with",
 }
 """What the instructor can do about answers to another variant; learners do not read it."""
+
+MOST_LEARNERS = 40
+"""The most rows of the table of learners: in a longer one, those that need a decision scroll away."""
 
 MOST_UNUSED = 20
 """The most files that are named below the tables; class.csv names all."""
@@ -88,20 +91,32 @@ def print_class(
         ("First thing to look at", "left"),
     ):
         learners.add_column(name, justify="right" if justify == "right" else "left", overflow="fold")
+    shown: list[LearnerGrades] = []
     for record in records:
-        learners.add_row(*_learner_row(record, people))
+        shown.append(record)
+        if len(shown) > 2 * MOST_LEARNERS:
+            shown = _most_urgent(shown)
         unused += _unused(record)
         for grade in record.grades:
             if grade.exercise in tallies:
                 tallies[grade.exercise].add(grade)
             if grade.status == "other variant":
                 others[grade.reason] += 1
+    for record in sorted(_most_urgent(shown), key=lambda record: record.learner):
+        learners.add_row(*_learner_row(record, people))
+    if len(people) > MOST_LEARNERS:
+        learners.title = f"Learners: the {MOST_LEARNERS} of {len(people)} to look at first; all are in {CLASS}"
     console.print(learners)
     console.print(_exercise_table(exercises, tallies))
     for line in [*_not_graded(others), *unused[:MOST_UNUSED]]:
         console.print(_plain(f"ATTENTION: {line}"), soft_wrap=True)
     if len(unused) > MOST_UNUSED:
         console.print(f"ATTENTION: {len(unused) - MOST_UNUSED} more such files; class.csv names them all")
+
+
+def _most_urgent(records: Sequence[LearnerGrades]) -> list[LearnerGrades]:
+    """Open grades first, then files that could not be used, then few points."""
+    return sorted(records, key=lambda record: (not record.open, not record.troubles, record.earned))[:MOST_LEARNERS]
 
 
 def _not_graded(others: Counter[str]) -> Iterator[str]:

@@ -15,7 +15,8 @@ from typing import Any
 from distributed import Client, KilledWorker, LocalCluster
 
 from k8scourse.course.content import content_dir
-from k8scourse.grading.judging import Reply, Task, perform
+from k8scourse.grading.judging import perform
+from k8scourse.grading.tasks import Reply, Task
 from k8scourse.grading.workers import SECONDS, TookTooLong, WorkerCannotStart, WorkerDied, Workers, WorkersClosed
 
 LOCAL = "local"
@@ -81,6 +82,6 @@ class Cluster:
 
 
 def _for_others(task: Task) -> dict[str, Any]:
-    """The task as another machine understands it: the course's own exercises are elsewhere there."""
+    """The task as another machine understands it: the course's own exercises are elsewhere, our files nowhere."""
     own = Path(task["root"]) == content_dir("exercises")
-    return {**task, "root": "" if own else task["root"]}
+    return {**task, "root": "" if own else task["root"], "memory": ""}

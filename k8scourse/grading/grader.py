@@ -13,17 +13,17 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse import __version__
-from k8scourse.course.checking import DEFAULT_BUDGET
-from k8scourse.course.exercise import Exercise
+from k8scourse.course.exercise import DEFAULT_BUDGET, Exercise
 from k8scourse.course.exercise_notebook import answer_cell
+from k8scourse.course.result import Memory
 from k8scourse.course.roster import Learner, variant_for
 from k8scourse.course.variants import SELF_STUDY, Variant
-from k8scourse.grading.cache import Recent, Results
+from k8scourse.grading.cache import Recent
 from k8scourse.grading.grades import FOR_A_CLASS, FOR_SELF_STUDY, UNCHANGED, Grade, LearnerGrades, first_reason
-from k8scourse.grading.judging import Reply, Task, checking, reading
 from k8scourse.grading.plain import canonical_json, digest
 from k8scourse.grading.submissions import Submission, Trouble, fingerprint
 from k8scourse.grading.systems.layout import Arrival
+from k8scourse.grading.tasks import Reply, Task, checking, reading
 from k8scourse.grading.workers import Performer, TookTooLong, WorkerDied
 from k8scourse.scenario.faults import one_of, suggest
 
@@ -63,10 +63,12 @@ class Grader:
     budget: int = DEFAULT_BUDGET
     mended: frozenset[str] = frozenset()
     """Exercises that were mended after they were handed out: answers to earlier versions are judged by this one."""
-    results: Results = field(default_factory=Recent)
+    results: Memory = field(default_factory=Recent)
     """Results as JSON, by the digest of all that they depend on: equal answers are checked once."""
     seeds: Recent = field(default_factory=Recent)
     """For each set of a variant's values the seed by which they are checked, so that workers meet few seeds."""
+    memory: Path | None = None
+    """The file in which workers share what they have simulated: answers that differ in layout alone mean the same."""
 
     def key(self, entry: Entry) -> str:
         """A text that changes with everything that the grades of *entry* depend on."""
@@ -95,7 +97,7 @@ class Grader:
         if known is None:
             seed = self.seeds.get(world) or variant.seed
             self.seeds.put(world, seed)
-            reply = call(checking(exercise, seed, answers, self.budget))
+            reply = call(checking(exercise, seed, answers, self.budget, self.memory))
             if "trouble" in reply:
                 return reply
             known = canonical_json(reply)

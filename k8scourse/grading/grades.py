@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, field
 from typing import Any, Literal
 
 from k8scourse.course.feedback import place
@@ -60,7 +60,7 @@ class Grade:
 
     def to_dict(self) -> dict[str, Any]:
         """Plain data, of which nobody may change anything: `asdict` would copy the whole result."""
-        return {item.name: getattr(self, item.name) for item in fields(self)}
+        return {name: getattr(self, name) for name in self.__dataclass_fields__}
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
 """The journal of a grading: one line per learner, written when the learner is done, so that nothing is graded twice.
 
-It is also where the reports read the grades from, one learner at a time: memory does not grow with the class.
+It is also where the reports read the grades from, one learner at a time: beyond some hundred learners,
+who are kept at hand, memory does not grow with the class.
 """
 
 from __future__ import annotations
@@ -17,6 +18,10 @@ from k8scourse.grading.plain import canonical_json
 
 FILE = "journal.jsonl"
 
+AT_HAND = 8 * 1024**2
+"""For so many bytes of lines the grades stay in memory, where they take about four times as much: each report reads
+all of them again."""
+
 
 class Journal:
     """A file of lines {key, grades, answers}; the last one for a learner counts. What a crash cut off is dropped."""
@@ -26,6 +31,8 @@ class Journal:
         self.resumed = resume
         self._places: dict[str, tuple[int, str]] = {}
         """By learner: where the line begins, and the key of what it depends on ("" if it is not final)."""
+        self._at_hand: dict[str, LearnerGrades] = {}
+        self._room = AT_HAND
         # Without a buffer: what a full disk refuses is not tried again when the file is closed.
         self._out = path.open("ab" if resume else "wb", buffering=0)
         self._file = path.open("rb")
@@ -40,9 +47,17 @@ class Journal:
             entry = _entry(line)
             if entry is None:
                 break
-            self._places[entry["grades"]["learner"]] = (place, entry["key"])
+            self._note(*entry, place, len(line))
             place += len(line)
         return place
+
+    def _note(self, grades: LearnerGrades, key: str, place: int, length: int) -> None:
+        self._places[grades.learner] = (place, key)
+        if grades.learner not in self._at_hand:
+            if length > self._room:
+                return
+            self._room -= length
+        self._at_hand[grades.learner] = grades
 
     def has(self, learner: str, key: str) -> bool:
         """Whether the learner's final grades are known, made from what *key* stands for."""
@@ -56,16 +71,18 @@ class Journal:
         while left:
             left = left[self._out.write(left) or 0 :]
         os.fsync(self._out.fileno())
-        self._places[grades.learner] = (self._end, entry["key"])
+        # As it reads from the file, so that a run that was resumed sees exactly the same.
+        self._note(_grades(json.loads(line)), entry["key"], self._end, len(line))
         self._end += len(line)
 
     def read(self, learners: list[str]) -> Iterator[LearnerGrades]:
         """The grades of *learners* in their order; those without any are left out."""
         for learner in learners:
-            if learner in self._places:
+            if learner in self._at_hand:
+                yield self._at_hand[learner]
+            elif learner in self._places:
                 self._file.seek(self._places[learner][0])
-                entry = json.loads(self._file.readline())
-                yield replace(LearnerGrades.from_dict(entry["grades"]), answers=entry.get("answers", {}))
+                yield _grades(json.loads(self._file.readline()))
 
     def close(self) -> None:
         """Close the file."""
@@ -73,12 +90,17 @@ class Journal:
         self._out.close()
 
 
-def _entry(line: bytes) -> dict[str, Any] | None:
-    """A whole line of the journal, or None."""
+def _grades(entry: dict[str, Any]) -> LearnerGrades:
+    return replace(LearnerGrades.from_dict(entry["grades"]), answers=entry.get("answers", {}))
+
+
+def _entry(line: bytes) -> tuple[LearnerGrades, str] | None:
+    """The grades and the key of a whole line of the journal, or None."""
     if not line.endswith(b"\n"):
         return None
     try:
         entry = json.loads(line)
-        return entry if entry["grades"]["format"] == FORMAT and isinstance(entry["key"], str) else None
+        is_ours = entry["grades"]["format"] == FORMAT and isinstance(entry["key"], str)
+        return (_grades(entry), entry["key"]) if is_ours else None
     except (ValueError, KeyError, TypeError):
         return None

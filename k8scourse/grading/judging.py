@@ -8,32 +8,17 @@ from __future__ import annotations
 
 import os
 import traceback
-from collections.abc import Mapping
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
 
 from k8scourse.course.checking import ExerciseBroken, check_answer
 from k8scourse.course.exercise import Exercise
 from k8scourse.course.exercise_loader import find_exercise
 from k8scourse.course.misconceptions import misconceptions_of
+from k8scourse.grading.cache import Stored
 from k8scourse.grading.notebooks import UnreadableNotebook, read_notebook
 from k8scourse.grading.submissions import read_file
-
-Task = Mapping[str, Any]
-Reply = dict[str, Any]
-
-
-def reading(path: Path) -> Task:
-    """The task to read the notebook at *path*: replies {answers, origin, remarks} or {trouble}."""
-    return {"do": "read", "path": os.fsencode(path).hex()}
-
-
-def checking(exercise: Exercise, seed: str, answers: Mapping[str, str], budget: int) -> Task:
-    """The task to check *answers*: replies {result, misconceptions} or {trouble}."""
-    folder = str(exercise.folder.parent.parent)
-    asked = {"exercise": exercise.id, "root": folder, "version": exercise.version, "seed": seed}
-    return {"do": "check", **asked, "answers": dict(answers), "budget": budget}
+from k8scourse.grading.tasks import Reply, Task
 
 
 def perform(task: Task) -> Reply:
@@ -59,12 +44,19 @@ def _read(task: Task) -> Reply:
 def _check(task: Task) -> Reply:
     exercise = _exercise(task["exercise"], task["root"], task["version"])
     variant, budget = exercise.variant(task["seed"]), task["budget"]
+    memory = _memory(task["memory"]) if task["memory"] else None
     try:
-        result = check_answer(exercise, variant, task["answers"], budget=budget)
-        shown = misconceptions_of(exercise, variant, result, budget)
+        result = check_answer(exercise, variant, task["answers"], budget=budget, memory=memory)
+        shown = misconceptions_of(exercise, variant, result, budget, memory)
     except ExerciseBroken as error:
         return {"trouble": f"the exercise itself does not run: {error}"}
     return {"result": result.to_dict(), "misconceptions": list(shown)}
+
+
+@lru_cache(maxsize=1)
+def _memory(path: str) -> Stored:
+    """The file stays open for as long as the worker lives."""
+    return Stored(Path(path), resume=True)
 
 
 @lru_cache(maxsize=256)

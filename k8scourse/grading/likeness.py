@@ -17,8 +17,8 @@ from typing import Any
 from k8scourse.course.exercise import Exercise
 from k8scourse.course.variants import Variant, fill
 from k8scourse.grading.grades import UNCHANGED, Grade, LearnerGrades
-from k8scourse.grading.judging import Reply
 from k8scourse.grading.plain import digest
+from k8scourse.grading.tasks import Reply
 from k8scourse.grading.workers import TookTooLong, WorkerDied
 
 Judge = Callable[[Exercise, Variant, Mapping[str, str]], Reply]
@@ -50,6 +50,7 @@ class _Group:
 
     variant: Variant
     words: frozenset[str]
+    given: frozenset[str]
     learners: list[str] = field(default_factory=list)
 
 
@@ -68,11 +69,13 @@ def likenesses(
     for record, grade, text in _answers(read(), open_ended):
         exercise = open_ended[grade.exercise]
         variant = exercise.variant(grade.variant)
-        group = groups[grade.exercise].setdefault(
-            digest(dict(variant.values)), _Group(variant, frozenset(_words(variant.values)))
-        )
+        values = repr(variant.values)
+        group = groups[grade.exercise].get(values)
+        if group is None:
+            words = frozenset(_words(variant.values))
+            group = groups[grade.exercise][values] = _Group(variant, words, _starter_lines(exercise, variant))
         group.learners.append(record.learner)
-        if _COMMENT.search(text) and _COMMENT.search(_own_lines(text, exercise, variant)):
+        if any("#" in line and line.strip() not in group.given and _COMMENT.search(line) for line in text.splitlines()):
             same[grade.exercise, digest(text)].append(record.learner)
     found = [
         likeness
@@ -115,7 +118,7 @@ def _foreign(
 ) -> Iterator[Likeness]:
     """The variant of somebody else that an answer solves, if it has words that only that one has."""
     own = exercise.variant(grade.variant)
-    written = set(_WORD.findall(text)) - set(_words(own.values))
+    written = set(_WORD.findall(text)) - groups[repr(own.values)].words
     if all(group.words.isdisjoint(written) for group in groups.values()):
         return  # mostly so, and the whole task need not be read
     written -= set(_WORD.findall(_task(exercise, own)))
@@ -138,12 +141,11 @@ def _task(exercise: Exercise, variant: Variant) -> str:
     return json.dumps(fill(shown, variant.values), ensure_ascii=False)
 
 
-def _own_lines(text: str, exercise: Exercise, variant: Variant) -> str:
-    """*text* without the lines that stood in the answer cell from the beginning."""
+def _starter_lines(exercise: Exercise, variant: Variant) -> frozenset[str]:
+    """The lines that stood in the answer cell from the beginning."""
     starter = fill(exercise.raw.get("starter", ""), variant.values)
     parts = starter.values() if isinstance(starter, Mapping) else [str(starter)]
-    given = {line.strip() for part in parts for line in part.splitlines()}
-    return "\n".join(line for line in text.splitlines() if line.strip() not in given)
+    return frozenset(line.strip() for part in parts for line in part.splitlines())
 
 
 def _equal(same: Mapping[tuple[str, str], Sequence[str]]) -> Iterator[Likeness]:

@@ -95,7 +95,7 @@ def settle(
     marks = [
         _mark(tries[name], decisions.get(name, Decision()), rules.deadline(name, learner), rules) for name in tries
     ]
-    seen = [replace(mark, released=not rules.by_hand or mark.exercise in released) for mark in marks]
+    seen = [replace(mark, released=mark.exercise in released) for mark in marks] if rules.by_hand else marks
     return Marks(learner.id, tuple(_without_lowest(seen, rules.drop_lowest)))
 
 
@@ -105,7 +105,7 @@ def _mark(tries: Sequence[Grade], decision: Decision, deadline: Deadline, rules:
     if decision.earned is not None:
         given = f"{mark.earned:g}" if mark.earned is not None else "open"
         mark = replace(mark, earned=decision.earned, notes=(f"by hand; it was {given}",))
-    return replace(mark, comment=decision.comment)
+    return replace(mark, comment=decision.comment) if decision.comment else mark
 
 
 def _best(found: Sequence[Mark]) -> Mark:

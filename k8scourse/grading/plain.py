@@ -11,6 +11,7 @@ from typing import Any
 _ORDINARY_NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,79}")
 _STRANGE = re.compile(r"[^A-Za-z0-9._-]+")
 _FORMULA_SIGNS = ("=", "+", "-", "@")
+_CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False)
 
 
 def label(name: str) -> str:
@@ -24,7 +25,7 @@ def label(name: str) -> str:
 
 def printable(text: str) -> str:
     """*text* with every sign that cannot be printed replaced by U+FFFD; line breaks stay."""
-    if all(line.isprintable() for line in text.split("\n")):
+    if text.replace("\n", "").isprintable():
         return text  # nearly always, and many times quicker than sign by sign
     return "".join(sign if sign == "\n" or sign.isprintable() else " " if sign == "\t" else "\ufffd" for sign in text)
 
@@ -56,7 +57,7 @@ def no_formula(text: str) -> str:
 
 def canonical_json(value: Any) -> str:
     """*value* as JSON in ASCII with sorted keys and no spaces: equal values give equal texts."""
-    return json.dumps(value, sort_keys=True, separators=(",", ":"), allow_nan=False)
+    return _CANONICAL.encode(value)
 
 
 def digest(value: Any) -> str:

@@ -8,14 +8,13 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from k8scourse.course.checking import DEFAULT_BUDGET
-from k8scourse.course.exercise import Exercise
+from k8scourse.course.exercise import DEFAULT_BUDGET, Exercise
 from k8scourse.course.exercise_loader import exercise_ids, find_exercise
 from k8scourse.course.roster import InvalidRoster, read_secret
 from k8scourse.course.variants import SELF_STUDY
 from k8scourse.grading.certificate import InvalidCertificate, judged_again, read_certificate
 from k8scourse.grading.certificate_command import print_certificate
-from k8scourse.grading.judging import checking
+from k8scourse.grading.tasks import checking
 from k8scourse.grading.workers import Worker
 
 if TYPE_CHECKING:

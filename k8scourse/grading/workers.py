@@ -6,6 +6,7 @@ travel as JSON: nothing that comes from a worker is ever unpickled.
 
 from __future__ import annotations
 
+import gc
 import json
 import multiprocessing
 import os
@@ -19,7 +20,8 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Protocol
 
-from k8scourse.grading.judging import Reply, Task, perform
+from k8scourse.grading.tasks import Reply, Task
+from k8scourse.simulation.engine import collector_at_rest
 
 SECONDS = 30.0
 """How long a processor may work on one task. The slowest answers of the course take a tenth of a second."""
@@ -65,7 +67,7 @@ class Performer(Protocol):
 class Worker:
     """One worker process, started at the first task and again whenever it was killed."""
 
-    def __init__(self, seconds: float = SECONDS, *, perform: Perform = perform) -> None:
+    def __init__(self, seconds: float = SECONDS, *, perform: Perform | None = None) -> None:
         self.seconds = seconds
         self._perform = perform
         self._process: BaseProcess | None = None
@@ -137,7 +139,7 @@ def _processor_seconds(pid: int | None) -> float | None:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def _start(perform: Perform) -> tuple[Connection, BaseProcess]:
+def _start(perform: Perform | None) -> tuple[Connection, BaseProcess]:
     # A fresh interpreter: forking a process that has threads is not safe, and macOS does not do it at all.
     context = multiprocessing.get_context("spawn")
     own, theirs = context.Pipe()
@@ -159,10 +161,16 @@ def _is_ready(connection: Connection) -> bool:
         return False
 
 
-def _serve(connection: Connection, perform: Perform) -> None:
+def _serve(connection: Connection, perform: Perform | None) -> None:
     """The life of a worker process: one reply per task, until its owner hangs up."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the owner, who ends this process
     _limit_memory()
+    with collector_at_rest():
+        # Here alone: the owner has no use for the simulator, which is most of what there is to load.
+        from k8scourse.grading import judging
+
+        gc.freeze()  # modules are no garbage, and need not be walked through after each answer
+    perform = perform or judging.perform
     connection.send_bytes(_READY)
     while True:
         try:
@@ -185,7 +193,7 @@ def _limit_memory() -> None:
 class Workers:
     """Some workers, of which each thread borrows one."""
 
-    def __init__(self, count: int, seconds: float = SECONDS, *, perform: Perform = perform) -> None:
+    def __init__(self, count: int, seconds: float = SECONDS, *, perform: Perform | None = None) -> None:
         self._all = [Worker(seconds, perform=perform) for _ in range(count)]
         self._idle: queue.SimpleQueue[Worker] = queue.SimpleQueue()
         for worker in self._all:

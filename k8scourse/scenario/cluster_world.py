@@ -19,7 +19,6 @@ from k8scourse.apiserver.watch import BOOKMARK_PERIOD, Watch
 from k8scourse.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController
 from k8scourse.autoscaling.metrics_apis import MetricsAPIs
 from k8scourse.cluster import Cluster
-from k8scourse.images.build.workshop import Workshop
 from k8scourse.images.image import Image
 from k8scourse.kinds.catalogue import stored_only
 from k8scourse.kinds.registry import ResourceInfo, UnknownResource
@@ -39,6 +38,7 @@ from k8scourse.scenario.world import Connected, Resolved, UnknownKind
 if TYPE_CHECKING:
     from k8scourse.etcd.raft.invariants import CheckedGroup
     from k8scourse.etcd.service import Etcd
+    from k8scourse.images.build.workshop import Workshop
     from k8scourse.kubectl import Output
 
 _GONE = 410

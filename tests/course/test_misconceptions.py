@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.course.checking import DEFAULT_BUDGET, check_answer
+from k8scourse.course.checking import check_answer
+from k8scourse.course.exercise import DEFAULT_BUDGET
 from k8scourse.course.exercise_loader import find_exercise, load_solution
 from k8scourse.course.misconceptions import misconceptions_of
 from k8scourse.course.proving import as_answers

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.grading import command
-from k8scourse.grading.judging import Reply, Task, perform
+from k8scourse.grading.judging import perform
+from k8scourse.grading.tasks import Reply, Task
 from tests.grading.classes import make_exercises
 
 

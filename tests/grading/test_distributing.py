@@ -9,8 +9,8 @@ from distributed import get_worker
 from k8scourse.grading.classroom import entries_of, grade_class
 from k8scourse.grading.distributing import LOCAL, Cluster
 from k8scourse.grading.journal import Journal
-from k8scourse.grading.judging import Reply, Task
 from k8scourse.grading.submissions import find_submissions
+from k8scourse.grading.tasks import Reply, Task
 from k8scourse.grading.workers import WorkersClosed
 from tests.grading.classes import place, solved, write
 from tests.grading.conftest import HereWorkers

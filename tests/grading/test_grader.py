@@ -9,8 +9,9 @@ from k8scourse.course.exercise_loader import find_exercise
 from k8scourse.course.roster import Learner, variant_for
 from k8scourse.grading.grader import Entry, Grader
 from k8scourse.grading.grades import FOR_A_CLASS, FOR_SELF_STUDY, UNCHANGED, LearnerGrades
-from k8scourse.grading.judging import Reply, Task, perform
+from k8scourse.grading.judging import perform
 from k8scourse.grading.submissions import find_submissions
+from k8scourse.grading.tasks import Reply, Task
 from k8scourse.grading.workers import TookTooLong, WorkerDied
 from tests.grading.classes import (
     HOSTILE_ANSWERS,

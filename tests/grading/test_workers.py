@@ -6,7 +6,8 @@ import time
 
 import pytest
 
-from k8scourse.grading.judging import Reply, Task, checking, perform, reading
+from k8scourse.grading.judging import perform
+from k8scourse.grading.tasks import Reply, Task, checking, reading
 from k8scourse.grading.workers import (
     MOST_MEMORY,
     TookTooLong,

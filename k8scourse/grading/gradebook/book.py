@@ -68,7 +68,7 @@ class Gradebook:
         with writing(self._engine) as connection:
             shown = [records.exercise_row(exercise) for exercise in exercises]
             names = [exercise.id for exercise in exercises]
-            rows.replace(connection, EXERCISES, shown, names)
+            rows.replace(connection, EXERCISES, shown, rows.select(connection, EXERCISES, names))
             left = iter(graded)
             while batch := list(islice(left, _BATCH)):
                 _take_in(connection, batch, people)
@@ -92,7 +92,7 @@ class Gradebook:
                 before.earned if earned is None else earned, before.comment if comment is None else comment
             )
             row = {"learner": learner, "exercise": exercise, "earned": after.earned, "comment": after.comment}
-            rows.replace(connection, DECISIONS, [row], [learner])
+            rows.replace(connection, DECISIONS, [row], rows.select(connection, DECISIONS, [learner]))
             decided = replace(mark, comment=after.comment)
             changes = []
             if earned is not None:
@@ -100,7 +100,9 @@ class Gradebook:
                 changes.append(Change("points", learner, exercise, records.mark_text(mark), records.mark_text(decided)))
             if comment is not None:
                 changes.append(Change("comment", learner, exercise, before.comment, comment))
-            rows.replace(connection, MARKS, [records.mark_row(learner, decided)], [learner])
+            rows.replace(
+                connection, MARKS, [records.mark_row(learner, decided)], rows.select(connection, MARKS, [learner])
+            )
             _note(connection, changes, author)
             return changes
 
@@ -121,7 +123,7 @@ class Gradebook:
         for start in range(0, len(learners), _BATCH):
             batch = learners[start : start + _BATCH]
             with writing(self._engine) as connection:
-                found = _marks(connection, batch)
+                found = _marks(rows.select(connection, MARKS, batch))
             yield from (Marks(learner, tuple(found.get(learner, {}).values())) for learner in batch)
 
     def history(self, learner: str = "", exercise: str = "") -> list[Noted]:
@@ -138,19 +140,25 @@ class Gradebook:
 
 def _take_in(connection: Connection, batch: Sequence[LearnerGrades], people: People) -> None:
     ids = [record.learner for record in batch]
-    rows.replace(connection, LEARNERS, [records.learner_row(people[name]) for name in ids], ids)
-    answered = {(row["learner"], row["exercise"]) for row in rows.select(connection, GRADES, ids) if row["notebook"]}
+    rows.replace(
+        connection,
+        LEARNERS,
+        [records.learner_row(people[name]) for name in ids],
+        rows.select(connection, LEARNERS, ids),
+    )
+    there = rows.select(connection, GRADES, ids)
+    answered = {(row["learner"], row["exercise"]) for row in there if row["notebook"]}
     fresh = [
         replace(record, grades=tuple(grade for grade in record.grades if not _is_gone(record, grade, answered)))
         for record in batch
     ]
-    grades = [row for record in fresh for row in records.grade_rows(record)]
-    rows.replace(connection, GRADES, grades, ids)
+    # The checks follow from a grade's result: they are written again only where that has changed.
+    grades = rows.replace(connection, GRADES, [row for record in fresh for row in records.grade_rows(record)], there)
     if grades:
         own = and_(CHECKS.c.learner == bindparam("of_learner"), CHECKS.c.exercise == bindparam("of_exercise"))
         named = [{"of_learner": row["learner"], "of_exercise": row["exercise"]} for row in grades]
         connection.execute(CHECKS.delete().where(own), named)
-    rows.insert(connection, CHECKS, [row for record in fresh for row in records.check_rows(record)])
+    rows.insert(connection, CHECKS, [row for grade in grades for row in records.check_rows(grade)])
     _add_tries(connection, fresh, ids)
 
 
@@ -161,7 +169,8 @@ def _is_gone(record: LearnerGrades, grade: Grade, answered: set[tuple[str, str]]
 
 def _add_tries(connection: Connection, batch: Sequence[LearnerGrades], ids: Sequence[str]) -> None:
     known: defaultdict[tuple[str, str], dict[str, rows.Row]] = defaultdict(dict)
-    for row in sorted(rows.select(connection, TRIES, ids), key=lambda row: row["number"]):
+    there = rows.select(connection, TRIES, ids)
+    for row in sorted(there, key=lambda row: row["number"]):
         known[row["learner"], row["exercise"]][row["answer"]] = dict(row)
     changed: list[rows.Row] = []
     for record in batch:
@@ -174,7 +183,7 @@ def _add_tries(connection: Connection, batch: Sequence[LearnerGrades], ids: Sequ
         for grade in record.grades:
             own = known[record.learner, grade.exercise]
             changed += [{**row, "number": number} for number, row in enumerate(own.values(), 1)]
-    rows.replace(connection, TRIES, changed, ids)
+    rows.replace(connection, TRIES, changed, there)
 
 
 # the grades
@@ -186,7 +195,8 @@ def _settle(
     """Work out the grades of *learners* from all that the gradebook knows; gives those that changed."""
     ids = [learner.id for learner in learners]
     tries, decisions = _tries(connection, ids), _decisions(connection, ids)
-    before, released = _marks(connection, ids), _released(connection)
+    there = rows.select(connection, MARKS, ids)
+    before, released = _marks(there), _released(connection)
     changes: list[Change] = []
     found: list[rows.Row] = []
     for learner in learners:
@@ -198,7 +208,7 @@ def _settle(
             texts = "" if was is None else records.mark_text(was), records.mark_text(mark)
             if texts[0] != texts[1]:
                 changes.append(Change("mark", learner.id, mark.exercise, *texts))
-    rows.replace(connection, MARKS, found, ids)
+    rows.replace(connection, MARKS, found, there)
     return changes
 
 
@@ -219,9 +229,9 @@ def _decisions(connection: Connection, ids: Sequence[str]) -> Mapping[str, dict[
     return found
 
 
-def _marks(connection: Connection, ids: Sequence[str]) -> Mapping[str, dict[str, Mark]]:
+def _marks(stored: Sequence[rows.Row]) -> Mapping[str, dict[str, Mark]]:
     found: defaultdict[str, dict[str, Mark]] = defaultdict(dict)
-    for row in rows.select(connection, MARKS, ids):
+    for row in stored:
         found[row["learner"]][row["exercise"]] = records.mark(row)
     return found
 
@@ -234,7 +244,7 @@ def _released(connection: Connection) -> frozenset[str]:
 
 
 def _known_mark(connection: Connection, learner: str, exercise: str) -> Mark:
-    known = _marks(connection, [learner]).get(learner)
+    known = _marks(rows.select(connection, MARKS, [learner])).get(learner)
     if known is None:
         ids = list(connection.execute(LEARNERS.select().with_only_columns(LEARNERS.c.id)).scalars())
         raise GradebookFailed(f'the gradebook has no learner "{learner}"; {suggest(learner, ids[:20])}')

@@ -44,12 +44,11 @@ def grade_rows(record: LearnerGrades) -> Iterator[Row]:
         }
 
 
-def check_rows(record: LearnerGrades) -> Iterator[Row]:
-    """A row per check that was made."""
-    for grade in record.grades:
-        for check in (grade.result or {}).get("checks", ()):
-            facts = {key: check[key] for key in ("id", "verdict", "earned", "points", "misconception")}
-            yield {"learner": record.learner, "exercise": grade.exercise, **facts}
+def check_rows(grade: Row) -> Iterator[Row]:
+    """A row per check that was made for one of `grade_rows`."""
+    for check in json.loads(grade["result"])["checks"] if grade["result"] else ():
+        facts = {key: check[key] for key in ("id", "verdict", "earned", "points", "misconception")}
+        yield {"learner": grade["learner"], "exercise": grade["exercise"], **facts}
 
 
 def try_row(record: LearnerGrades, grade: Grade, known: Mapping[str, Row]) -> Row:
@@ -62,7 +61,7 @@ def try_row(record: LearnerGrades, grade: Grade, known: Mapping[str, Row]) -> Ro
     if key is None:
         text = digest(dict(record.answers.get(grade.exercise, {})))
         # Only the text of the last answer is at hand, and the same text may be handed in twice.
-        by_time = grade not in record.grades or (grade.at and known.get(text, {}).get("at"))
+        by_time = all(grade is not last for last in record.grades) or (grade.at and known.get(text, {}).get("at"))
         key = digest(grade.at) if by_time else text
     return {
         "learner": record.learner,
@@ -99,7 +98,7 @@ def mark_row(learner: str, mark: Mark) -> Row:
 
 def mark(row: Mapping[str, Any]) -> Mark:
     """The grade in a row."""
-    notes = tuple(json.loads(row["notes"]))
+    notes = tuple(json.loads(row["notes"])) if row["notes"] != "[]" else ()
     return Mark(
         row["exercise"], row["earned"], row["points"], notes, row["comment"], bool(row["counts"]), bool(row["released"])
     )

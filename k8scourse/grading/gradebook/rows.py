@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from operator import itemgetter
 from typing import Any
 
 from sqlalchemy import Connection, Table, and_, bindparam
 
 Row = dict[str, Any]
-Key = tuple[Any, ...]
 
 
-def replace(connection: Connection, table: Table, rows: Sequence[Row], first: Sequence[str]) -> None:
-    """Make *rows* stand in *table*. Rows that are the same already are left alone, and no row that others refer to
-    goes.
+def replace(connection: Connection, table: Table, rows: Sequence[Row], there: Sequence[Row]) -> list[Row]:
+    """Make *rows* stand in *table*; gives those that were new or different. No row that others refer to goes.
 
-    *first* are the values that the first column of the key has in them.
+    *there* is what `select` has found, in this transaction, of rows that may have the same keys.
     """
     keys = [column.name for column in table.primary_key]
-    known = {tuple(row[key] for key in keys): row for row in select(connection, table, first)}
-    added = [row for row in rows if _key(row, keys) not in known]
-    changed = [row for row in rows if _differs(row, known.get(_key(row, keys)))]
+    key_of = itemgetter(*keys)
+    known = {key_of(row): row for row in there}
+    added = [row for row in rows if key_of(row) not in known]
+    changed = [row for row in rows if not row.items() <= known.get(key_of(row), row).items()]
     if changed:
         found = and_(*(table.c[key] == bindparam(f"key_{key}") for key in keys))
         values = {name: bindparam(f"to_{name}") for name in changed[0] if name not in keys}
@@ -30,24 +30,18 @@ def replace(connection: Connection, table: Table, rows: Sequence[Row], first: Se
         ]
         connection.execute(table.update().where(found).values(values), named)
     insert(connection, table, added)
+    return [*changed, *added]
 
 
-def select(connection: Connection, table: Table, first: Sequence[str]) -> list[Mapping[str, Any]]:
+def select(connection: Connection, table: Table, first: Sequence[str]) -> list[Row]:
     """The rows whose first column of the key is one of *first*, in the order of their keys."""
     column = next(iter(table.primary_key))
     query = table.select().where(column.in_(sorted(set(first)))).order_by(*table.primary_key)
-    return [row._asdict() for row in connection.execute(query)]
+    names = table.columns.keys()
+    return [dict(zip(names, row, strict=True)) for row in connection.execute(query).all()]
 
 
 def insert(connection: Connection, table: Table, rows: Sequence[Row]) -> None:
     """Add *rows*."""
     if rows:
         connection.execute(table.insert(), list(rows))
-
-
-def _key(row: Row, keys: Sequence[str]) -> Key:
-    return tuple(row[key] for key in keys)
-
-
-def _differs(row: Row, known: Mapping[str, Any] | None) -> bool:
-    return known is not None and any(known[name] != value for name, value in row.items())

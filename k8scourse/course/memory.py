@@ -1,0 +1,49 @@
+"""Judgements that outlive a process: what one worker has found out, the others and the next run need not simulate.
+
+They are kept as JSON under the digest of all that they depend on. Nothing is ever unpickled.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from dataclasses import fields
+from typing import Any
+
+from k8scourse import __version__
+from k8scourse.course.exercise import Exercise
+from k8scourse.course.judgement import Failed, Judgement, judge
+from k8scourse.course.phases import Phase
+from k8scourse.course.reading import Meaning
+from k8scourse.course.result import CheckResult, Memory, Problem
+from k8scourse.course.variants import Variant
+from k8scourse.scenario.answer import Answer
+
+
+def recall_or_judge(
+    memory: Memory, exercise: Exercise, variant: Variant, budget: int, meaning: Meaning, phases: tuple[Phase, ...]
+) -> Judgement:
+    """What `judge` says of all checks: from *memory*, or found out and put there. Raises ExerciseBroken."""
+    # By its values and not by its seed: in a class, many seeds lead to one variant.
+    causes = [__version__, exercise.id, exercise.version, variant.values, budget, meaning, repr(phases)]
+    key = hashlib.sha256(json.dumps(causes).encode()).hexdigest()
+    known = memory.get(key)
+    if known is not None:
+        data = json.loads(known)
+        checks = tuple(CheckResult(**{**check, "labels": tuple(check["labels"])}) for check in data["checks"])
+        end = data["end"]
+        cause = None if end is None else Problem(**end) if isinstance(end, dict) else _failed(end)
+        return Judgement(checks, tuple(map(_failed, data["failed"])), cause)
+    judgement = judge(exercise, variant.seed, budget, meaning, True, phases)
+    memory.put(key, json.dumps(judgement, default=_fields))
+    return judgement
+
+
+def _fields(value: Any) -> dict[str, Any]:
+    """A dataclass as JSON takes it; `asdict` would copy everything in it first."""
+    return {item.name: getattr(value, item.name) for item in fields(value)}
+
+
+def _failed(data: list[Any]) -> Failed:
+    act, trouble, text, answer = data
+    return Failed(act, trouble, text, answer and Answer(**answer))
