@@ -12,24 +12,24 @@ from typing import Self
 from k8scourse.client.component import Context
 from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
-from k8scourse.component_helpers.pod_references import claim_names
 from k8scourse.component_helpers.pod_status import is_terminal
+from k8scourse.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.machinery.objects import key_of
-from k8scourse.storage.attachment import attachment, is_exclusive, needs_attaching
-from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, VOLUMES
+from k8scourse.machinery.timestamps import parse_time
+from k8scourse.storage.attachment import Attachment, attached_disk, attachments_of
+from k8scourse.storage.migration import Disk
+from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, CSI_NODES, DRIVERS, VOLUMES
 
 ATTACHED = 'AttachVolume.Attach succeeded for volume "{volume}" '
 MULTI_ATTACH = 'Multi-Attach error for volume "{volume}" {reason}'
-USED_BY = "Volume is already used by pod(s) {pods}"
+USED_BY = "Volume is already used by {pods}"
 EXCLUSIVE = "Volume is already exclusively attached to one node and can't be attached to another"
 FORCED_AFTER = 360_000_000_000
-"""So long (ns) a volume stays with a node that does not answer (maxWaitForUnmountDuration)."""
-DRIVERS = "csidrivers.storage.k8s.io"
+"""So long (ns) a volume that no pod needs any more stays with a silent node (maxWaitForUnmountDuration)."""
 
 
 class AttachDetachController(Controller):
-    """Attaches volumes to nodes; keys are the names of volumes."""
+    """Attaches disks to nodes; keys are disks, since two PersistentVolumes may name the same one."""
 
     name = "persistentvolume-attach-detach-controller"
     user = "system:serviceaccount:kube-system:attachdetach-controller"
@@ -39,132 +39,162 @@ class AttachDetachController(Controller):
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
-        self._users: dict[str, dict[Key, str]] = {}
-        """For each volume the pods that use it, with their nodes."""
-        self._attached: dict[str, dict[str, str]] = {}
-        """For each volume the nodes it is attached to, with the names of the attachments."""
-        self._told: set[tuple[str, Key]] = set()
-        """Pods that have been told that their volume is elsewhere."""
+        self._users: dict[Disk, dict[Key, Attachment]] = {}
+        """For each disk the pods that use it."""
+        self._disks_of: dict[Key, tuple[Disk, ...]] = {}
+        """The same by pod: when that ends, its claims may be gone already."""
+        self._attached: dict[Disk, dict[str, Object]] = {}
+        """For each disk its VolumeAttachments, by node."""
+        self._unwanted: dict[tuple[Disk, str], int] = {}
+        """Since when a silent node has a disk that no pod there needs."""
+        self._told: set[tuple[Disk, Key]] = set()
+        """Pods that have been told that their disk is elsewhere."""
 
     def start(self) -> None:
-        """Watch pods, and claims that get their volume late."""
-        self.informers.subscribe("pods", self.name, "pod_changed")
-        self.informers.subscribe(CLAIMS, self.name, "claim_changed")
-        self.informers.subscribe(ATTACHMENTS, self.name, "attachment_changed")
+        """Watch pods, all that decides what they need, and nodes that keep a disk."""
+        for resource, method in (
+            ("pods", "pod_changed"),
+            ("nodes", "node_changed"),
+            (CLAIMS, "claim_changed"),
+            (DRIVERS, "driver_changed"),
+            (CSI_NODES, "driver_changed"),
+            (ATTACHMENTS, "attachment_changed"),
+        ):
+            self.informers.subscribe(resource, self.name, method)
 
     def copy_state(self, source: Self) -> None:
         """Take over who uses what."""
         super().copy_state(source)
-        self._users = {name: users.copy() for name, users in source._users.items()}
-        self._attached = {name: nodes.copy() for name, nodes in source._attached.items()}
+        self._users = {disk: users.copy() for disk, users in source._users.items()}
+        self._attached = {disk: nodes.copy() for disk, nodes in source._attached.items()}
+        self._disks_of, self._unwanted = source._disks_of.copy(), source._unwanted.copy()
         self._told = source._told.copy()
 
+    # what it hears
+
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
-        """Informer handler: a pod on a node wants its volumes there; one that is done lets them go."""
+        """Informer handler: a pod on a node wants its disks there; one that is done lets them go."""
         pod = new or old
-        # Nothing to attach without volumes, and nowhere to attach them without a node.
-        if pod is None or not pod["spec"].get("volumes") or not pod["spec"].get("nodeName"):
+        if pod is None or not pod["spec"].get("nodeName"):
             return
-        needs = new is not None and not is_terminal(new)
-        # Its volumes were noted when it came to its node.
-        if needs and old is not None and old["spec"].get("nodeName"):
-            return
-        for volume in self._volumes_of(pod):
-            self._use(volume, key_of(pod), pod["spec"]["nodeName"] if needs else None)
+        if new is None or old is None or not old["spec"].get("nodeName") or is_terminal(pod):
+            self._note(pod, is_gone=new is None)
 
     def claim_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: pods that were put on a node before their claim was bound."""
-        # Only the moment in which the claim gets its volume matters.
-        if new is None or not new["spec"].get("volumeName") or (old is not None and old["spec"].get("volumeName")):
-            return
-        for pod in self.informers.pods_with_claim(*key_of(new)):
-            if pod["spec"].get("nodeName") and not is_terminal(pod):
-                self._use(new["spec"]["volumeName"], key_of(pod), pod["spec"]["nodeName"])
+        if new is not None and new["status"].get("phase") == "Bound":
+            for pod in self.informers.pods_with_claim(*key_of(new)):
+                self._note(pod)
+
+    def driver_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: a driver has come to a node, or says anew whether its volumes need attaching."""
+        obj = new or old or {}
+        of_node = obj["kind"] == "CSINode"
+        for pod in self.informers.pods_on(obj["metadata"]["name"]) if of_node else self.informers.list("pods"):
+            self._note(pod)
+
+    def node_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: a node that keeps a disk may be back, or declared out of service."""
+        for disk, node in self._unwanted:
+            if new is not None and node == new["metadata"]["name"]:
+                self.enqueue(disk)
 
     def attachment_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: keep in mind what is attached."""
-        obj = new or old
-        volume = obj["spec"]["source"].get("persistentVolumeName") if obj is not None else None
-        if obj is None or volume is None:
+        obj = new or old or {}
+        node, disk = obj["spec"]["nodeName"], attached_disk(obj, self.informers)
+        # Its PersistentVolume may have been deleted in the meantime.
+        disk = disk or next((disk for disk, nodes in self._attached.items() if old and nodes.get(node) is old), None)
+        if disk is None:
             return
+        nodes = self._attached.setdefault(disk, {})
+        nodes[node] = obj
         if new is None:
-            self._attached.get(volume, {}).pop(obj["spec"]["nodeName"], None)
-            # With the volume free, a pod elsewhere may get it.
-            self.enqueue(("", volume))
-        else:
-            self._attached.setdefault(volume, {})[obj["spec"]["nodeName"]] = obj["metadata"]["name"]
+            del nodes[node]
+            if not nodes:
+                del self._attached[disk]
+            self._unwanted.pop((disk, node), None)
+            # With the disk free, a pod elsewhere may get it.
+            self.enqueue(disk)
 
-    def _volumes_of(self, pod: Object) -> list[str]:
-        namespace = pod["metadata"]["namespace"]
-        claims = (self.informers.get(CLAIMS, name, namespace) for name in claim_names(pod))
-        return [claim["spec"]["volumeName"] for claim in claims if claim and claim["spec"].get("volumeName")]
+    def _note(self, pod: Object, *, is_gone: bool = False) -> None:
+        """Take over which disks a pod needs now."""
+        key = key_of(pod)
+        needs = not is_gone and pod["spec"].get("nodeName") and not is_terminal(pod)
+        wanted = {one.disk: one for one in attachments_of(pod, self.informers)} if needs else {}
+        for disk in self._disks_of.pop(key, ()):
+            if disk not in wanted:
+                del self._users[disk][key]
+                if not self._users[disk]:
+                    del self._users[disk]
+                self._told.discard((disk, key))
+                self.enqueue(disk)
+        for disk, attachment in wanted.items():
+            self._users.setdefault(disk, {})[key] = attachment
+            self._unwanted.pop((disk, attachment.node), None)
+            self.enqueue(disk)
+        if wanted:
+            self._disks_of[key] = tuple(wanted)
 
-    def _use(self, volume: str, pod: Key, node: str | None) -> None:
-        users = self._users.setdefault(volume, {})
-        if node is None:
-            users.pop(pod, None)
-            self._told.discard((volume, pod))
-            if not users:
-                del self._users[volume]
-        else:
-            users[pod] = node
-        # By volume and not by pod: the question is always which nodes need this one.
-        self.enqueue(("", volume))
+    # what it does
 
     def sync(self, key: Key) -> None:
-        """Attach one volume where it is needed, and detach it where it is not."""
-        volume = self.informers.get(VOLUMES, key[1])
-        users, attached = self._users.get(key[1], {}), self._attached.get(key[1], {})
-        # Detach first: a volume that only one node may have cannot come otherwise.
-        for node in sorted(attached.keys() - users.values()):
-            self._detach(key, node, attached[node])
-        if volume is None or not users or not needs_attaching(volume, self._drivers()):
-            return
-        # Each node once, however many pods there want the volume.
-        for node in dict.fromkeys(users.values()):
-            attached = self._attached.get(key[1], {})
+        """Attach one disk where it is needed, and detach it where it is not."""
+        # Each node once, however many pods there want the disk.
+        wanted = {one.node: one for one in self._users.get(key, {}).values()}
+        # Detach first: a disk that only one node may have cannot come otherwise.
+        for node in sorted(self._attached.get(key, {}).keys() - wanted):
+            self._detach(key, node)
+        for node, attachment in wanted.items():
+            attached = self._attached.get(key, {})
             if node in attached:
                 continue
             # ReadWriteOnce means one node, not one pod. Two pods on one node can share the volume.
-            if attached and is_exclusive(volume):
-                self._refuse(volume, node, users)
+            if attached and attachment.is_exclusive:
+                self._refuse(attachment)
             else:
-                self._attach(volume, node, users)
+                self._attach(attachment)
 
-    def _drivers(self) -> StorageObjects:
-        return StorageObjects(self.informers.list(DRIVERS))
-
-    def _attach(self, volume: Object, node: str, users: dict[Key, str]) -> None:
+    def _attach(self, attachment: Attachment) -> None:
         # The attacher beside the driver answers by the status; here both are the same component.
-        wanted = self.client.create(ATTACHMENTS, attachment(volume, node))
-        self.client.update_status(ATTACHMENTS, {**wanted, "status": {"attached": True}})
-        text = ATTACHED.format(volume=volume["metadata"]["name"])
-        for pod in self._pods_on(node, users):
+        made = self.client.create(ATTACHMENTS, attachment.as_object())
+        self.client.update_status(ATTACHMENTS, {**made, "status": {"attached": True}}, fresh=True)
+        text = ATTACHED.format(volume=attachment.volume["metadata"]["name"])
+        for pod in self._waiting_for(attachment):
             self.recorder.event(pod, "Normal", "SuccessfulAttachVolume", text)
 
-    def _detach(self, key: Key, node: str, name: str) -> None:
-        """Detach a volume; a node that is cut off can't say that it has let it go, and is given six minutes."""
+    def _detach(self, disk: Disk, node: str) -> None:
+        """Detach a disk; a node that is cut off can't say that it has let it go, and is given six minutes."""
+        metadata = self._attached[disk][node]["metadata"]
         silent_since = self.context.heartbeats.silent_since(node)
-        # After six minutes the volume is taken away by force. If the node still writes to it, data may be damaged: this
-        # is why a dead node should be deleted or get the taint out-of-service.
-        if silent_since is not None and self.engine.now < silent_since + FORCED_AFTER:
-            self.enqueue_after(key, silent_since + FORCED_AFTER - self.engine.now)
-            return
-        self.client.delete(ATTACHMENTS, name)
+        may_be_mounted = silent_since is not None and parse_time(metadata["creationTimestamp"]) <= silent_since
+        # Taking a disk from a node that still writes damages data. With the taint, somebody vouches that it is off.
+        taints = (self.informers.get("nodes", node) or {}).get("spec", {}).get("taints") or ()
+        if may_be_mounted and all(taint["key"] != OUT_OF_SERVICE for taint in taints):
+            # Counted from the end of the last pod there, however long the node has been silent before.
+            left = self._unwanted.setdefault((disk, node), self.engine.now) + FORCED_AFTER - self.engine.now
+            if left > 0:
+                self.enqueue_after(disk, left)
+                return
+        self.client.delete(ATTACHMENTS, metadata["name"])
 
-    def _refuse(self, volume: Object, node: str, users: dict[Key, str]) -> None:
-        """Tell the pods on *node* once that their volume is attached to another."""
-        name = volume["metadata"]["name"]
-        for pod in self._pods_on(node, users):
-            # Upstream repeats the event with each try; once says it all.
-            if (name, key_of(pod)) in self._told:
+    def _refuse(self, attachment: Attachment) -> None:
+        """Tell the pods on a node once that their disk is attached to another (reportMultiAttachError)."""
+        disk = attachment.disk
+        holders = [key for key, one in self._users[disk].items() if one.node in self._attached[disk]]
+        for pod in self._waiting_for(attachment):
+            if (disk, key_of(pod)) in self._told:
                 continue
-            self._told.add((name, key_of(pod)))
-            others = ", ".join(user[1] for user, place in users.items() if place != node)
-            reason = USED_BY.format(pods=others) if others else EXCLUSIVE
-            text = MULTI_ATTACH.format(volume=name, reason=reason)
+            self._told.add((disk, key_of(pod)))
+            # Names of other namespaces are none of this one's business.
+            near = [name for namespace, name in holders if namespace == pod["metadata"]["namespace"]]
+            parts = [f"pod(s) {', '.join(near)}"] if near else []
+            if len(holders) > len(near):
+                parts.append(f"{len(holders) - len(near)} pod(s) in different namespaces")
+            reason = USED_BY.format(pods=" and ".join(parts)) if holders else EXCLUSIVE
+            text = MULTI_ATTACH.format(volume=attachment.volume["metadata"]["name"], reason=reason)
             self.recorder.event(pod, "Warning", "FailedAttachVolume", text)
 
-    def _pods_on(self, node: str, users: dict[Key, str]) -> list[Object]:
-        found = [self.informers.get("pods", key[1], key[0]) for key, place in users.items() if place == node]
-        return [pod for pod in found if pod is not None]
+    def _waiting_for(self, attachment: Attachment) -> list[Object]:
+        keys = [key for key, one in self._users[attachment.disk].items() if one.node == attachment.node]
+        return [pod for namespace, name in keys if (pod := self.informers.get("pods", name, namespace)) is not None]

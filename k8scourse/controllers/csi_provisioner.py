@@ -27,6 +27,7 @@ from k8scourse.storage.well_known import (
     ATTACHMENTS,
     CLAIMS,
     CLASSES,
+    CSI_NODES,
     PROVISIONED_BY,
     PROVISIONER_FINALIZER,
     SELECTED_NODE,
@@ -37,9 +38,9 @@ from k8scourse.storage.well_known import (
 PROVISIONING = 'External provisioner is provisioning volume for claim "{claim}"'
 PROVISIONED = "Successfully provisioned volume {volume}"
 FAILED = 'failed to provision volume with StorageClass "{name}": {error}'
+NO_CSI_NODE = 'failed to get selected CSINode {node}: csinode.storage.k8s.io "{node}" not found'
 LONGEST_PAUSE = 5 * MINUTE
 """Between two tries (--retry-interval-max)."""
-CSI_NODES = "csinodes.storage.k8s.io"
 
 
 class CSIProvisioner(CSISidecar):
@@ -96,6 +97,13 @@ class CSIProvisioner(CSISidecar):
         driver = driver_of(storage_class)
         recorder = self._recorder_of(driver)
         recorder.event(claim, "Normal", "Provisioning", PROVISIONING.format(claim="/".join(key_of(claim))))
+        if node is not None and self._has_lost(driver, node):
+            text = FAILED.format(name=storage_class["metadata"]["name"], error=NO_CSI_NODE.format(node=node))
+            recorder.event(claim, "Warning", "ProvisioningFailed", text)
+            # Back to the scheduler, which tries no other node while this one is named (ProvisioningReschedule).
+            rest = {name: value for name, value in claim["metadata"]["annotations"].items() if name != SELECTED_NODE}
+            self.client.update(CLAIMS, {**claim, "metadata": {**claim["metadata"], "annotations": rest}})
+            return
         if refusal := self.refusal(claim, storage_class):
             text = FAILED.format(name=storage_class["metadata"]["name"], error=refusal.message)
             recorder.event(claim, "Warning", "ProvisioningFailed", text)
@@ -105,13 +113,20 @@ class CSIProvisioner(CSISidecar):
             return
         volume = self.make_volume(claim, storage_class, node)
         try:
-            self.client.create(VOLUMES, volume)
+            self.client.create(VOLUMES, volume, fresh=True)
         except ApiError as error:
             # An earlier try was successful.
             if error.status.get("reason") != "AlreadyExists":
                 raise
             return
         recorder.event(claim, "Normal", "ProvisioningSucceeded", PROVISIONED.format(volume=volume["metadata"]["name"]))
+
+    def _has_lost(self, driver: str, node: str) -> bool:
+        """Whether the chosen node is gone, and with it all that a driver of zones knew about where it stood."""
+        if self.informers.get("nodes", node) or self.informers.get(CSI_NODES, node):
+            return False
+        known = (one for other in self.informers.list(CSI_NODES) for one in other["spec"].get("drivers") or ())
+        return any(one["name"] == driver and one.get("topologyKeys") for one in known)
 
     def refusal(self, claim: Object, storage_class: Object) -> Refusal | None:
         """Why it makes no volume for a claim. The drivers that a world merely names make every one."""

@@ -51,7 +51,7 @@ from k8scourse.machinery.timestamps import parse_time
 from k8scourse.networking.objects import INGRESSES, SLICES
 from k8scourse.networking.policies.network import CLUSTER_POLICIES, POLICIES
 from k8scourse.storage.expansion import NODE_PENDING, grown, resize_state
-from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, VOLUMES
+from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS
 
 NODE_GROUPS = ("system:nodes", "system:authenticated")
 
@@ -440,16 +440,10 @@ class Kubelet(Component):
         """Informer handler: a volume has come to a node; pods there may be waiting for it."""
         if new is None or not (new.get("status") or {}).get("attached"):
             return
-        volume = self.informers.get(VOLUMES, new["spec"]["source"].get("persistentVolumeName", ""))
-        claim = (volume["spec"].get("claimRef") or {}) if volume is not None else {}
-        for pod in self.informers.pods_with_claim(claim.get("namespace", ""), claim.get("name", "")):
-            runtime = self._pods.get(key_of(pod))
-            if (
-                runtime is not None
-                and runtime.node == new["spec"]["nodeName"]
-                # Only pods that have not begun can be waiting for a volume.
-                and not any(state.serial for state in runtime.containers.values())
-            ):
+        # By node and not by claim: a disk may be reached through several volumes, or through none.
+        for pod in self.informers.pods_on(new["spec"]["nodeName"]):
+            runtime = self._pods.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
+            if runtime is not None and runtime.awaits_disk:
                 self.enqueue(key_of(pod))
 
     def grow_file_system(self, key: Key, name: str) -> None:

@@ -14,7 +14,9 @@ NOT_SIMULATED: Mapping[str, str] = {
     "postStart": "takes no time, with sleep as well",
     "usage": "containers use nothing, so that nothing is OOMKilled and no node comes under pressure",
     "mounting": "downward API files follow a change at once",
-    "service account tokens": "are not in their volume",
+    "missing storage drivers": "a CSI volume that was written by hand is attached and mounted whether its driver is "
+    "installed or not; an in-tree disk (such as awsElasticBlockStore) is attached where a CSINode names its driver, "
+    "and mounted without that elsewhere; nodes do not list volumesAttached and volumesInUse",
     "fileKeyRef": "a variable from a file in a volume is empty",
     "in-place resize": "resources of running containers stay as they are",
     "terminationMessagePath": "no container leaves a message",

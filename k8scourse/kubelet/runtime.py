@@ -167,6 +167,8 @@ class PodRuntime:
     """When it has been active for too long."""
     restarting: bool = False
     """Whether all of its containers are started again from the beginning."""
+    awaits_disk: bool = False
+    """Whether a volume has still to be attached to the node."""
     mount_failures: int = 0
     """How often its volumes could not be set up."""
     mount_at: int = 0

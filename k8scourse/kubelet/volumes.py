@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from k8scourse.client.informers import Informers
-from k8scourse.component_helpers.pod_references import claim_name, claim_names
+from k8scourse.component_helpers.pod_references import claim_name
 from k8scourse.kubelet import messages
 from k8scourse.kubelet.environment import field_value, resource_value
 from k8scourse.kubelet.runtime import ContainerRuntime, PodRuntime
@@ -23,9 +23,8 @@ from k8scourse.kubelet.sources import (
 )
 from k8scourse.machinery.objects import Object
 from k8scourse.simulation.engine import Engine
-from k8scourse.storage.attachment import attachment_name, needs_attaching
-from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, VOLUMES
+from k8scourse.storage.attachment import attachments_of
+from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS
 
 
 class MountFailure(NamedTuple):
@@ -93,21 +92,10 @@ def _claim_problem(claim: Object | None, name: str) -> str | None:
     return None if (claim.get("status") or {}).get("phase") == "Bound" else messages.NOT_BOUND
 
 
-def awaits_attaching(pod: Object, node: str, informers: Informers) -> bool:
+def awaits_attaching(pod: Object, informers: Informers) -> bool:
     """Whether one of a pod's volumes has not come to its node yet."""
-    drivers: StorageObjects | None = None
-    for name in claim_names(pod):
-        claim = informers.get(CLAIMS, name, pod["metadata"]["namespace"])
-        volume = informers.get(VOLUMES, claim["spec"].get("volumeName", "")) if claim is not None else None
-        # Volumes of the node itself are there already.
-        if volume is None or volume["spec"].get("csi") is None:
-            continue
-        # Drivers are asked only when there is a volume that could need attaching.
-        drivers = drivers or StorageObjects(informers.list("csidrivers.storage.k8s.io"))
-        found = informers.get(ATTACHMENTS, attachment_name(volume, node))
-        if needs_attaching(volume, drivers) and not ((found or {}).get("status") or {}).get("attached"):
-            return True
-    return False
+    found = (informers.get(ATTACHMENTS, one.name) for one in attachments_of(pod, informers))
+    return not all(one is not None and one["status"].get("attached") for one in found)
 
 
 def _missing_key(resource: str, source: Object, part: Object) -> str | None:

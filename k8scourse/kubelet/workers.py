@@ -60,7 +60,8 @@ class Workers:
                     runtime.mount_at = self._tools.now + mount_back_off(runtime.mount_failures)
                 self._tools.look_again(pod, runtime.mount_at if missing.backs_off else self._tools.now + RETRY)
                 return
-            if awaits_attaching(pod, runtime.node, self._tools.informers):
+            runtime.awaits_disk = awaits_attaching(pod, self._tools.informers)
+            if runtime.awaits_disk:
                 return  # the attachment wakes the pod
         # They may come at any time and wait for nobody.
         for container in spec.get("ephemeralContainers") or ():

@@ -13,8 +13,6 @@ NOT_SIMULATED: Mapping[str, str] = {
 """Plugins and features of kube-scheduler that have no effect here."""
 
 DIFFERENCES: Mapping[str, str] = {
-    "volumes": "in-tree disks (such as awsElasticBlockStore) need no attachment, and count towards the limit of "
-    "their CSI driver only where a claim leads to them",
     "ties": "among nodes with the same score the one with the fewest pods wins, then the first by name; "
     "a real scheduler leaves the choice to chance",
     "percentageOfNodesToScore": "every node is looked at; a real scheduler stops early with 100 nodes or more",

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from k8scourse.machinery.objects import Object
+from k8scourse.storage.migration import Disk, migrated_disk
 
 DISKS: Mapping[str, tuple[str, ...]] = {
     "gcePersistentDisk": ("pdName",),
@@ -28,6 +29,8 @@ class PodVolumes(NamedTuple):
     """These, and the claims that are made for its ephemeral volumes."""
     disks: tuple[tuple[str, Mapping[str, Any]], ...] = ()
     """The disks that the pod names without a claim: the kind of the volume, and its source."""
+    migrated: tuple[Disk, ...] = ()
+    """Those without a claim that take one of a CSI driver's places on the node."""
 
 
 NO_VOLUMES = PodVolumes()
@@ -39,6 +42,7 @@ def pod_volumes(pod: Object) -> PodVolumes:
     named: list[str] = []
     ephemeral: list[str] = []
     disks: list[tuple[str, Mapping[str, Any]]] = []
+    migrated: list[Disk] = []
     for volume in pod["spec"].get("volumes") or ():
         if volume.get("persistentVolumeClaim"):
             named.append(volume["persistentVolumeClaim"]["claimName"])
@@ -47,6 +51,7 @@ def pod_volumes(pod: Object) -> PodVolumes:
             ephemeral.append(f"{pod['metadata']['name']}-{volume['name']}")
         else:
             disks += [(kind, volume[kind]) for kind in DISKS if volume.get(kind) is not None]
-    if not named and not ephemeral and not disks:
+            migrated += filter(None, [migrated_disk(volume, {})])
+    if not named and not ephemeral and not disks and not migrated:
         return NO_VOLUMES
-    return PodVolumes(tuple(named), (*named, *ephemeral), tuple(disks))
+    return PodVolumes(tuple(named), (*named, *ephemeral), tuple(disks), tuple(migrated))

@@ -156,6 +156,9 @@ class Scheduler(Component):
             if old is not None:
                 self.snapshot.remove_node(old["metadata"]["name"])
                 self._wake((NODE_DELETE,), old, None)
+                for key, waiting in self._waiting.items():
+                    if waiting.node == old["metadata"]["name"]:
+                        self.engine.call_soon(self.name, "look_at_volumes", key)
             # A Node that goes may help too: with it, an uneven domain disappears.
             return
         self.snapshot.set_node(new)
@@ -342,12 +345,12 @@ class Scheduler(Component):
             self._give_up(key, messages.VOLUMES_NOT_ASKED.format(error=error.message))
 
     def look_at_volumes(self, key: Key) -> None:
-        """A claim that a pod waits for has changed: bind the pod once all of its volumes are there."""
+        """Its claim or its node has changed: bind the pod once all of its volumes are there."""
         waiting = self._waiting.get(key)
         # The pod was deleted or given up meanwhile.
         if waiting is None:
             return
-        state = progress(waiting, self.snapshot.storage)
+        state = progress(waiting, self.informers.get("nodes", waiting.node), self.snapshot.storage)
         if isinstance(state, str):
             self._give_up(key, messages.VOLUMES_NOT_BOUND.format(reason=state))
         elif state:

@@ -16,6 +16,7 @@ from k8scourse.scheduler.queue import QueuedPod
 from k8scourse.storage.matching import Claimed, claimed
 from k8scourse.storage.objects import StorageObjects
 from k8scourse.storage.placement import Placement, is_bound
+from k8scourse.storage.topology import reaches
 from k8scourse.storage.well_known import BOUND_BY_CONTROLLER, CLAIMS, SELECTED_NODE, VOLUMES
 
 # With an end to it, a provisioner that never answers cannot hold a node's room for ever.
@@ -68,8 +69,10 @@ def waiting_pod(
     return WaitingPod(queued, node, outcome, revision, bindings, tuple(map(key_of, placement.provisions)))
 
 
-def progress(waiting: WaitingPod, storage: StorageObjects) -> bool | str:
-    """Whether all claims are bound; a text: why they never will be."""
+def progress(waiting: WaitingPod, node: Object | None, storage: StorageObjects) -> bool | str:
+    """Whether all claims are bound; a text: why the pod will never use them on *node*."""
+    if node is None:
+        return f'failed to get node "{waiting.node}": node "{waiting.node}" not found'
     done = True
     for key in (*waiting.bindings, *waiting.provisions):
         claim = storage.claim(*key)
@@ -80,6 +83,10 @@ def progress(waiting: WaitingPod, storage: StorageObjects) -> bool | str:
         # another node.
         if key in waiting.provisions and chosen != waiting.node:
             return f'provisioning failed for PVC "{key[1]}"'
+        volume = storage.volume(claim["spec"].get("volumeName", ""))
+        if volume is not None and not reaches(node, volume):
+            name = volume["metadata"]["name"]
+            return f'pv "{name}" node affinity doesn\'t match node "{waiting.node}": no matching NodeSelectorTerms'
         done = done and is_bound(claim)
     return done
 

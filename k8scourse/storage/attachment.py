@@ -6,43 +6,91 @@ IsMultiAttachAllowed, pkg/volume/csi/csi_attacher.go getAttachmentName
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from hashlib import sha256
+from typing import NamedTuple, Protocol
 
+from k8scourse.component_helpers.pod_references import claim_name
 from k8scourse.machinery.objects import Object
-from k8scourse.storage.objects import StorageObjects
+from k8scourse.storage.migration import Disk, csi_disk, inline_volume
+from k8scourse.storage.well_known import CLAIMS, CSI_NODES, DRIVERS, VOLUMES
 
 MANY_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})
 
 
-def needs_attaching(volume: Object, storage: StorageObjects) -> bool:
-    """Whether a volume has to be attached to a node before it can be mounted there; files from a network need not."""
-    source = volume["spec"].get("csi")
-    if source is None:
-        return False
-    driver = storage.driver(source["driver"])
-    return driver is None or driver["spec"].get("attachRequired") is not False
+class Objects(Protocol):
+    """What is there in a cluster, as informers know it."""
+
+    def get(self, resource: str, name: str, namespace: str = "") -> Object | None:
+        """The object, or None."""
+        ...
 
 
-def is_exclusive(volume: Object) -> bool:
-    """Whether a volume can be attached to one node only."""
-    modes = volume["spec"].get("accessModes") or ()
-    return bool(modes) and MANY_NODES.isdisjoint(modes)
+class Attachment(NamedTuple):
+    """A disk that has to come to a node before it can be mounted there."""
+
+    disk: Disk
+    node: str
+    volume: Object
+    """The PersistentVolume that leads to the disk; there may be others."""
+    is_inline: bool
+    """Whether the pod names the disk itself, and the volume is only made up."""
+
+    @property
+    def name(self) -> str:
+        """The name of the VolumeAttachment."""
+        driver, handle = self.disk
+        return f"csi-{sha256(f'{handle}{driver}{self.node}'.encode()).hexdigest()}"
+
+    @property
+    def is_exclusive(self) -> bool:
+        """Whether no other node may have the disk meanwhile."""
+        spec = self.volume["spec"]
+        # Google's old plugin took ReadWriteMany and meant one writer (gce_pd.go backwardCompatibleAccessModes).
+        if "gcePersistentDisk" in spec:
+            return set(spec["accessModes"]) != {"ReadOnlyMany"}
+        return MANY_NODES.isdisjoint(spec["accessModes"])
+
+    def as_object(self) -> Object:
+        """The VolumeAttachment that asks the driver for it."""
+        volume = self.volume
+        stored = {"persistentVolumeName": volume["metadata"]["name"]}
+        source = {"inlineVolumeSpec": volume["spec"]} if self.is_inline else stored
+        return {
+            "metadata": {"name": self.name},
+            "spec": {"attacher": self.disk[0], "nodeName": self.node, "source": source},
+        }
 
 
-def attachment_name(volume: Object, node: str) -> str:
-    """The name of the VolumeAttachment of a volume and a node."""
-    source = volume["spec"]["csi"]
-    text = f"{source['volumeHandle']}{source['driver']}{node}"
-    return f"csi-{sha256(text.encode()).hexdigest()}"
+def attachments_of(pod: Object, objects: Objects) -> Iterator[Attachment]:
+    """What has to be attached to the node of a bound *pod*; files from a network and of the node itself need not."""
+    node = pod["spec"]["nodeName"]
+    for source in pod["spec"].get("volumes") or ():
+        name = claim_name(pod, source)
+        if name is None:
+            volume = inline_volume(source)
+        else:
+            claim = objects.get(CLAIMS, name, pod["metadata"]["namespace"])
+            volume = claim and objects.get(VOLUMES, claim["spec"].get("volumeName", ""))
+        if not volume or (disk := csi_disk(volume)) is None:
+            continue
+        driver = objects.get(DRIVERS, disk[0])
+        if driver is not None and driver["spec"].get("attachRequired") is False:
+            continue
+        is_in_tree = name is None or "csi" not in volume["spec"]
+        if not is_in_tree or has_driver(objects.get(CSI_NODES, node), disk[0]):
+            yield Attachment(disk, node, volume, is_inline=name is None)
 
 
-def attachment(volume: Object, node: str) -> Object:
-    """The VolumeAttachment that asks a driver to attach *volume* to *node*."""
-    return {
-        "metadata": {"name": attachment_name(volume, node)},
-        "spec": {
-            "attacher": volume["spec"]["csi"]["driver"],
-            "nodeName": node,
-            "source": {"persistentVolumeName": volume["metadata"]["name"]},
-        },
-    }
+def has_driver(csi_node: Object | None, driver: str) -> bool:
+    """Whether *driver* has registered with a node's kubelet."""
+    return csi_node is not None and any(one["name"] == driver for one in csi_node["spec"].get("drivers") or ())
+
+
+def attached_disk(attachment: Object, objects: Objects) -> Disk | None:
+    """The disk that a VolumeAttachment is about; None if its volume is not there."""
+    source = attachment["spec"]["source"]
+    if "inlineVolumeSpec" in source:
+        return csi_disk({"metadata": {}, "spec": source["inlineVolumeSpec"]})
+    volume = objects.get(VOLUMES, source["persistentVolumeName"])
+    return None if volume is None else csi_disk(volume)

@@ -9,22 +9,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from k8scourse.storage.migration import migrated_disk
+
 Files = Mapping[str, str]
 """Path below the disk's root -> content. Never changed: a write makes another mapping."""
 
 _EMPTY: Files = {}
 _NAMED_BY = {
-    "awsElasticBlockStore": ("volumeID",),
-    "azureDisk": ("diskURI",),
     "azureFile": ("secretName", "shareName"),
-    "cinder": ("volumeID",),
     "fc": ("targetWWNs", "lun", "wwids"),
-    "gcePersistentDisk": ("pdName",),
     "iscsi": ("targetPortal", "iqn", "lun"),
-    "portworxVolume": ("volumeID",),
     "vsphereVolume": ("volumePath",),
 }
-"""The older kinds of disks on a network, and the fields that say which one is meant."""
+"""Other kinds of disks on a network, and the fields that say which one is meant."""
 
 
 def disk_of(source: Mapping[str, Any], node: str) -> str | None:
@@ -34,6 +31,8 @@ def disk_of(source: Mapping[str, Any], node: str) -> str | None:
     """
     if source.get("csi") is not None:
         return f"csi/{source['csi']['driver']}/{source['csi'].get('volumeHandle', '')}"
+    if (migrated := migrated_disk(source, {})) is not None:
+        return "/".join(("csi", *migrated))
     if source.get("nfs") is not None:
         return f"nfs/{source['nfs']['server']}{source['nfs']['path']}"
     for kind in ("hostPath", "local"):

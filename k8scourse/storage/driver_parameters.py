@@ -25,7 +25,7 @@ class Finding(NamedTuple):
     refuses: bool = True
 
 
-_EBS_TYPES = ("gp3", "gp2", "io1", "io2", "st1", "sc1", "standard", "sbp1", "sbg1")
+EBS_TYPES = ("gp3", "gp2", "io1", "io2", "st1", "sc1", "standard", "sbp1", "sbg1")
 _EBS_KEYS = (
     "type",
     "iops",
@@ -94,8 +94,8 @@ def _ebs(parameters: Parameters) -> Iterator[Finding]:
     yield from _unknown({key: value for key, value in parameters.items() if not is_ebs_key(key)}, _EBS_KEYS)
     given = {key.lower(): (key, value) for key, value in parameters.items()}
     kind = given.get("type", ("type", "gp3"))[1].lower()
-    if kind not in _EBS_TYPES:
-        yield Finding("type", f'there is no EBS type "{kind}"; there are {", ".join(_EBS_TYPES)}')
+    if kind not in EBS_TYPES:
+        yield Finding("type", f'there is no EBS type "{kind}"; there are {", ".join(EBS_TYPES)}')
     file_system = parameters.get(FS_TYPE)
     if file_system is not None and file_system not in _FILE_SYSTEMS:
         yield Finding(FS_TYPE, f'"{file_system}" is no file system that it makes (the case counts here)')

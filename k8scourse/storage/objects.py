@@ -25,11 +25,14 @@ _NOBODY: ObjectKey = ("", "")
 class StorageObjects:
     """What there is of storage in a cluster; objects in it never change, others take their place."""
 
-    __slots__ = ("_by_kind", "_open")
+    __slots__ = ("_by_kind", "_on_node", "_open", "most_taken")
 
     def __init__(self, objects: Iterable[Object] = ()) -> None:
         self._by_kind: dict[str, dict[tuple[str, str], Object]] = {}
         self._open: dict[tuple[str, ObjectKey], dict[str, Object]] = {}
+        self._on_node: dict[str, dict[str, Object]] = {}
+        self.most_taken: dict[str, tuple[object, int]] = {}
+        """For the scheduler, by node: what it has counted of attachments, and for which pods; forgotten when stale."""
         for obj in objects:
             self.set(obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"], obj)
 
@@ -44,6 +47,18 @@ class StorageObjects:
                 self._open.get(_shelf(old), _NONE).pop(name, None)
             if obj is not None and (obj.get("status") or {}).get("phase") != "Bound":
                 self._open.setdefault(_shelf(obj), {})[name] = obj
+        elif kind == "VolumeAttachment" and (either := obj or old):
+            node = either["spec"]["nodeName"]
+            self.most_taken.pop(node, None)
+            self._on_node.setdefault(node, {})[name] = either
+            if obj is None:
+                del self._on_node[node][name]
+        elif kind == "PersistentVolumeClaim" and obj is None:
+            self.most_taken.clear()  # its attachment is nobody's now
+
+    def attachments_on(self, node: str) -> Iterable[Object]:
+        """The VolumeAttachments of a node."""
+        return self._on_node.get(node, _NONE).values()
 
     def claim(self, namespace: str, name: str) -> Object | None:
         """A claim, or None."""
@@ -81,6 +96,7 @@ class StorageObjects:
         twin = StorageObjects()
         twin._by_kind = {kind: objects.copy() for kind, objects in self._by_kind.items()}
         twin._open = {name: volumes.copy() for name, volumes in self._open.items()}
+        twin._on_node = {node: attachments.copy() for node, attachments in self._on_node.items()}
         return twin
 
 

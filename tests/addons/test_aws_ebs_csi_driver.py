@@ -72,6 +72,9 @@ def parameters(text: str) -> tuple[str, str]:
         (("ReadWriteOnce", "ReadWriteMany"), "Volume capabilities not supported", 'to ["ReadWriteOnce"]'),
         (parameters("type: st1"), "minimum is 125GiB", 'to "125Gi"'),
         (("5Gi", "500Ti"), "is too large for volume type gp3", 'to "65536Gi"'),
+        (parameters("IOPS: 4k"), 'invalid iops: strconv.ParseInt: parsing "4k": invalid syntax', "iops as a number"),
+        (parameters("iops: '4000', iopsPerGB: '50'"), "either IOPS or IOPSPerGb, not both", "exclude each other"),
+        (parameters("type: gp4"), "could not create volume in EC2", "no disks of type gp4"),
         (parameters("iopps: x"), "Invalid parameter key iopps", "no parameter iopps"),
         (parameters("csi.storage.k8s.io/fsType: xfs"), "with reserved namespace", "no parameter csi"),
         (("{accessModes", "{selector: {}, accessModes"), "claim Selector is not supported", "drop spec.selector"),
@@ -125,3 +128,11 @@ def test_a_released_volume_is_lost_with_its_policy() -> None:
     command = patch + """'{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'"""
     assert [one.fate for one in views.what_would_be_lost(cluster, command).fates] == ["destroyed"]
     assert views.what_would_be_lost(cluster, "get pv").fates == ()
+
+
+def test_a_claim_whose_node_has_gone_is_handed_back_to_the_scheduler() -> None:
+    cluster = with_changes(("{name: data}", "{name: data, annotations: {volume.kubernetes.io/selected-node: gone}}"))
+    cluster.run("1m")
+    assert "failed to get selected CSINode gone" in cluster.kubectl("events --for pvc/data").stdout
+    assert cluster.get("pvc", "data")["metadata"]["annotations"]["volume.kubernetes.io/selected-node"] == "nb"
+    assert cluster.get("pod", "db")["status"]["phase"] == "Running"

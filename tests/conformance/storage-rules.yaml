@@ -895,3 +895,62 @@
   expect:
   - {field: {kind: PersistentVolumeClaim, name: a, path: status.phase, equals: Bound}}
   - {field: {kind: PersistentVolumeClaim, name: b, path: status.phase, equals: Pending}}
+
+- id: storage-inline-disks-count-for-their-driver
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/nodevolumelimits/csi.go checkAttachableInlineVolume
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n1, allocatable: {count: 1}}]}}
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: '', volumeName: v}}
+  do:
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: first}, spec: {volumes: [{name: d, awsElasticBlockStore: {volumeID: 'aws://a/vol-1'}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 16s}
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: same}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: other}, spec: {volumes: [{name: d, awsElasticBlockStore: {volumeID: vol-2}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  expect:
+  - {field: {kind: Pod, name: same, path: spec.nodeName, equals: n1}}
+  - {event: {kind: Pod, name: other, reason: FailedScheduling, message_contains: '1 node(s) exceed max volume count'}}
+
+- id: storage-node-goes-while-its-volume-is-awaited
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/volumebinding/binder.go checkBindings
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: later}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: later}}
+  do:
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  - {delete: {kind: Node, name: n1}}
+  - {run: 3s}
+  expect:
+  - {event: {kind: Pod, name: p, reason: FailedScheduling, message: 'running PreBind plugin "VolumeBinding": binding volumes: failed to get node "n1": node "n1" not found'}}
+
+- id: storage-volume-is-made-in-the-wrong-place
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/volumebinding/binder.go checkBindings
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: later}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: later}}
+  do:
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  - create:
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: v}
+      spec:
+        capacity: {storage: 1Gi}
+        accessModes: [ReadWriteOnce]
+        storageClassName: later
+        claimRef: {namespace: default, name: c}
+        local: {path: /mnt/v}
+        nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [elsewhere]}]}]}}
+  - {run: 20s}
+  expect:
+  - {event: {kind: Pod, name: p, reason: FailedScheduling, message_contains: 'pv "v" node affinity doesn''t match node "n1": no matching NodeSelectorTerms'}}
+  - {field: {kind: Pod, name: p, path: status.phase, equals: Pending}}

@@ -10,8 +10,8 @@ ADDON = Addon(
     components=(EBSNodePlugin, EBSProvisioner, EBSResizer),
     not_simulated={
         "Amazon's part": "volumes are made at once and cost nothing; what a parameter does to their speed is not felt",
-        "values of parameters": "access modes, sizes and unknown parameters are refused (Amazon's own words are "
-        "shortened); a wrong value is taken, and k8scourse.views.check_parameters tells of it",
+        "values of parameters": "access modes, sizes, unknown parameters and types, and what is no number are refused "
+        "(Amazon's own words are shortened); of other wrong values only k8scourse.views.check_parameters tells",
         "growth": "ends at 16Ti for every type, and is not rounded to whole GiB",
         "snapshots": "there are none",
     },

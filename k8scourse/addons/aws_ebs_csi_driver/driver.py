@@ -10,12 +10,12 @@ from hashlib import sha256
 from k8scourse.addons.aws_ebs_csi_driver.refusals import driver_refusal, gibibytes
 from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
-from k8scourse.controllers.csi_provisioner import CSI_NODES, CSIProvisioner
+from k8scourse.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.controllers.csi_resizer import CSIResizer
 from k8scourse.machinery.quantity import canonical
 from k8scourse.machinery.well_known import ZONE_LABEL
 from k8scourse.storage.provisioning import Refusal, sidecar_refusal
-from k8scourse.storage.well_known import CLAIMS, VOLUMES
+from k8scourse.storage.well_known import CLAIMS, CSI_NODES, VOLUMES
 
 DRIVER = "ebs.csi.aws.com"
 MOST_VOLUMES = 25

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 
 from k8scourse.component_helpers.storage_classes import class_of
 from k8scourse.machinery.objects import Object
@@ -21,21 +21,11 @@ from k8scourse.scheduler.framework import (
 )
 from k8scourse.scheduler.node_info import NodeInfo
 from k8scourse.scheduler.pod_info import PodInfo
+from k8scourse.storage.migration import Disk, csi_disk
 from k8scourse.storage.objects import StorageObjects
 from k8scourse.storage.provisioning import driver_of
-from k8scourse.storage.well_known import MIGRATED
 
 _REFUSAL = Status(Code.UNSCHEDULABLE, (messages.TOO_MANY_VOLUMES,), "NodeVolumeLimits")
-Disk = tuple[str, str]
-"""A driver, and its name for a volume (or the claim that will get one)."""
-_IN_TREE = {
-    "awsElasticBlockStore": ("aws-ebs", "volumeID"),
-    "azureDisk": ("azure-disk", "diskURI"),
-    "cinder": ("cinder", "volumeID"),
-    "gcePersistentDisk": ("gce-pd", "pdName"),
-    "portworxVolume": ("portworx-volume", "volumeID"),
-}
-"""Their plugin, and the field that names the disk (utils.go isCSIMigrationOn)."""
 
 
 def limits_of(csi_node: Object | None) -> dict[str, int]:
@@ -46,21 +36,12 @@ def limits_of(csi_node: Object | None) -> dict[str, int]:
     return {name: count for name, count in counts.items() if count is not None}
 
 
-def _migrated(spec: Object) -> Disk | None:
-    """A disk of a kind that Kubernetes once attached itself counts for the driver that does it now."""
-    for kind, (plugin, field) in _IN_TREE.items():
-        if spec.get(kind) is not None:
-            return MIGRATED[f"kubernetes.io/{plugin}"], spec[kind][field]
-    return None
-
-
 def _disk_of(claim: Object, storage: StorageObjects) -> Disk | None:
     """What will be attached for a claim; a volume that is still to be made counts by its class's driver."""
     volume = storage.volume(claim["spec"].get("volumeName", ""))
     if volume is not None:
         # By the driver's own name for it: two claims may lead to one volume, and it is attached once.
-        source = volume["spec"].get("csi")
-        return (source["driver"], source["volumeHandle"]) if source is not None else _migrated(volume["spec"])
+        return csi_disk(volume)
     storage_class = storage.storage_class(class_of(claim))
     if storage_class is None:
         return None
@@ -68,24 +49,43 @@ def _disk_of(claim: Object, storage: StorageObjects) -> Disk | None:
     return driver_of(storage_class), f"{claim['metadata']['namespace']}/{claim['metadata']['name']}"
 
 
-def _disks(pods: Iterable[PodInfo], storage: StorageObjects) -> set[Disk]:
+def _disks(pods: Collection[PodInfo], storage: StorageObjects) -> set[Disk]:
     claims = (storage.claim(pod.key[0], name) for pod in pods for name in pod.claims)
-    return {disk for claim in claims if claim is not None and (disk := _disk_of(claim, storage)) is not None}
+    inline = {disk for pod in pods for disk in pod.volumes.migrated}
+    return inline | {disk for claim in claims if claim is not None and (disk := _disk_of(claim, storage)) is not None}
 
 
 def _attached(node: str, storage: StorageObjects) -> set[Disk]:
     # Volumes that are still attached count, although their pods have gone: detaching takes a while.
     found: set[Disk] = set()
-    for attachment in storage.all("VolumeAttachment"):
+    for attachment in storage.attachments_on(node):
         spec = attachment["spec"]
-        volume = storage.volume(spec["source"].get("persistentVolumeName") or "") if spec["nodeName"] == node else None
+        volume = storage.volume(spec["source"].get("persistentVolumeName") or "")
         if volume is not None and volume["spec"].get("csi") is not None:
             found.add((spec["attacher"], volume["spec"]["csi"]["volumeHandle"]))
     return found
 
 
+def _places(pod: PodInfo) -> int:
+    """How many disks a pod needs at most."""
+    return len(pod.claims) + len(pod.volumes.migrated)
+
+
+def _most_taken(node: NodeInfo, storage: StorageObjects) -> int:
+    """No more places than these are taken on a node, whatever becomes of claims and volumes."""
+    stamp, count = storage.most_taken.get(node.name, (None, 0))
+    if stamp is not node.stamp:
+        claims = (storage.claim(pod.key[0], name) for pod in node.pods.values() for name in pod.claims)
+        counted = {claim["spec"].get("volumeName") for claim in claims if claim is not None}
+        sources = (one["spec"]["source"] for one in storage.attachments_on(node.name))
+        left_behind = sum(source.get("persistentVolumeName") not in counted for source in sources)
+        count = sum(map(_places, node.pods.values())) + left_behind
+        storage.most_taken[node.name] = node.stamp, count
+    return count
+
+
 def _had_volumes(context: HintContext) -> bool:
-    return bool(context.old.claims)
+    return bool(_places(context.old))
 
 
 def _is_of_the_pod(context: HintContext) -> bool:
@@ -114,15 +114,15 @@ class NodeVolumeLimits(Plugin):
     )
 
     def pre_filter(self, state: CycleState, pod: PodInfo) -> PreFilterResult:
-        """Skip pods without claims."""
-        return None if pod.claims else SKIP
+        """Skip pods without claims and disks."""
+        return None if _places(pod) else SKIP
 
     def filter(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Status | None:
         """Refuse a node where a driver would have to attach more than it can."""
         storage = state.snapshot.storage
         limits = limits_of(storage.csi_node(node.name))
-        # Most drivers state no limit.
-        if not limits:
+        # Most drivers state no limit, and most nodes are far from it.
+        if not limits or _most_taken(node, storage) + _places(pod) <= min(limits.values()):
             return None
         there = _disks(node.pods.values(), storage)
         # Only what this pod adds: a volume that is there already takes no further place.
