@@ -14,15 +14,19 @@ PODS, VOLUMES, NODES = 1000, 500, 12
 DRIVER = "disks.example.com"
 
 
-def started(count: int, *, claims: bool) -> Cluster:
-    """A cluster of three zones in which *count* pods run, each with a claim of its own or none."""
+def started(count: int, *, claims: bool, machines: int = NODES, limit: int = 0) -> Cluster:
+    """A cluster of three zones in which *count* pods run, each with a claim of its own or none.
+
+    *limit* is how many volumes each of the *machines* takes; 0: any number.
+    """
     room = {"cpu": 64, "memory": "256Gi", "pods": 200}
-    zones = [{"topology.kubernetes.io/zone": f"z{number % 3}"} for number in range(NODES)]
+    zones = [{"topology.kubernetes.io/zone": f"z{number % 3}"} for number in range(machines)]
     nodes = [{"name": f"n{number}", "labels": zone, "allocatable": room} for number, zone in enumerate(zones)]
     cluster = Cluster.from_world({"nodes": nodes, "provisioners": [DRIVER]})
     storage = {"apiVersion": "storage.k8s.io/v1"}
     for node in nodes:
-        driver = {"name": DRIVER, "nodeID": node["name"], "topologyKeys": ["topology.kubernetes.io/zone"]}
+        driver: Object = {"name": DRIVER, "nodeID": node["name"], "topologyKeys": ["topology.kubernetes.io/zone"]}
+        driver |= {"allocatable": {"count": limit}} if limit else {}
         cluster.create(
             {**storage, "kind": "CSINode", "metadata": {"name": node["name"]}, "spec": {"drivers": [driver]}}
         )
@@ -62,10 +66,12 @@ def all_figures() -> list[Figure]:
     table = best_of(5, lambda: match_table(claims, volumes, frozenset()))
     plain = best_of(1, lambda: started(PODS, claims=False))
     stored = best_of(1, lambda: started(PODS, claims=True))
+    limited = best_of(1, lambda: started(PODS, claims=True, machines=48, limit=25))
     reference = f"{PODS} pods without claims"
     return [
         Figure(f"match table, {VOLUMES} claims x {VOLUMES} volumes", table, 0.1, reference, plain),
         Figure(f"{PODS} pods with a new volume each, until they run", stored, 2.5, reference, plain),
+        Figure("the same on 48 nodes that take 25 volumes each", limited, 2.5, reference, plain),
     ]
 
 

@@ -100,3 +100,12 @@ def test_a_bounded_history_says_what_it_can_still_show():
 def test_the_future_cannot_be_seen():
     with pytest.raises(ValueError, match="future"):
         Store().at(2)
+
+
+@given(OPERATIONS)
+def test_a_prefix_that_was_found_unused_is_seen_as_soon_as_it_is_used(operations) -> None:
+    store = Store()
+    for operation, key, value in operations:
+        store.put(key, value) if operation == "put" else store.delete(key)
+        assert all(store.may_have(prefix) or not list(store.range(prefix)) for prefix in ("/a/", "/b/", "/b/2/"))
+        assert not store.may_have("/c/")

@@ -70,3 +70,10 @@ def test_answers_to_another_variant_are_counted_loudly_with_what_to_do(root) -> 
     text = shown(root, *(grade(None, "other variant", reason=reason) for _ in range(2)), grade(3))
     assert f"ATTENTION: 2 answers were not graded: {reason}; hand out variants with" in text
     assert "ATTENTION" not in shown(root, grade(3))
+
+
+def test_of_a_large_class_those_are_shown_who_need_a_look(root) -> None:
+    text = shown(root, grade(0), *[grade(3)] * 98, grade(None, "not judged"))
+    assert "the 40 of 100 to look at first; all are in class.csv" in text
+    assert ["(l0)" in text, "(l98)" in text, "(l99)" in text] == [True, False, True]
+    assert row(text, PLACE_ID)[2] == "98"

@@ -66,3 +66,12 @@ def test_grades_that_are_not_final_are_kept_but_made_again(path: Path) -> None:
     assert not journal.has("dan", "k5")
     assert [item.learner for item in journal.read(["dan"])] == ["dan"]
     journal.close()
+
+
+@pytest.mark.parametrize("room", [0, 600])
+def test_grades_read_the_same_from_memory_and_from_the_file(path: Path, room: int, monkeypatch) -> None:
+    monkeypatch.setattr("k8scourse.grading.journal.AT_HAND", room)
+    journal = reopened(path)
+    journal.add(grades("bob", 3), "k4")
+    assert list(journal.read(["ada", "bob"])) == [grades("ada", 2), grades("bob", 3)]
+    journal.close()

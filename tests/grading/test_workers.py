@@ -1,6 +1,8 @@
 """Worker processes: killed when they take too long or die, and replaced."""
 
 import os
+import subprocess
+import sys
 import threading
 import time
 
@@ -138,3 +140,8 @@ def test_an_exercise_that_changes_meanwhile_is_not_judged_by_the_wrong_rules(roo
 def test_names_that_are_no_text_reach_the_worker(tmp_path) -> None:
     path = write(tmp_path / os.fsdecode(b"\xff.ipynb"), notebook(answer("a/b", "x")))
     assert perform(reading(path))["answers"] == {"a/b": {"": "x"}}
+
+
+def test_whoever_hands_out_tasks_does_not_load_the_simulator() -> None:
+    code = "import sys, k8scourse.grading.command; print('k8scourse.cluster' in sys.modules)"
+    assert subprocess.check_output([sys.executable, "-c", code], text=True) == "False\n"

@@ -1,0 +1,24 @@
+"""What is remembered of an answer is what the simulation said, for that meaning and that variant alone."""
+
+import pytest
+
+from k8scourse.course.checking import check_answer
+from k8scourse.course.exercise_loader import find_exercise, load_solution
+from k8scourse.course.proving import as_answers
+from k8scourse.grading.cache import Recent
+
+
+@pytest.mark.parametrize("name", ["annotations/typing-faults", "annotations/who-reads-it", "rbac/two-of-three"])
+def test_a_remembered_judgement_gives_the_same_result_without_simulating(name: str, monkeypatch) -> None:
+    exercise, memory = find_exercise(name), Recent()
+    solution = load_solution(exercise)
+    variants = [exercise.variant(seed) for seed in "ab"]
+    known = [solution.solution, *(wrong.answer for wrong in solution.wrong)]
+    answers = [as_answers(exercise, answer, variants[0]) for answer in known] + [{"": "kubectl create rolebinding"}]
+    cases = [(variant, answer) for variant in variants for answer in answers]
+    for case in cases:
+        check_answer(exercise, *case, memory=memory)
+    monkeypatch.delattr("k8scourse.course.memory.judge")
+    for variant, answer in cases:
+        moved = {part: f"# a line more\n{text}" for part, text in answer.items()}
+        assert check_answer(exercise, variant, moved, memory=memory) == check_answer(exercise, variant, moved)
