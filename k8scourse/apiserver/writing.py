@@ -226,7 +226,9 @@ def patch(call: Call) -> tuple[int, Object]:
     patched = apply_patch(current, change, call.request.content_type, call.server.schema_of(call.resource))
     # The spec is most of a pod, has been decoded before, and decides no default of the status.
     is_report = call.info.subresource == "status" and call.resource.group_resource == "pods"
-    kept = {"spec": old["spec"]} if is_report and patched.get("spec") == old["spec"] else {}
+    kept = (
+        {"spec": old["spec"]} if is_report and isinstance(patched, dict) and patched.get("spec") == old["spec"] else {}
+    )
     return 200, replace(call, _decode_patched(call, patched, change, kept), old)
 
 

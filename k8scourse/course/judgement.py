@@ -32,6 +32,9 @@ from k8scourse.simulation.engine import StepBudgetExceeded, collector_at_rest
 REMEMBERED = 1024
 """How many judgements are kept; each has some kilobytes."""
 
+LONGEST_REFUSAL = 8000
+"""Characters of what a failed command has printed that feedback repeats."""
+
 _POSITIONS = re.compile(r"\n +at STDIN:\d+:\d+(?: \([^\n]*\))?(?=\n|$)| \[STDIN:\d+:\d+\]")
 """Places in what kubectl read, which is not the text that the learner sees."""
 
@@ -186,9 +189,11 @@ class _Judging:
             if part.kind == "dockerfile":
                 raise _End(Problem("not built", answer.printed, part.name, answer.code))
             text = _POSITIONS.sub("", answer.printed.strip() or str(answer))
-            failed = Failed(index, "refused", text, answer)
+            # A command may print megabytes before it fails, and says why at the end.
+            text = text if len(text) <= LONGEST_REFUSAL else f"…{text[-LONGEST_REFUSAL:]}"
             if part.kind == "manifest":
-                raise _End(failed)
+                raise _End(Failed(index, "refused", text, answer))
+            failed = Failed(index, "refused", text)
             if failed not in self.failed:
                 self.failed.append(failed)
 

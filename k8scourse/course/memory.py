@@ -19,24 +19,36 @@ from k8scourse.course.result import CheckResult, Memory, Problem
 from k8scourse.course.variants import Variant
 from k8scourse.scenario.answer import Answer
 
+LONGEST = 32_000
+"""Characters of a judgement that is kept; ordinary ones have a tenth of that."""
+
 
 def recall_or_judge(
     memory: Memory, exercise: Exercise, variant: Variant, budget: int, meaning: Meaning, phases: tuple[Phase, ...]
 ) -> Judgement:
     """What `judge` says of all checks: from *memory*, or found out and put there. Raises ExerciseBroken."""
     # By its values and not by its seed: in a class, many seeds lead to one variant.
-    causes = [__version__, exercise.id, exercise.version, variant.values, budget, meaning, repr(phases)]
-    key = hashlib.sha256(json.dumps(causes).encode()).hexdigest()
-    known = memory.get(key)
-    if known is not None:
-        data = json.loads(known)
+    causes = [__version__, exercise.id, exercise.version, variant.values, budget, meaning, phases]
+    key = hashlib.sha256(ascii(causes).encode()).hexdigest()
+    judgement = _read(memory.get(key) or "")
+    if judgement is None:
+        judgement = judge(exercise, variant.seed, budget, meaning, True, phases)
+        text = json.dumps(judgement, default=_fields)
+        if len(text) <= LONGEST:
+            memory.put(key, text)
+    return judgement
+
+
+def _read(text: str) -> Judgement | None:
+    """None for no text, and for a spoilt one: that costs time, no grade."""
+    try:
+        data = json.loads(text)
         checks = tuple(CheckResult(**{**check, "labels": tuple(check["labels"])}) for check in data["checks"])
         end = data["end"]
         cause = None if end is None else Problem(**end) if isinstance(end, dict) else _failed(end)
         return Judgement(checks, tuple(map(_failed, data["failed"])), cause)
-    judgement = judge(exercise, variant.seed, budget, meaning, True, phases)
-    memory.put(key, json.dumps(judgement, default=_fields))
-    return judgement
+    except (ValueError, KeyError, TypeError):
+        return None
 
 
 def _fields(value: Any) -> dict[str, Any]:

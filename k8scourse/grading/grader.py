@@ -93,8 +93,9 @@ class Grader:
         """What *call* replies when it has to check *answers*; equal answers to equal variants are checked once."""
         world = digest([exercise.id, exercise.version, dict(variant.values)])
         key = digest([__version__, world, dict(answers), self.budget])
-        known = self.results.get(key)
-        if known is None:
+        try:
+            reply = json.loads(self.results.get(key) or "")
+        except ValueError:  # not there, or spoilt
             seed = self.seeds.get(world) or variant.seed
             self.seeds.put(world, seed)
             reply = call(checking(exercise, seed, answers, self.budget, self.memory))
@@ -102,7 +103,7 @@ class Grader:
                 return reply
             known = canonical_json(reply)
             self.results.put(key, known)
-        reply = json.loads(known)
+            reply = json.loads(known)
         return {**reply, "result": {**reply["result"], "variant": variant.seed}}
 
     def grade(self, entry: Entry, performer: Performer) -> LearnerGrades:

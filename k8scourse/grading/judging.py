@@ -69,5 +69,7 @@ def _exercise(name: str, root: str, version: str) -> Exercise:
 
 
 def _place(error: Exception) -> str:
-    frame = traceback.extract_tb(error.__traceback__)[-1]
-    return f"{frame.filename.rpartition('k8scourse/')[2]}:{frame.lineno}"
+    """The last line of our own on the way to *error*: learners read it, and other paths are the instructor's affair."""
+    package = Path(__file__).parent.parent
+    frame = [one for one in traceback.extract_tb(error.__traceback__) if Path(one.filename).is_relative_to(package)][-1]
+    return f"{Path(frame.filename).relative_to(package).as_posix()}:{frame.lineno}"

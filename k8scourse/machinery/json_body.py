@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -44,6 +45,10 @@ class RepeatedKeys(dict[str, Any]):
         self.pairs = tuple(pairs)
 
 
+_ESCAPE = re.compile(r"(\\\\|\\u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w)|\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
+"""An escaped backslash or a pair of surrogates, which stay; or half a pair, which Go reads as U+FFFD."""
+
+
 def parse_json(text: str) -> Any:
     """The value of a JSON text, with NumberLiteral for non-integers and RepeatedKeys where keys repeat.
 
@@ -51,7 +56,7 @@ def parse_json(text: str) -> Any:
     """
     # The parser of the standard library is far faster than one that we could write, hooks included.
     try:
-        return _DECODER.decode(text)
+        return _DECODER.decode(_ESCAPE.sub(lambda found: found[1] or r"\ufffd", text) if "\\u" in text else text)
     except RecursionError:
         raise json.JSONDecodeError("exceeded max depth", "", 0) from None
 

@@ -22,3 +22,19 @@ def test_a_remembered_judgement_gives_the_same_result_without_simulating(name: s
     for variant, answer in cases:
         moved = {part: f"# a line more\n{text}" for part, text in answer.items()}
         assert check_answer(exercise, variant, moved, memory=memory) == check_answer(exercise, variant, moved)
+
+
+@pytest.mark.parametrize("spoilt", ['"checks": []}', "{}", "[1]"])
+def test_a_spoilt_memory_costs_no_grade(spoilt: str, monkeypatch) -> None:
+    exercise, memory = find_exercise("rbac/two-of-three"), Recent()
+    monkeypatch.setattr(memory, "get", lambda _: spoilt)
+    case = exercise, exercise.variant("a"), {"": "kubectl create rolebinding"}
+    assert check_answer(*case, memory=memory) == check_answer(*case)
+
+
+def test_of_a_failed_command_only_the_end_is_kept() -> None:
+    exercise = find_exercise("etcd/lost-update")
+    text = f"kubectl create configmap a --from-literal=k={'x' * 9000}\nkubectl get cm a missing -o json"
+    (note,) = check_answer(exercise, exercise.variant("a"), {"": text}).notes
+    assert len(note.text) < 9000
+    assert note.text.endswith('"missing" not found')

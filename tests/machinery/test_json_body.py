@@ -31,3 +31,7 @@ def test_numbers_that_are_no_integers_keep_their_spelling() -> None:
 def test_what_is_not_json_is_refused(text: str) -> None:
     with pytest.raises(json.JSONDecodeError):
         parse_json(text)
+
+
+def test_half_a_surrogate_pair_is_read_as_the_replacement_character():
+    assert parse_json(r'["\ud83d", "\ude00\ud83d\ude00", "\\ud83d"]') == ["\ufffd", "\ufffd\U0001f600", "\\ud83d"]
