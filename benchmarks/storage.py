@@ -38,6 +38,7 @@ def started(count: int, *, claims: bool, machines: int = NODES, limit: int = 0) 
             spec: Object = {"containers": [{"name": "main", "image": "nginx"}]}
             if claims:
                 cluster.create(claim(name, 1, "fast"))
+                spec["containers"][0]["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
                 spec["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]
             cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec})
     running = sum(pod["status"]["phase"] == "Running" for pod in cluster.list("pods"))

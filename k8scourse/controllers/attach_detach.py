@@ -70,6 +70,16 @@ class AttachDetachController(Controller):
         self._disks_of, self._unwanted = source._disks_of.copy(), source._unwanted.copy()
         self._told = source._told.copy()
 
+    def obstacle(self, pod: Object) -> tuple[str, list[Key]] | None:
+        """The other node that keeps one of a pod's disks, and the pods that use it there; None if there is none."""
+        for disk in self._disks_of.get(key_of(pod), ()):
+            if pod["spec"]["nodeName"] not in (nodes := self._attached.get(disk, {})) and nodes:
+                return min(nodes), self._holders(disk)
+        return None
+
+    def _holders(self, disk: Disk) -> list[Key]:
+        return [key for key, one in self._users[disk].items() if one.node in self._attached[disk]]
+
     # what it hears
 
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
@@ -95,6 +105,9 @@ class AttachDetachController(Controller):
 
     def node_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a node that keeps a disk may be back, or declared out of service."""
+        if old is None and new is not None:  # pods may name a node before it is there
+            for pod in self.informers.pods_on(new["metadata"]["name"]):
+                self._note(pod)
         for disk, node in self._unwanted:
             if new is not None and node == new["metadata"]["name"]:
                 self.enqueue(disk)
@@ -121,7 +134,9 @@ class AttachDetachController(Controller):
         """Take over which disks a pod needs now."""
         key = key_of(pod)
         needs = not is_gone and pod["spec"].get("nodeName") and not is_terminal(pod)
-        wanted = {one.disk: one for one in attachments_of(pod, self.informers)} if needs else {}
+        # All of them, mounted or not: other than the kubelet, it does not look at containers.
+        volumes = pod["spec"].get("volumes") or ()
+        wanted = {one.disk: one for one in attachments_of(pod, self.informers, volumes)} if needs else {}
         for disk in self._disks_of.pop(key, ()):
             if disk not in wanted:
                 del self._users[disk][key]
@@ -147,7 +162,7 @@ class AttachDetachController(Controller):
             self._detach(key, node)
         for node, attachment in wanted.items():
             attached = self._attached.get(key, {})
-            if node in attached:
+            if node in attached or self.informers.get("nodes", node) is None:
                 continue
             # ReadWriteOnce means one node, not one pod. Two pods on one node can share the volume.
             if attached and attachment.is_exclusive:
@@ -167,9 +182,13 @@ class AttachDetachController(Controller):
         """Detach a disk; a node that is cut off can't say that it has let it go, and is given six minutes."""
         metadata = self._attached[disk][node]["metadata"]
         silent_since = self.context.heartbeats.silent_since(node)
-        may_be_mounted = silent_since is not None and parse_time(metadata["creationTimestamp"]) <= silent_since
+        found = self.informers.get("nodes", node)
+        # Deleting the Node does not help: what its kubelet said last still counts.
+        may_be_mounted = found is None or (
+            silent_since is not None and parse_time(metadata["creationTimestamp"]) <= silent_since
+        )
         # Taking a disk from a node that still writes damages data. With the taint, somebody vouches that it is off.
-        taints = (self.informers.get("nodes", node) or {}).get("spec", {}).get("taints") or ()
+        taints = (found or {}).get("spec", {}).get("taints") or ()
         if may_be_mounted and all(taint["key"] != OUT_OF_SERVICE for taint in taints):
             # Counted from the end of the last pod there, however long the node has been silent before.
             left = self._unwanted.setdefault((disk, node), self.engine.now) + FORCED_AFTER - self.engine.now
@@ -181,7 +200,7 @@ class AttachDetachController(Controller):
     def _refuse(self, attachment: Attachment) -> None:
         """Tell the pods on a node once that their disk is attached to another (reportMultiAttachError)."""
         disk = attachment.disk
-        holders = [key for key, one in self._users[disk].items() if one.node in self._attached[disk]]
+        holders = self._holders(disk)
         for pod in self._waiting_for(attachment):
             if (disk, key_of(pod)) in self._told:
                 continue

@@ -53,6 +53,14 @@ class CSIProvisioner(CSISidecar):
         self.informers.subscribe(CLAIMS, self.name, "claim_changed")
         self.informers.subscribe(VOLUMES, self.name, "volume_changed")
         self.informers.subscribe(ATTACHMENTS, self.name, "attachment_changed")
+        self.informers.subscribe(CLASSES, self.name, "class_changed")
+
+    def class_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: a class is mended by deleting it and making it anew, and its claims are tried again."""
+        if old is None and new is not None:
+            for claim in self.informers.list(CLAIMS):
+                if class_of(claim) == new["metadata"]["name"]:
+                    self.claim_changed(None, claim)
 
     def claim_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: the binder has written a driver's name on a claim, or the scheduler a node's."""
@@ -95,6 +103,8 @@ class CSIProvisioner(CSISidecar):
         if storage_class.get("volumeBindingMode") == "WaitForFirstConsumer" and node is None:
             return
         driver = driver_of(storage_class)
+        if driver not in self.drivers:  # the class was made anew, for another driver
+            return
         recorder = self._recorder_of(driver)
         recorder.event(claim, "Normal", "Provisioning", PROVISIONING.format(claim="/".join(key_of(claim))))
         if node is not None and self._has_lost(driver, node):

@@ -94,8 +94,8 @@ class PersistentVolumeBinder(Controller):
         super().__init__(context)
         self._by_claim: dict[Key, dict[str, None]] = {}
         """Names of volumes by the claim that they are for; those for nobody are under an empty key."""
-        self._missed: dict[str, Key] = {}
-        """Volumes that do not exist, by name, with the claim that names them."""
+        self._missed: dict[str, frozenset[Key]] = {}
+        """Volumes that do not exist, by name, with the claims that name them."""
 
     def start(self) -> None:
         """Watch claims and volumes."""
@@ -136,8 +136,8 @@ class PersistentVolumeBinder(Controller):
             if old is not None and _uid_of_claim(old) not in (None, _uid_of_claim(new)):
                 self._look_again(_claim_of(old))
             # Except for one that a claim names and has waited for.
-            if new["metadata"]["name"] in self._missed:
-                self._look_again(self._missed.pop(new["metadata"]["name"]))
+            for claim in sorted(self._missed.pop(new["metadata"]["name"], ())):
+                self._look_again(claim)
 
     def sync(self, key: Key) -> None:
         """Bring one claim or one volume on."""
@@ -243,7 +243,7 @@ class PersistentVolumeBinder(Controller):
             self.recorder.event(claim, "Warning", "VolumeMismatch", text)
         elif volume is None:
             # Quietly: the volume may come later.
-            self._missed[name] = key_of(claim)
+            self._miss(name, claim)
             return
         else:
             self.recorder.event(claim, "Warning", "FailedBinding", TAKEN.format(name=name))
@@ -255,7 +255,7 @@ class PersistentVolumeBinder(Controller):
         volume = self.informers.get(VOLUMES, name) if name else None
         if volume is None:
             self._lose(claim, "ClaimLost", LOST if name else LOST_REFERENCE)
-            self._missed[name or ""] = key_of(claim)
+            self._miss(name or "", claim)
         # A volume without any claimRef has come unbound by a slip, and is bound again.
         elif volume["spec"].get("claimRef") is None or _uid_of_claim(volume) == claim["metadata"]["uid"]:
             self._bind(volume, claim)
@@ -346,6 +346,9 @@ class PersistentVolumeBinder(Controller):
         elif _policy(volume) == "Recycle":
             self._recycle(volume)
 
+    def _miss(self, volume: str, claim: Object) -> None:
+        self._missed[volume] = self._missed.get(volume, frozenset()) | {key_of(claim)}
+
     def _delete(self, volume: Object) -> None:
         text = failure_of_deletion(volume)
         if deletes_itself(volume):
@@ -362,7 +365,8 @@ class PersistentVolumeBinder(Controller):
             for pod in self.informers.pods_with_claim(reference["namespace"], reference["name"])
             if not is_terminal(pod)
         ]
-        if users:
+        # With a new claim of that name, the pods mean that one.
+        if users and self.informers.get(CLAIMS, reference["name"], reference["namespace"]) is None:
             # Deleted claims can still be mounted by pods that are shutting down.
             self.recorder.event(volume, "Normal", "VolumeFailedRecycle", IN_USE.format(names=",".join(sorted(users))))
             self._look_again(("", volume["metadata"]["name"]))

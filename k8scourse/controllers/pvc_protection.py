@@ -45,13 +45,13 @@ class PersistentVolumeClaimProtectionController(Controller):
             return
         if is_candidate(claim, PVC_PROTECTION_FINALIZER):
             # A pod that has ended holds its claim as well, until somebody deletes the pod (podUsesPVCForDeletion).
-            if not any(_uses(pod, claim) for pod in self.informers.pods_with_claim(*key)):
+            if not any(holds(pod, claim) for pod in self.informers.pods_with_claim(*key)):
                 self.client.update(CLAIMS, without(claim, PVC_PROTECTION_FINALIZER))
         elif lacks(claim, PVC_PROTECTION_FINALIZER):
             self.client.update(CLAIMS, with_finalizer(claim, PVC_PROTECTION_FINALIZER))
 
 
-def _uses(pod: Object, claim: Object) -> bool:
+def holds(pod: Object, claim: Object) -> bool:
     """Whether a pod holds a claim; pods that are not scheduled never got it, and may never get it."""
     if not pod["spec"].get("nodeName"):
         return False

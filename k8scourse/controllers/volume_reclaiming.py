@@ -10,7 +10,7 @@ from k8scourse.machinery.objects import Object
 from k8scourse.storage.well_known import PROVISIONED_BY
 
 ONLY_TMP = "host_path deleter only supports /tmp/.+ but received provided {path}"
-NO_DELETER = 'error getting deleter volume plugin for volume "{name}": no volume plugin matched'
+NO_DELETER = 'error getting deleter volume plugin for volume "{name}": no {which}volume plugin matched'
 _RECYCLABLE = ("hostPath", "nfs")
 
 
@@ -29,7 +29,8 @@ def failure_of_deletion(volume: Object) -> str:
         return ""
     if volume["spec"].get("hostPath") is not None:
         return ONLY_TMP.format(path=volume["spec"]["hostPath"]["path"])
-    return NO_DELETER.format(name=volume["metadata"]["name"])
+    # The controller has a plugin for NFS, which can only recycle.
+    return NO_DELETER.format(name=volume["metadata"]["name"], which="deletable " if "nfs" in volume["spec"] else "")
 
 
 def is_recyclable(volume: Object) -> bool:

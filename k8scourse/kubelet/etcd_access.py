@@ -14,7 +14,7 @@ from k8scourse.etcd.certificates import handshake
 from k8scourse.etcd.errors import EtcdError
 from k8scourse.etcd.service import Etcd
 from k8scourse.images.machine import OPEN, SILENT, UNKNOWN, Reply
-from k8scourse.kubelet.runtime import all_containers
+from k8scourse.kubelet.runtime import PodRuntime, all_containers
 from k8scourse.kubelet.written_files import Mount, disk_mounts
 from k8scourse.machinery.objects import Object
 from k8scourse.networking.places import address_of
@@ -24,14 +24,15 @@ _HERE = ("127.0.0.1", "localhost")
 _PORT = "2379"
 
 
-def save_snapshot(context: Context, pod: Object, node: str, request: str) -> Reply:
+def save_snapshot(context: Context, pod: Object, runtime: PodRuntime, request: str) -> Reply:
     """Save etcd where a process in *pod* wants it (images/etcd_programs.py), if etcd lets it in.
 
     A file on the node's own disk is there for etcdutl under its path on the node, any other under that in the pod.
     """
+    node = runtime.node
     endpoint, _, query = request.partition("://")[2].partition("?")
     said = dict(parse_qsl(query, keep_blank_values=True))
-    found = [mount for one in all_containers(pod) for mount in disk_mounts(pod, one, node, context.informers)]
+    found = [mount for one in all_containers(pod) for mount in disk_mounts(pod, one, runtime, context.informers)]
     shown = {name: said[name] for name in ("cacert", "cert", "key")}
     places = {name: _on_node(path, found, node) for name, path in shown.items()}
     missing = next((path for name, path in shown.items() if path and not places[name]), "")

@@ -430,7 +430,7 @@ class Kubelet(Component):
             return
         for pod in self.informers.pods_with_claim(namespace, name):
             runtime = self._pods.get(key_of(pod))
-            if grows and runtime is not None and runtime.prepared:
+            if grows and runtime is not None and name in runtime.mounted and not is_terminal(pod):
                 # The pod goes on while its file system grows.
                 self.engine.call_soon(self.name, "grow_file_system", key_of(pod), name)
             elif runtime is not None and not grows:
@@ -449,13 +449,15 @@ class Kubelet(Component):
     def grow_file_system(self, key: Key, name: str) -> None:
         """The disk behind a claim has grown: let its file system follow, while the pod goes on."""
         claim, runtime = self.informers.get(CLAIMS, name, key[0]), self._pods.get(key)
-        if claim is None or runtime is None or not self.heartbeats.alive(runtime.node):
+        pod = self.informers.get("pods", key[1], key[0])
+        if claim is None or pod is None or runtime is None or not self.heartbeats.alive(runtime.node):
             return
         if resize_state(claim) == NODE_PENDING:
             # Now the claim's status can show the new size.
             self.client_of(runtime.node).update_status(CLAIMS, grown(claim))
             text = messages.FILE_SYSTEM_GREW.format(volume=claim["spec"]["volumeName"], node=runtime.node)
-            self.recorder.event(claim, "Normal", "FileSystemResizeSuccessful", text, host=runtime.node)
+            for obj in (pod, claim):
+                self.recorder.event(obj, "Normal", "FileSystemResizeSuccessful", text, host=runtime.node)
 
     def volumes_synced(self, key: Key, uid: str, source: SourceKey) -> None:
         """A timer: the kubelet syncs a pod whose volumes have to follow a change."""

@@ -46,6 +46,10 @@ NOT_MOUNTED = (
     "Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], "
     "failed to process volumes=[{volume}]: {reason}"
 )
+CLAIM_OF_ANOTHER = "PVC {namespace}/{name} was not created for pod {namespace}/{pod} (pod is not owner)"
+WRONG_MODE = "volume {volume} has volumeMode {mode}, but is specified in {field}"
+OUT_OF_REACH = 'MountVolume.NodeAffinity check failed for volume "{volume}" : no matching NodeSelectorTerms'
+ONE_POD = "volume uses the ReadWriteOncePod access mode and is already in use by another pod"
 CLAIM_PROBLEM = "error processing PVC {namespace}/{name}: {reason}"
 NOT_FETCHED = 'failed to fetch PVC from API server: persistentvolumeclaim "{name}" not found'
 BEING_DELETED = "PVC is being deleted"

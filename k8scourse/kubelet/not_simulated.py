@@ -13,7 +13,8 @@ NOT_SIMULATED: Mapping[str, str] = {
     "command that is not known succeeds",
     "postStart": "takes no time, with sleep as well",
     "usage": "containers use nothing, so that nothing is OOMKilled and no node comes under pressure",
-    "mounting": "downward API files follow a change at once",
+    "mounting": "downward API files follow a change at once; every path of a node counts as there, whatever "
+    "hostPath.type asks for",
     "missing storage drivers": "a CSI volume that was written by hand is attached and mounted whether its driver is "
     "installed or not; an in-tree disk (such as awsElasticBlockStore) is attached where a CSINode names its driver, "
     "and mounted without that elsewhere; nodes do not list volumesAttached and volumesInUse",

@@ -86,7 +86,7 @@ class PodNetwork:
         if url.startswith((_LOOKUP, _PING)):
             return self._looked_up(url.partition("://")[2], pings=url.startswith(_PING))
         if url.startswith(SNAPSHOT):
-            return save_snapshot(self._context, self._pod, self._runtime.node, url)
+            return save_snapshot(self._context, self._pod, self._runtime, url)
         host = url.partition("://")[2].partition("/")[0].partition(":")[0]
         # What others answer can't be known; the sentence says so to whoever reads the output.
         if self._is_beyond(host):

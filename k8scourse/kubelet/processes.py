@@ -278,7 +278,7 @@ class Processes:
     # files that last
 
     def _mounts(self, pod: Object, container: Object, runtime: PodRuntime) -> tuple[Mount, ...]:
-        return disk_mounts(pod, container, runtime.node, self._informers)
+        return disk_mounts(pod, container, runtime, self._informers)
 
     def begin(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """A container starts: it finds what is on the disks of its volumes."""

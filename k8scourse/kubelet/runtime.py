@@ -5,6 +5,7 @@ The API's status is made from this and not the other way round: an update by som
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from typing import NamedTuple
@@ -169,6 +170,8 @@ class PodRuntime:
     """Whether all of its containers are started again from the beginning."""
     awaits_disk: bool = False
     """Whether a volume has still to be attached to the node."""
+    mounted: Mapping[str, Object] = field(default_factory=dict)
+    """Its PersistentVolumes by claim, as they were when it mounted them: a mount outlasts both objects."""
     mount_failures: int = 0
     """How often its volumes could not be set up."""
     mount_at: int = 0

@@ -11,6 +11,7 @@ from k8scourse.component_helpers.container_restart import container_should_resta
 from k8scourse.component_helpers.pod_requests import is_sidecar
 from k8scourse.images.commands import Ending
 from k8scourse.kubelet import messages, restarts
+from k8scourse.kubelet.mounting import awaits_attaching, bound_volumes, missing_for_volumes, mount_back_off
 from k8scourse.kubelet.probing import FIELDS
 from k8scourse.kubelet.pulling import ImagePuller
 from k8scourse.kubelet.runtime import (
@@ -26,10 +27,9 @@ from k8scourse.kubelet.runtime import (
 )
 from k8scourse.kubelet.starting import RETRY, Starter
 from k8scourse.kubelet.stopping import DEFAULT_GRACE, KILLED, Stopper
-from k8scourse.kubelet.tools import SECOND, Tools, full_name
-from k8scourse.kubelet.volumes import awaits_attaching, missing_for_volumes, mount_back_off
+from k8scourse.kubelet.tools import KUBELET, SECOND, Tools, full_name
 from k8scourse.machinery.duration import format_duration
-from k8scourse.machinery.objects import Object
+from k8scourse.machinery.objects import Object, key_of
 
 RESTART_ALL = "RestartAllContainers"
 
@@ -63,6 +63,10 @@ class Workers:
             runtime.awaits_disk = awaits_attaching(pod, self._tools.informers)
             if runtime.awaits_disk:
                 return  # the attachment wakes the pod
+            runtime.mounted = bound_volumes(pod, self._tools.informers)
+            # A disk may have grown while no pod had it.
+            for claim in runtime.mounted:
+                self._tools.engine.call_soon(KUBELET, "grow_file_system", key_of(pod), claim)
         # They may come at any time and wait for nobody.
         for container in spec.get("ephemeralContainers") or ():
             self._ephemeral(pod, runtime, container)

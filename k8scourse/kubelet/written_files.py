@@ -10,7 +10,8 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from k8scourse.client.informers import Informers
-from k8scourse.kubelet.runtime import ContainerRuntime, container_id
+from k8scourse.component_helpers.pod_references import claim_name
+from k8scourse.kubelet.runtime import ContainerRuntime, PodRuntime, container_id
 from k8scourse.kubelet.writable import is_read_only
 from k8scourse.machinery.objects import Object
 from k8scourse.storage.disks import Disks, Files, disk_of
@@ -34,13 +35,13 @@ class Mount(NamedTuple):
     read_only: bool
 
 
-def disk_mounts(pod: Object, container: Object, node: str, informers: Informers) -> tuple[Mount, ...]:
+def disk_mounts(pod: Object, container: Object, runtime: PodRuntime, informers: Informers) -> tuple[Mount, ...]:
     """The mounts of a container behind which there is a disk; ConfigMaps, Secrets and their like are none."""
     mounts = container.get("volumeMounts") or ()
     volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()} if mounts else {}
     found: list[Mount] = []
     for mount in mounts:
-        disk = _disk(pod, volumes.get(mount["name"], {}), node, informers)
+        disk = _disk(pod, volumes.get(mount["name"], {}), runtime, informers)
         if disk is not None:
             folder = mount.get("subPath", "").strip("/")
             closed = is_read_only(mount, volumes[mount["name"]])
@@ -48,17 +49,18 @@ def disk_mounts(pod: Object, container: Object, node: str, informers: Informers)
     return tuple(found)
 
 
-def _disk(pod: Object, volume: Object, node: str, informers: Informers) -> str | None:
-    metadata = pod["metadata"]
+def _disk(pod: Object, volume: Object, runtime: PodRuntime, informers: Informers) -> str | None:
+    metadata, node = pod["metadata"], runtime.node
     # emptyDir belongs to the pod: it survives restarts of containers, and goes with the pod.
     if volume.get("emptyDir") is not None or volume.get("csi") is not None:
         return f"{pod_disks(metadata['uid'])}{volume['name']}"
-    name = (volume.get("persistentVolumeClaim") or {}).get("claimName")
-    if volume.get("ephemeral") is not None:
-        name = f"{metadata['name']}-{volume['name']}"
+    name = claim_name(pod, volume)
     if name is None:
         # Neither claim nor emptyDir: perhaps a hostPath, which is the node's own disk.
         return disk_of(volume, node)
+    if name in runtime.mounted:
+        return disk_of(runtime.mounted[name]["spec"], node)
+    # A container for debugging may mount what no other one has.
     claim = informers.get(CLAIMS, name, metadata["namespace"])
     found = informers.get(VOLUMES, claim["spec"].get("volumeName", "")) if claim is not None else None
     return disk_of(found["spec"], node) if found is not None else None

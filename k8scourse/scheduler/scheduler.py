@@ -69,8 +69,8 @@ class Scheduler(Component):
         """How many changes of the cluster could have mattered to a waiting pod."""
         self._waiting: dict[Key, WaitingPod] = {}
         """Pods whose node is chosen and whose volumes are not bound yet."""
-        self._awaited: dict[Key, Key] = {}
-        """The claims that they wait for, with their pods."""
+        self._awaited: dict[Key, tuple[Key, ...]] = {}
+        """The claims that they wait for, with their pods: the replicas of a Deployment share one."""
         # Whether `schedule_one` is in the engine's queue: one entry at a time is enough.
         self._is_due = False
         self._alarm: tuple[int, int] | None = None
@@ -139,9 +139,8 @@ class Scheduler(Component):
         kind, metadata = obj["kind"], obj["metadata"]
         key = (metadata.get("namespace", ""), metadata["name"])
         self.snapshot.storage.set(kind, *key, new)
-        # A pod waits for this very claim.
-        if kind == "PersistentVolumeClaim" and key in self._awaited:
-            self.engine.call_soon(self.name, "look_at_volumes", self._awaited[key])
+        for pod in self._awaited.get(key, ()) if kind == "PersistentVolumeClaim" else ():
+            self.engine.call_soon(self.name, "look_at_volumes", pod)
         action = "Add" if old is None else "Update" if new is not None else "Delete"
         self._wake((Event(kind, action),), old, new)
 
@@ -325,7 +324,8 @@ class Scheduler(Component):
         """Have the pod's volumes bound or made for *node*; the pod follows when they are."""
         key = queued.info.key
         waiting = self._waiting[key] = waiting_pod(queued, node, outcome, revision, wanted)
-        self._awaited.update(dict.fromkeys((*waiting.bindings, *waiting.provisions), key))
+        for claim in (*waiting.bindings, *waiting.provisions):
+            self._awaited[claim] = (*self._awaited.get(claim, ()), key)
         waiting.timer = self.engine.call_at(
             self.engine.now + TIMEOUT,
             self.name,
@@ -369,7 +369,8 @@ class Scheduler(Component):
         if waiting is not None:
             self.engine.cancel(waiting.timer)
             for claim in (*waiting.bindings, *waiting.provisions):
-                self._awaited.pop(claim, None)
+                if others := tuple(pod for pod in self._awaited.pop(claim, ()) if pod != key):
+                    self._awaited[claim] = others
         return waiting
 
     def _give_up(self, key: Key, text: str) -> None:
@@ -405,7 +406,9 @@ class Scheduler(Component):
             return
         # No plugins: an error, after which the pod comes back by itself.
         self.queue.reject(queued, (), self.engine.now)
-        self._report(current, messages.REASON_SCHEDULER_ERROR, text, None)
+        self._report(current, messages.REASON_SCHEDULER_ERROR, text, nominated="")
+        # The same error again changes nothing in the pod, and no informer would set the timer.
+        self._arm()
 
     def _fail(self, queued: QueuedPod, outcome: ScheduleResult, revision: int) -> None:
         info = queued.info

@@ -77,7 +77,8 @@ def progress(waiting: WaitingPod, node: Object | None, storage: StorageObjects) 
     for key in (*waiting.bindings, *waiting.provisions):
         claim = storage.claim(*key)
         if claim is None:
-            return f'failed to check binding: could not find v1.PersistentVolumeClaim "{key[0]}/{key[1]}"'
+            what = "binding" if key in waiting.bindings else "provisioning pvc"
+            return f'failed to check {what}: persistentvolumeclaims "{key[0]}/{key[1]}" not found'
         chosen = (claim["metadata"].get("annotations") or {}).get(SELECTED_NODE)
         # The provisioner takes the annotation away when it cannot make a volume there; the scheduler then looks for
         # another node.

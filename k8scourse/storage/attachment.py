@@ -6,7 +6,7 @@ IsMultiAttachAllowed, pkg/volume/csi/csi_attacher.go getAttachmentName
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from hashlib import sha256
 from typing import NamedTuple, Protocol
 
@@ -62,10 +62,10 @@ class Attachment(NamedTuple):
         }
 
 
-def attachments_of(pod: Object, objects: Objects) -> Iterator[Attachment]:
-    """What has to be attached to the node of a bound *pod*; files from a network and of the node itself need not."""
+def attachments_of(pod: Object, objects: Objects, volumes: Iterable[Object]) -> Iterator[Attachment]:
+    """What has to be attached for *volumes* of a bound *pod*; files from a network and of the node itself need not."""
     node = pod["spec"]["nodeName"]
-    for source in pod["spec"].get("volumes") or ():
+    for source in volumes:
         name = claim_name(pod, source)
         if name is None:
             volume = inline_volume(source)

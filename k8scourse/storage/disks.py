@@ -44,6 +44,14 @@ def disk_of(source: Mapping[str, Any], node: str) -> str | None:
     return None
 
 
+def _parted(disk: str) -> tuple[str, str]:
+    """A node has one file system, and so has an NFS server: its name, and the folder in it with a slash at the end."""
+    if not disk.startswith(("node/", "nfs/")):
+        return disk, ""
+    kind, machine, *folders = disk.split("/")
+    return f"{kind}/{machine}", "".join(f"{folder}/" for folder in folders if folder)
+
+
 class Disks:
     """The files of all disks of a cluster."""
 
@@ -54,13 +62,18 @@ class Disks:
 
     def read(self, disk: str) -> Files:
         """What is on a disk."""
-        return self._files.get(disk, _EMPTY)
+        whole, folder = _parted(disk)
+        files = self._files.get(whole, _EMPTY)
+        return (
+            {path[len(folder) :]: text for path, text in files.items() if path.startswith(folder)} if folder else files
+        )
 
     def write(self, disk: str, changes: Mapping[str, str | None]) -> None:
         """Write files to a disk; None removes one."""
         if changes:
-            files = {**self.read(disk), **changes}
-            self._files[disk] = {path: text for path, text in files.items() if text is not None}
+            whole, folder = _parted(disk)
+            files = {**self.read(whole), **{folder + path: text for path, text in changes.items()}}
+            self._files[whole] = {path: text for path, text in files.items() if text is not None}
 
     def clone(self, source: Mapping[str, Any], target: Mapping[str, Any]) -> None:
         """Give the disk behind the spec of one volume the files of another."""
@@ -72,10 +85,10 @@ class Disks:
         disk = disk_of(source, "")
         if disk is None:
             return
-        path = disk.removeprefix("node/") if disk.startswith("node/") else None
-        for name in list(self._files):
-            if name == disk or (path is not None and name.startswith("node/") and name.endswith(path)):
-                del self._files[name]
+        whole, folder = _parted(disk)
+        for name in [name for name in self._files if name.startswith("node/")] if whole == "node/" else [whole]:
+            files = self._files.pop(name, _EMPTY)
+            self.write(name, {path: text for path, text in files.items() if not path.startswith(folder)})
 
     def forget(self, prefix: str) -> None:
         """Delete the disks whose names begin with *prefix*, such as those of a pod that is gone."""

@@ -41,7 +41,7 @@ def resize_state(claim: Object) -> str:
 def grown(claim: Object) -> Object:
     """The claim once its file system has followed: it has what it was given, and nobody works on it any more."""
     status = dict(claim["status"])
-    size = (status.pop("allocatedResources", None) or {}).get("storage", "0")
+    size = (status.get("allocatedResources") or {}).get("storage", "0")
     status.pop("allocatedResourceStatuses", None)
     conditions = [
         one for one in status.pop("conditions", None) or () if one["type"] not in (RESIZING, FILE_SYSTEM_PENDING)

@@ -35,11 +35,13 @@ class Rule(Enum):
     SELECTOR = "spec.selector"
     CLASS = "spec.storageClassName"
     NODE = "spec.volumeName"
+    NAME = "another name"
 
     @property
     def field(self) -> str:
         """The claim's field that a person would look at."""
-        return self.value
+        # Two members with one value would be the same member.
+        return Rule.NODE.value if self is Rule.NAME else self.value
 
 
 class Claimed(Enum):

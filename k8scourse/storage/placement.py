@@ -12,7 +12,7 @@ from typing import NamedTuple
 from k8scourse.component_helpers.storage_classes import class_of
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.machinery.well_known import BIND_COMPLETED_ANNOTATION
-from k8scourse.storage.matching import Claimed, capacity, claimed, first_obstacle, offer_of, requested, wish_of
+from k8scourse.storage.matching import Claimed, Rule, capacity, claimed, first_obstacle, offer_of, requested, wish_of
 from k8scourse.storage.objects import StorageObjects
 from k8scourse.storage.topology import allows, has_room, reaches, reports_room
 from k8scourse.storage.well_known import NO_PROVISIONER, SELECTED_NODE
@@ -151,8 +151,9 @@ def _volume_on(claim: Object, node: Object, storage: StorageObjects, taken: set[
         if whose is Claimed.ANOTHER:
             continue
         obstacle = first_obstacle(offer_of(volume), wish, whose, reachable=reaches(node, volume))
-        if obstacle is None and whose is Claimed.THIS:
-            return volume
+        # A volume that is promised to the claim ends the search, also on a node that does not reach it.
+        if whose is Claimed.THIS and obstacle in (None, Rule.NODE):
+            return None if obstacle else volume
         if obstacle is None:
             fitting.append(volume)
     return min(fitting, key=capacity, default=None)

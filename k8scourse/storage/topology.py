@@ -71,10 +71,14 @@ def segment_of(node: Object, csi_node: Object | None, driver: str) -> dict[str, 
 def segments(storage_class: Object, nodes: Iterable[Object], storage: StorageObjects) -> list[dict[str, str]]:
     """The places in which a volume of a class may be made while nobody has chosen a node, in alphabetical order."""
     found: dict[tuple[tuple[str, str], ...], dict[str, str]] = {}
+    knows_places = False
     for node in nodes:
-        if not allows(storage_class, node["metadata"].get("labels") or {}):
-            continue
         segment = segment_of(node, storage.csi_node(node["metadata"]["name"]), driver_of(storage_class))
-        if segment is not None:
+        knows_places = knows_places or segment is not None
+        if segment is not None and allows(storage_class, node["metadata"].get("labels") or {}):
             found[tuple(sorted(segment.items()))] = segment
+    terms = storage_class.get("allowedTopologies") or ()
+    if terms and knows_places and not found:
+        # The driver is told what the class allows, whether a node stands there or not.
+        return [{one["key"]: min(one["values"]) for one in terms[0].get("matchLabelExpressions") or ()}]
     return [found[key] for key in sorted(found)]

@@ -397,9 +397,9 @@ scenarios:
   given:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], csi: {driver: disks.example.com, volumeHandle: h}}}
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: album}, spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 6Gi}}}}
-  - {apiVersion: v1, kind: Pod, metadata: {name: first}, spec: {nodeName: n1, volumes: [{name: d, persistentVolumeClaim: {claimName: album}}], containers: [{name: c, image: nginx}]}}
+  - {apiVersion: v1, kind: Pod, metadata: {name: first}, spec: {nodeName: n1, volumes: [{name: d, persistentVolumeClaim: {claimName: album}}], containers: [{name: c, image: nginx, volumeMounts: [{name: d, mountPath: /d}]}]}}
   do:
-  - create: {apiVersion: v1, kind: Pod, metadata: {name: second}, spec: {nodeName: n2, volumes: [{name: d, persistentVolumeClaim: {claimName: album}}], containers: [{name: c, image: nginx}]}}
+  - create: {apiVersion: v1, kind: Pod, metadata: {name: second}, spec: {nodeName: n2, volumes: [{name: d, persistentVolumeClaim: {claimName: album}}], containers: [{name: c, image: nginx, volumeMounts: [{name: d, mountPath: /d}]}]}}
   - run: 5s
   expect:
   - container: {pod: first, container: c, state: running}

@@ -668,7 +668,7 @@
   given:
   - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: now}, provisioner: disks.example.com, allowVolumeExpansion: true}
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}, storageClassName: now}}
-  - {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: 'nginx:1.27'}], volumes: [{name: v0, persistentVolumeClaim: {claimName: c}}]}}
+  - {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: 'nginx:1.27', volumeMounts: [{name: v0, mountPath: /d}]}], volumes: [{name: v0, persistentVolumeClaim: {claimName: c}}]}}
   do:
   - {run: 5s}
   - {patch: {kind: PersistentVolumeClaim, name: c, type: merge, patch: {spec: {resources: {requests: {storage: 9Gi}}}}}}
@@ -954,3 +954,49 @@
   expect:
   - {event: {kind: Pod, name: p, reason: FailedScheduling, message_contains: 'pv "v" node affinity doesn''t match node "n1": no matching NodeSelectorTerms'}}
   - {field: {kind: Pod, name: p, path: status.phase, equals: Pending}}
+
+- id: storage-two-pods-await-one-claim
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/volumebinding/binder.go checkBindings
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: later}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: later}}
+  do:
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: q}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  - {create: {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: later, nfs: {server: s, path: /v}, claimRef: {namespace: default, name: c}}}}
+  - {run: 20s}
+  expect:
+  - {field: {kind: Pod, name: p, path: spec.nodeName, equals: n1}}
+  - {field: {kind: Pod, name: q, path: spec.nodeName, equals: n1}}
+
+- id: storage-awaited-claim-is-deleted
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/volumebinding/binder.go checkBindings
+  world: {nodes: 1}
+  given:
+  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: later}, provisioner: disks.example.com, volumeBindingMode: WaitForFirstConsumer}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: later}}
+  do:
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  - {delete: {kind: PersistentVolumeClaim, name: c}}
+  - {run: 5s}
+  expect:
+  - {event: {kind: Pod, name: p, reason: FailedScheduling, message_contains: 'failed to check provisioning pvc: persistentvolumeclaims "default/c" not found'}}
+
+- id: storage-nobody-deletes-nfs
+  area: storage
+  source: kubernetes:pkg/volume/plugins.go FindDeletablePluginBySpec
+  world: {nodes: 1}
+  given:
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: later, nfs: {server: s, path: /v}, persistentVolumeReclaimPolicy: Delete}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: later}}
+  do:
+  - {run: 16s}
+  - {delete: {kind: PersistentVolumeClaim, name: c}}
+  - {run: 5s}
+  expect:
+  - {field: {kind: PersistentVolume, name: v, path: status.message, equals: 'error getting deleter volume plugin for volume "v": no deletable volume plugin matched'}}

@@ -156,7 +156,8 @@ def test_a_missing_key_of_a_volume_is_a_failed_mount():
     cluster = one_node()
     make_config_map(cluster, a="1")
     items = [{"key": "b", "path": "b"}]
-    make_pod(cluster, spec={"volumes": [{"name": "v", "configMap": {"name": "conf", "items": items}}]})
+    volumes = [{"name": "v", "configMap": {"name": "conf", "items": items}}]
+    make_pod(cluster, spec={"volumes": volumes}, volumeMounts=[{"name": "v", "mountPath": "/v"}])
     reason = "references non-existent config key: b"
     assert told(cluster, "FailedMount") == [f'MountVolume.SetUp failed for volume "v" : {reason}']
 

@@ -211,7 +211,8 @@ def test_a_missing_config_map_keeps_a_container_from_being_created():
 
 def test_a_missing_volume_source_is_a_failed_mount():
     cluster = cluster_with()
-    create(cluster, volumes=[{"name": "v", "configMap": {"name": "settings"}}])
+    containers = [{"name": "c", "image": "nginx", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]
+    create(cluster, containers=containers, volumes=[{"name": "v", "configMap": {"name": "settings"}}])
     assert container(cluster)["state"]["waiting"]["reason"] == "ContainerCreating"
     event = next(event for event in cluster.events() if event["reason"] == "FailedMount")
     assert event["message"] == 'MountVolume.SetUp failed for volume "v" : configmap "settings" not found'

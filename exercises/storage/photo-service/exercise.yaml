@@ -58,7 +58,7 @@ scenario:
       metadata: {name: data-1}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.1)"}
-        containers: [{name: main, image: registry.example/data:1.0}]
+        containers: [{name: main, image: registry.example/data:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: data-1}}]
   - create:
       apiVersion: v1
@@ -71,7 +71,7 @@ scenario:
       metadata: {name: copy-1}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.1)"}
-        containers: [{name: main, image: registry.example/copy:1.0}]
+        containers: [{name: main, image: registry.example/copy:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-1}}]
   - create:
       apiVersion: v1
@@ -84,7 +84,7 @@ scenario:
       metadata: {name: data-2}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.0)"}
-        containers: [{name: main, image: registry.example/data:1.0}]
+        containers: [{name: main, image: registry.example/data:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: data-2}}]
   - create:
       apiVersion: v1
@@ -97,7 +97,7 @@ scenario:
       metadata: {name: copy-2}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.0)"}
-        containers: [{name: main, image: registry.example/copy:1.0}]
+        containers: [{name: main, image: registry.example/copy:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-2}}]
   - create:
       apiVersion: v1
@@ -110,7 +110,7 @@ scenario:
       metadata: {name: data-3}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.1)"}
-        containers: [{name: main, image: registry.example/data:1.0}]
+        containers: [{name: main, image: registry.example/data:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: data-3}}]
   - create:
       apiVersion: v1
@@ -123,7 +123,7 @@ scenario:
       metadata: {name: copy-3}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.1)"}
-        containers: [{name: main, image: registry.example/copy:1.0}]
+        containers: [{name: main, image: registry.example/copy:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-3}}]
   - create:
       apiVersion: v1
@@ -136,7 +136,7 @@ scenario:
       metadata: {name: data-4}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.0)"}
-        containers: [{name: main, image: registry.example/data:1.0}]
+        containers: [{name: main, image: registry.example/data:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: data-4}}]
   - create:
       apiVersion: v1
@@ -149,7 +149,7 @@ scenario:
       metadata: {name: copy-4}
       spec:
         nodeSelector: {topology.kubernetes.io/zone: "$(zones.0)"}
-        containers: [{name: main, image: registry.example/copy:1.0}]
+        containers: [{name: main, image: registry.example/copy:1.0, volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-4}}]
   - run: 1m
 checks:

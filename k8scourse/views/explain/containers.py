@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.component_helpers.pod_requests import is_sidecar
 from k8scourse.machinery.objects import Object
 from k8scourse.machinery.status import ApiError
+from k8scourse.views.storage.pods import who_has_its_disk
 
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
@@ -63,7 +64,7 @@ def _of(cluster: Cluster, pod: Object, container: Object, word: str) -> Iterator
         message = f" ({waiting['message']})" if waiting.get("message") else ""
         yield f"{name} is {waiting.get('reason', 'waiting')}{message}"
     elif waiting:
-        warning = newest_warning(cluster, pod)
+        warning = who_has_its_disk(cluster, pod) or newest_warning(cluster, pod)
         if warning:
             yield f"{name} cannot be created yet: {warning}"
     elif ended:

@@ -24,7 +24,7 @@ def claim(cluster: Cluster, obj: Object) -> Iterator[Fault]:
     if phase == "Bound":
         return
     if phase == "Lost":
-        yield Fault(f"its volume {obj['spec'].get('volumeName')} is gone, and its data with it")
+        yield Fault(f"its volume {obj['spec'].get('volumeName')} is gone")
         return
     classes = {one["metadata"]["name"]: one for one in cluster.informers.list(_CLASSES)}
     name = obj["spec"].get("storageClassName")

@@ -31,6 +31,7 @@ from k8scourse.views.manifests.lineage import (
 )
 from k8scourse.views.remedies.edits import CHANGE, Edit
 from k8scourse.views.remedies.search import Remedy, Search, pod_search
+from k8scourse.views.storage.pods import who_has_its_claim, why_no_volume
 
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
@@ -117,10 +118,15 @@ def _why_waiting(cluster: Cluster, pod: Object, decisions: Sequence[Decision]) -
             return f"it asks for the scheduler {wanted}, and none of that name runs."
         return "no scheduler has looked at it."
     if last.verdict == "WaitingForVolumes":
-        return f"{last.rule} is chosen for it, and {_volumes_of(last)} not ready yet."
+        why = why_no_volume(cluster, pod)
+        return f"{last.rule} is chosen for it, and {_volumes_of(last)} not ready{f': {why}' if why else ' yet'}."
+    if last.verdict == "Error":
+        return f"the scheduler will try again after an error ({last.rule})."
     nominated = (pod.get("status") or {}).get("nominatedNodeName")
     if nominated:
         return f"it waits until other pods have left {nominated}."
+    if taken := who_has_its_claim(cluster, pod):
+        return f"{taken}."
     for name in claim_names(pod):
         found = cluster.informers.get("persistentvolumeclaims", name, pod["metadata"]["namespace"])
         if found is None:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.component_helpers.node_affinity import required_node_affinity
 from k8scourse.component_helpers.storage_classes import class_of
+from k8scourse.controllers.volume_reclaiming import deletes_itself, failure_of_deletion, is_recyclable
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.machinery.timestamps import parse_time
 from k8scourse.origins import Place, Reference
@@ -32,7 +33,7 @@ from k8scourse.views.manifests.lineage import place_in, reference, title
 from k8scourse.views.remedies.search import Search
 from k8scourse.views.storage.claim_edits import claim_search
 from k8scourse.views.storage.sentences import obstacle_text
-from k8scourse.views.storage.turn import BINDER, NOBODY, YOU, turn_of
+from k8scourse.views.storage.turn import BINDER, NOBODY, SCHEDULER, YOU, running_drivers, turn_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster import Cluster
@@ -47,7 +48,11 @@ def explain_claim(cluster: Cluster, claim: Object | None, ref: Reference, decisi
         return explain_any(cluster, claim, ref, decisions)
     subject, turn = title(ref), turn_of(cluster, claim)
     phase = (claim.get("status") or {}).get("phase", "Pending")
-    if phase == "Bound":
+    if "deletionTimestamp" in claim["metadata"]:
+        headline = f"{subject} is Terminating: {turn.text}."
+    elif phase == "Bound" and turn.tone == BAD:
+        headline = f"{subject} is bound to {claim['spec']['volumeName']}, but {turn.text}."
+    elif phase == "Bound":
         headline = f"{subject} is bound to {claim['spec']['volumeName']}: {_why_bound(cluster, claim)}."
     else:
         headline = f"{subject} is {phase}: {turn.text}."
@@ -56,7 +61,7 @@ def explain_claim(cluster: Cluster, claim: Object | None, ref: Reference, decisi
         steps.append(_candidates(cluster, claim))
     if turn.who != NOBODY:
         steps.append(Step(cluster.now - cluster.world.clock, turn.who, f"to act next: {turn.text}"))
-    looks_for_edit = phase == "Pending" and turn.tone == BAD and turn.who == YOU
+    looks_for_edit = phase == "Pending" and turn.tone == BAD and turn.who in (YOU, SCHEDULER)
     search = _search(cluster, claim) if looks_for_edit else None
     tone = GOOD if phase == "Bound" and turn.tone != BAD else turn.tone
     origin = cluster.origins.place(reference(claim), ())
@@ -111,6 +116,8 @@ def first_rule(cluster: Cluster, volume: Object, claim: Object) -> Rule | None:
     name = claim["spec"].get("volumeName")
     if name == volume["metadata"]["name"]:
         return Rule.CLAIMED if whose is Claimed.ANOTHER else requested_volume_obstacle(volume, claim)
+    if name:
+        return Rule.NAME
     storage_class = cluster.informers.get(CLASSES, class_of(claim))
     delayed = storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
     rule = first_obstacle(offer_of(volume), wish_of(claim), whose, delayed=delayed)
@@ -176,12 +183,14 @@ def explain_volume(
     owner = "/".join(_claim_key(volume))
     tone, text = {
         "Available": (GOOD, "any claim that fits may have it"),
-        "Bound": (GOOD, f"claim {owner} has it; when that claim is deleted, {_FATES[policy]}"),
+        "Bound": (GOOD, f"claim {owner} has it; when that claim is deleted, {_fate(cluster, volume)}"),
         "Released": (PLAIN, f"claim {owner} is gone, its data is still here, and no other claim gets it"),
         "Failed": (BAD, (volume.get("status") or {}).get("message", "it could not be reclaimed")),
     }.get(phase, (PLAIN, "nobody has looked at it yet"))
     if phase == "Available" and volume["spec"].get("claimRef"):
         text = f"it is reserved for claim {owner}"
+    if phase == "Bound" and "deletionTimestamp" in volume["metadata"]:
+        tone, text = PLAIN, f"it is Terminating, and its finalizer keeps it for as long as claim {owner} is there"
     steps = [*_events(cluster, volume)]
     waiting = [one for one in cluster.informers.list(CLAIMS) if (one.get("status") or {}).get("phase") == "Pending"]
     if phase != "Bound" and waiting:
@@ -200,11 +209,26 @@ _FATES = {
 }
 
 
+def _fate(cluster: Cluster, volume: Object) -> str:
+    """What becomes of a volume after its claim: a policy is a wish, and needs somebody who can fulfil it."""
+    policy = volume["spec"]["persistentVolumeReclaimPolicy"]
+    if (policy == "Delete" and failure_of_deletion(volume)) or (policy == "Recycle" and not is_recyclable(volume)):
+        return f"the volume becomes Failed and keeps its data: nobody can {policy.lower()} one of its kind"
+    maker = (volume["metadata"].get("annotations") or {}).get(PROVISIONED_BY)
+    if policy == "Delete" and not deletes_itself(volume) and maker not in running_drivers(cluster):
+        return "the volume stays Released, with its data: none of the provisioners here has made it"
+    return _FATES[policy]
+
+
 def _for_volume(cluster: Cluster, volume: Object, claim: Object) -> str:
     rule = first_rule(cluster, volume, claim)
     if rule is not None:
         return f"this volume {obstacle_text(rule, volume, claim)}"
     best = best_match(claim, cluster.informers.list(VOLUMES), delayed=False)
-    if best is not None and best["metadata"]["name"] != volume["metadata"]["name"]:
+    if (
+        best is not None
+        and not claim["spec"].get("volumeName")
+        and best["metadata"]["name"] != volume["metadata"]["name"]
+    ):
         return f"fits, and {best['metadata']['name']} fits better"
     return "fits, and will get it when the binder looks again (every 15 s)"

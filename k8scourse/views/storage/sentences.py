@@ -23,6 +23,7 @@ SHORT: Mapping[Rule | None, str] = {
     Rule.SELECTOR: "selector",
     Rule.CLASS: "class",
     Rule.NODE: "node",
+    Rule.NAME: "name",
 }
 """One word for the cell of a table."""
 
@@ -76,5 +77,6 @@ _TEXTS: Mapping[Rule, Callable[[Object, Object], str]] = {
     Rule.CLASS: lambda volume, claim: (
         f"has {class_text(class_of(volume))}, the claim asks for {class_text(class_of(claim))}"
     ),
+    Rule.NAME: lambda volume, claim: f"is not {claim['spec']['volumeName']}, which the claim names",
     Rule.NODE: lambda volume, claim: "is not reached from a node that the pod may have (its nodeAffinity)",
 }

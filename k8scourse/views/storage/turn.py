@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.component_helpers.storage_classes import class_of, has_class
 from k8scourse.controllers.csi_provisioner import CSIProvisioner
+from k8scourse.controllers.pvc_protection import holds
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.storage.expansion import CONTROLLER_INFEASIBLE, NODE_PENDING, resize_state, wants_more
-from k8scourse.storage.matching import best_match
+from k8scourse.storage.matching import Claimed, best_match, claimed, requested_volume_obstacle
 from k8scourse.storage.provisioning import Refusal, driver_of
 from k8scourse.storage.well_known import CLASSES, NO_PROVISIONER, SELECTED_NODE, VOLUMES
 from k8scourse.views.explain.explanation import BAD, GOOD, PLAIN
@@ -33,10 +34,14 @@ def turn_of(cluster: Cluster, claim: Object) -> Turn:
     """Who has to act for *claim* next."""
     phase = (claim.get("status") or {}).get("phase", "Pending")
     if "deletionTimestamp" in claim["metadata"]:
-        pods = [pod["metadata"]["name"] for pod in cluster.informers.pods_with_claim(*key_of(claim))]
+        pods = [
+            pod["metadata"]["name"] for pod in cluster.informers.pods_with_claim(*key_of(claim)) if holds(pod, claim)
+        ]
         return Turn(YOU, f"it goes when the pods that use it are gone ({', '.join(pods) or 'none is left'})", PLAIN)
     if phase == "Lost":
-        return Turn(YOU, "its volume is gone, and the data with it: restore a backup into a new claim", BAD)
+        return Turn(
+            YOU, "its volume is gone: make that again if the disk is still there, or else restore a backup", BAD
+        )
     awaited = ((claim.get("status") or {}).get("modifyVolumeStatus") or {}).get("targetVolumeAttributesClassName")
     if awaited and awaited == claim["spec"].get("volumeAttributesClassName"):
         return Turn(YOU, f'there is no VolumeAttributesClass "{awaited}"', BAD)
@@ -59,6 +64,14 @@ def _growing(cluster: Cluster, claim: Object) -> Turn:
 def _waiting(cluster: Cluster, claim: Object) -> Turn:
     name = claim["spec"].get("volumeName")
     if name:
+        volume = cluster.informers.get(VOLUMES, name)
+        whose = volume and claimed(volume, claim)
+        if (
+            volume
+            and whose is not Claimed.ANOTHER
+            and (whose is Claimed.THIS or not requested_volume_obstacle(volume, claim))
+        ):
+            return Turn(BINDER, f"{name} suits, and the binder looks again within 15 seconds", PLAIN)
         return Turn(YOU, f"it names the volume {name}, which it does not get", BAD)
     wanted = class_of(claim)
     storage_class = cluster.informers.get(CLASSES, wanted)

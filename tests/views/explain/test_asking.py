@@ -331,7 +331,8 @@ def test_an_edit_at_the_cost_of_others_says_who_pays() -> None:
 
 def test_a_pod_that_cannot_start_shows_the_kubelets_warning() -> None:
     cluster = Cluster(nodes=1)
-    cluster.apply(pod(volumes=[{"name": "settings", "configMap": {"name": "nothing"}}]))
+    containers = [{"name": "c", "image": "nginx", "volumeMounts": [{"name": "settings", "mountPath": "/v"}]}]
+    cluster.apply(pod(containers=containers, volumes=[{"name": "settings", "configMap": {"name": "nothing"}}]))
     assert 'FailedMount: MountVolume.SetUp failed for volume "settings" : configmap "nothing" not found' in str(
         cluster.explain("pod/web")
     )

@@ -1,0 +1,155 @@
+"""Setting up the volumes of a pod before its first container: what keeps one from being mounted.
+
+Sources: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go,
+pkg/volume/util/operationexecutor/operation_generator.go GenerateMountVolumeFunc
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from k8scourse.client.informers import Informers
+from k8scourse.component_helpers.pod_references import claim_name
+from k8scourse.component_helpers.pod_status import is_terminal
+from k8scourse.kubelet import messages
+from k8scourse.kubelet.sources import (
+    SECRETS,
+    WORDS,
+    used_by_volume,
+)
+from k8scourse.machinery.objects import Object, controller_of, key_of
+from k8scourse.storage.attachment import attachments_of
+from k8scourse.storage.topology import reaches
+from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, VOLUMES
+
+
+class MountFailure(NamedTuple):
+    """Why a volume cannot be set up."""
+
+    text: str
+    """The sentence of a FailedMount event."""
+    backs_off: bool = True
+    """Whether it is tried again after longer and longer waits; a claim that gets its volume wakes the pod."""
+
+
+_FIRST_BACK_OFF = 500_000_000
+_MAX_BACK_OFF = 122_000_000_000
+
+
+def mount_back_off(failures: int) -> int:
+    """How long (ns) no volume is tried after so many failures: 0.5 s, 1 s, ... 2 min 2 s.
+
+    Source: pkg/util/goroutinemap/exponentialbackoff
+    """
+    return min(_FIRST_BACK_OFF * 2 ** min(failures - 1, 10), _MAX_BACK_OFF)
+
+
+def volumes_in_use(pod: Object) -> list[Object]:
+    """The volumes that a container mounts or takes as a device; the kubelet does not even look at the others."""
+    names = _named_in(pod, "volumeMounts") | _named_in(pod, "volumeDevices")
+    return [volume for volume in pod["spec"].get("volumes") or () if volume["name"] in names]
+
+
+def _named_in(pod: Object, field: str) -> set[str]:
+    spec = pod["spec"]
+    containers = (*spec.get("initContainers", ()), *spec["containers"], *spec.get("ephemeralContainers", ()))
+    return {use["name"] for container in containers for use in container.get(field) or ()}
+
+
+def bound_volumes(pod: Object, informers: Informers) -> dict[str, Object]:
+    """The PersistentVolumes behind the claims that a pod uses, by claim; `missing_for_volumes` has found them all."""
+    names = filter(None, (claim_name(pod, volume) for volume in volumes_in_use(pod)))
+    claims = filter(None, (informers.get(CLAIMS, name, pod["metadata"]["namespace"]) for name in names))
+    found = {claim["metadata"]["name"]: informers.get(VOLUMES, claim["spec"]["volumeName"]) for claim in claims}
+    return {name: volume for name, volume in found.items() if volume is not None}
+
+
+def missing_for_volumes(pod: Object, informers: Informers) -> MountFailure | None:
+    """Why the first volume whose source or key is missing cannot be set up, or None."""
+    namespace = pod["metadata"]["namespace"]
+    for volume in volumes_in_use(pod):
+        name = claim_name(pod, volume)
+        if name is not None and (failure := _claim_failure(pod, volume, name, informers)) is not None:
+            return failure
+        if "configMap" not in volume and "secret" not in volume and "projected" not in volume:
+            continue
+        for (resource, name), part in used_by_volume(volume):
+            # optional: the volume is empty until the source comes.
+            if part.get("optional"):
+                continue
+            source = informers.get(resource, name, namespace)
+            reason = None
+            if source is None:
+                reason = messages.NOT_FOUND.format(word=WORDS[resource], name=name)
+            # Without `items`, all keys are shown, and none can be missing.
+            elif part.get("items"):
+                reason = _missing_key(resource, source, part)
+            if reason is not None:
+                return MountFailure(messages.FAILED_MOUNT.format(volume=volume["name"], reason=reason))
+        # The default token needs its account.
+        if any("serviceAccountToken" in part for part in (volume.get("projected") or {}).get("sources") or ()):
+            account = pod["spec"].get("serviceAccountName", "")
+            if informers.get("serviceaccounts", account, namespace) is None:
+                reason = messages.NO_TOKEN.format(name=account)
+                return MountFailure(messages.FAILED_MOUNT.format(volume=volume["name"], reason=reason))
+    return None
+
+
+def _claim_failure(pod: Object, volume: Object, name: str, informers: Informers) -> MountFailure | None:
+    """What keeps the claim *name* from being mounted. The scheduler sees to most of it, unless a pod names its node."""
+    namespace, own = key_of(pod)
+
+    def unprocessed(reason: str) -> MountFailure:
+        return MountFailure(messages.NOT_MOUNTED.format(volume=volume["name"], reason=reason), backs_off=False)
+
+    claim = informers.get(CLAIMS, name, namespace)
+    bound = claim and informers.get(VOLUMES, claim["spec"].get("volumeName", ""))
+    reason = _claim_problem(claim, name)
+    if reason or not claim or not bound:
+        reason = reason or messages.NOT_BOUND
+        return unprocessed(messages.CLAIM_PROBLEM.format(namespace=namespace, name=name, reason=reason))
+    if "ephemeral" in volume and (controller_of(claim) or {}).get("uid") != pod["metadata"]["uid"]:
+        return unprocessed(messages.CLAIM_OF_ANOTHER.format(namespace=namespace, name=name, pod=own))
+    mode = bound["spec"]["volumeMode"]
+    field = "volumeMounts" if mode == "Block" else "volumeDevices"
+    if volume["name"] in _named_in(pod, field):
+        return unprocessed(messages.WRONG_MODE.format(volume=volume["name"], mode=mode, field=field))
+    node = informers.get("nodes", pod["spec"]["nodeName"])
+    if node is not None and not reaches(node, bound):
+        return MountFailure(messages.OUT_OF_REACH.format(volume=bound["metadata"]["name"]))
+    if bound["spec"]["accessModes"] == ["ReadWriteOncePod"] and any(
+        _has_mounted(other, pod["spec"]["nodeName"]) for other in informers.pods_with_claim(namespace, name)
+    ):
+        return MountFailure(messages.FAILED_MOUNT.format(volume=bound["metadata"]["name"], reason=messages.ONE_POD))
+    return None
+
+
+def _has_mounted(pod: Object, node: str) -> bool:
+    """A pod has its volumes from its first container to its end."""
+    statuses = (*pod["status"].get("initContainerStatuses", ()), *pod["status"].get("containerStatuses", ()))
+    return (
+        pod["spec"].get("nodeName") == node and not is_terminal(pod) and any(one.get("containerID") for one in statuses)
+    )
+
+
+def _claim_problem(claim: Object | None, name: str) -> str | None:
+    """Source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go getPVCExtractPV."""
+    if claim is None:
+        return messages.NOT_FETCHED.format(name=name)
+    if "deletionTimestamp" in claim["metadata"]:
+        return messages.BEING_DELETED
+    return None if (claim.get("status") or {}).get("phase") == "Bound" else messages.NOT_BOUND
+
+
+def awaits_attaching(pod: Object, informers: Informers) -> bool:
+    """Whether one of a pod's volumes has not come to its node yet."""
+    found = (informers.get(ATTACHMENTS, one.name) for one in attachments_of(pod, informers, volumes_in_use(pod)))
+    return not all(one is not None and one["status"].get("attached") for one in found)
+
+
+def _missing_key(resource: str, source: Object, part: Object) -> str | None:
+    # A secret has no binaryData; a ConfigMap's keys may be in either.
+    known = {**(source.get("data") or {}), **(source.get("binaryData") or {})}
+    text = messages.NO_SUCH_SECRET_KEY if resource == SECRETS else messages.NO_SUCH_KEY
+    missing = next((item["key"] for item in part["items"] if item["key"] not in known), None)
+    return text.format(key=missing) if missing is not None else None
