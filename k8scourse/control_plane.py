@@ -465,4 +465,7 @@ class ControlPlane:
     def start_kubelet(self, node: str) -> None:
         """Let a node's kubelet report again."""
         self._engine.components["kubelet"].resume(node)
+        if "persistentvolume-attach-detach-controller" in self._engine.components:
+            # After a short silence the Node says nothing new, and no write tells that its disks are unmounted.
+            self._engine.call_soon("persistentvolume-attach-detach-controller", "look_at_node", node)
         self.settle()

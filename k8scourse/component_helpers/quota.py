@@ -115,7 +115,10 @@ def _claim_usage(claim: Object) -> Resources:
     used: Resources = {name: Quantity.of(1) for name in ("persistentvolumeclaims", "count/persistentvolumeclaims")}
     size = ((spec.get("resources") or {}).get("requests") or {}).get("storage")
     if size is not None:
-        used["requests.storage"] = parse_quantity(size)
+        # A lowered request does not give back what the resizer has set out to make; and bytes are whole.
+        allocated = ((claim.get("status") or {}).get("allocatedResources") or {}).get("storage", size)
+        most = max(parse_quantity(size), parse_quantity(allocated))
+        used["requests.storage"] = max(most, Quantity.of(most.value()))
     annotations = (claim.get("metadata") or {}).get("annotations") or {}
     # The annotation goes before the field, as for the binder.
     storage_class = annotations.get(STORAGE_CLASS_ANNOTATION) or spec.get("storageClassName")

@@ -16,7 +16,7 @@ from k8scourse.component_helpers.pod_status import is_terminal
 from k8scourse.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.machinery.objects import key_of
 from k8scourse.machinery.timestamps import parse_time
-from k8scourse.storage.attachment import Attachment, attached_disk, attachments_of
+from k8scourse.storage.attachment import Attachment, attached_disk, attachments_of, needs_attaching
 from k8scourse.storage.migration import Disk
 from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, CSI_NODES, DRIVERS, VOLUMES
 
@@ -108,8 +108,13 @@ class AttachDetachController(Controller):
         if old is None and new is not None:  # pods may name a node before it is there
             for pod in self.informers.pods_on(new["metadata"]["name"]):
                 self._note(pod)
+        if new is not None:
+            self.look_at_node(new["metadata"]["name"])
+
+    def look_at_node(self, name: str) -> None:
+        """Try again to take from a node what no pod there needs."""
         for disk, node in self._unwanted:
-            if new is not None and node == new["metadata"]["name"]:
+            if node == name:
                 self.enqueue(disk)
 
     def attachment_changed(self, old: Object | None, new: Object | None) -> None:
@@ -137,6 +142,10 @@ class AttachDetachController(Controller):
         # All of them, mounted or not: other than the kubelet, it does not look at containers.
         volumes = pod["spec"].get("volumes") or ()
         wanted = {one.disk: one for one in attachments_of(pod, self.informers, volumes)} if needs else {}
+        # A pod keeps its disks to its end, even if somebody forces their claims or volumes away.
+        for disk in self._disks_of.get(key, ()) if needs else ():
+            if needs_attaching(disk, self.informers):
+                wanted.setdefault(disk, self._users[disk][key])
         for disk in self._disks_of.pop(key, ()):
             if disk not in wanted:
                 del self._users[disk][key]

@@ -21,14 +21,13 @@ from k8scourse.machinery.objects import key_of
 from k8scourse.machinery.status import ApiError
 from k8scourse.machinery.timestamps import parse_time
 from k8scourse.storage.objects import StorageObjects
-from k8scourse.storage.provisioning import Refusal, driver_of, provisioned_volume
+from k8scourse.storage.provisioning import Refusal, driver_of, maker_of, provisioned_volume
 from k8scourse.storage.topology import segment_of, segments
 from k8scourse.storage.well_known import (
     ATTACHMENTS,
     CLAIMS,
     CLASSES,
     CSI_NODES,
-    PROVISIONED_BY,
     PROVISIONER_FINALIZER,
     SELECTED_NODE,
     STORAGE_PROVISIONERS,
@@ -70,7 +69,7 @@ class CSIProvisioner(CSISidecar):
 
     def volume_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a volume of a driver was released, or has another policy."""
-        if new is not None and (new["metadata"].get("annotations") or {}).get(PROVISIONED_BY) in self.drivers:
+        if new is not None and maker_of(new) in self.drivers:
             phase = (new.get("status") or {}).get("phase")
             # The finalizer has to follow a changed policy.
             if phase in ("Released", "Failed") or _policy(new) != _policy(old or new):

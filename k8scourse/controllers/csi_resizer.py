@@ -1,6 +1,6 @@
 """The resizers that storage drivers bring along: they grow volumes, and give them other attributes.
 
-The disk grows first, its file system when a pod uses it (kubelet/volume_growth.py). A request that the driver can't
+The disk grows first, its file system when a pod uses it (kubelet/kubelet.py). A request that the driver can't
 fulfil may be lowered again, though never below what the volume has.
 Source: kubernetes-csi/external-resizer pkg/controller/expand_and_recover.go, pkg/modifycontroller; KEP 1790, KEP 3751
 """
@@ -23,6 +23,7 @@ from k8scourse.storage.expansion import (
     wants_more,
 )
 from k8scourse.storage.matching import capacity, requested
+from k8scourse.storage.migration import csi_disk
 from k8scourse.storage.well_known import CLAIMS, VOLUMES
 
 LARGEST = "16Ti"
@@ -63,22 +64,21 @@ class CSIResizer(CSISidecar):
         """Grow or modify the volume of a claim."""
         claim = self.informers.get(CLAIMS, key[1], key[0])
         volume = self.informers.get(VOLUMES, claim["spec"].get("volumeName", "")) if claim is not None else None
-        if claim is None or volume is None or (volume["spec"].get("csi") or {}).get("driver") not in self.drivers:
+        if claim is None or volume is None or (disk := csi_disk(volume)) is None or disk[0] not in self.drivers:
             return
         # Attributes first: a class may be needed for the new size.
         if _wants_other_attributes(claim):
             claim, volume = self._modify(claim, volume)
         if wants_more(claim) and resize_state(claim) != NODE_PENDING:
-            self._grow(claim, volume)
+            self._grow(claim, volume, disk[0])
 
-    def _grow(self, claim: Object, volume: Object) -> None:
+    def _grow(self, claim: Object, volume: Object, driver: str) -> None:
         size, name = requested(claim), volume["metadata"]["name"]
         if size > parse_quantity(LARGEST):
             # Said once; lowering the request is up to people.
             if resize_state(claim) == CONTROLLER_INFEASIBLE and _allocated(claim) == str(size):
                 return
             claim = self._report(claim, str(size), CONTROLLER_INFEASIBLE, RESIZING)
-            driver = volume["spec"]["csi"]["driver"]
             text = FAILED.format(volume=name, driver=driver, size=size, largest=LARGEST)
             self.recorder.event(claim, "Warning", "VolumeResizeFailed", text)
             return
@@ -111,6 +111,8 @@ class CSIResizer(CSISidecar):
         # The class may come later; the claim waits.
         if self.informers.get(ATTRIBUTES_CLASSES, name) is None:
             waits = {"modifyVolumeStatus": {"targetVolumeAttributesClassName": name, "status": "Pending"}}
+            if not waits.items() <= claim["status"].items():
+                self.recorder.event(claim, "Warning", "VolumeModifyFailed", f'VAC "{name}" does not exist.')
             return self.client.update_status(CLAIMS, {**claim, "status": {**claim["status"], **waits}}), volume
         about = {"claim": claim["metadata"]["name"], "name": name}
         self.recorder.event(claim, "Normal", "VolumeModify", MODIFY.format(**about))
@@ -128,4 +130,6 @@ def _allocated(claim: Object) -> str:
 
 def _wants_other_attributes(claim: Object) -> bool:
     wanted, status = claim["spec"].get("volumeAttributesClassName"), claim.get("status") or {}
-    return status.get("phase") == "Bound" and bool(wanted) and wanted != status.get("currentVolumeAttributesClassName")
+    # Going back from a class that never came is a change, too: it ends the waiting.
+    is_other = wanted != status.get("currentVolumeAttributesClassName") or "modifyVolumeStatus" in status
+    return status.get("phase") == "Bound" and bool(wanted) and is_other

@@ -74,4 +74,7 @@ class EphemeralVolumeController(Controller):
         for field in ("annotations", "labels"):
             if (template.get("metadata") or {}).get(field):
                 made[field] = dict(template["metadata"][field])
-        self.client.create(CLAIMS, {"metadata": made, "spec": template["spec"]}, namespace)
+        try:
+            self.client.create(CLAIMS, {"metadata": made, "spec": template["spec"]}, namespace)
+        except ApiError as error:
+            raise ApiError({**error.status, "message": f"create PVC {name}: {error.message}"}) from error

@@ -31,6 +31,8 @@ from k8scourse.storage.well_known import (
     BOUND_BY_CONTROLLER,
     CLAIMS,
     CLASSES,
+    MIGRATED,
+    MIGRATED_TO,
     PROVISIONED_BY,
     SELECTED_NODE,
     STORAGE_PROVISIONERS,
@@ -95,7 +97,7 @@ class PersistentVolumeBinder(Controller):
         self._by_claim: dict[Key, dict[str, None]] = {}
         """Names of volumes by the claim that they are for; those for nobody are under an empty key."""
         self._missed: dict[str, frozenset[Key]] = {}
-        """Volumes that do not exist, by name, with the claims that name them."""
+        """Volumes that do not exist or belong to others, by name, with the claims that name them."""
 
     def start(self) -> None:
         """Watch claims and volumes."""
@@ -133,7 +135,7 @@ class PersistentVolumeBinder(Controller):
         # Claims hear of new volumes only when everything is looked at again: a real binder has no other way either.
         elif new is not None and self.engine.running != self.name:
             self.enqueue(("", new["metadata"]["name"]))
-            if old is not None and _uid_of_claim(old) not in (None, _uid_of_claim(new)):
+            if old is not None and _uid_of_claim(old) is not None and old["spec"] != new["spec"]:
                 self._look_again(_claim_of(old))
             # Except for one that a claim names and has waited for.
             for claim in sorted(self._missed.pop(new["metadata"]["name"], ())):
@@ -261,13 +263,14 @@ class PersistentVolumeBinder(Controller):
             self._bind(volume, claim)
         else:
             self._lose(claim, "ClaimMisbound", MISBOUND)
+            self._miss(name, claim)
 
     def _lose(self, claim: Object, reason: str, text: str) -> None:
         status = claim.get("status") or {}
-        # Lost once is lost for good: the data may be gone, and a new volume must not pretend otherwise.
         if status.get("phase") == "Lost":
             return
-        kept = {name: value for name, value in status.items() if name not in ("accessModes", "capacity")}
+        of_volume = ("accessModes", "capacity", "currentVolumeAttributesClassName")
+        kept = {name: value for name, value in status.items() if name not in of_volume}
         self.client.update_status(CLAIMS, {**claim, "status": {**kept, "phase": "Lost"}})
         self.recorder.event(claim, "Warning", reason, text)
 
@@ -289,7 +292,7 @@ class PersistentVolumeBinder(Controller):
         # The size at the time of binding; later it grows through the claim's status (csi_resizer.py).
         if status.get("phase") != "Bound":
             wanted["capacity"] = volume["spec"]["capacity"]
-            if volume["spec"].get("volumeAttributesClassName") is not None:
+            if status.get("phase") != "Lost" and volume["spec"].get("volumeAttributesClassName") is not None:
                 wanted["currentVolumeAttributesClassName"] = volume["spec"]["volumeAttributesClassName"]
         if wanted != status:
             self.client.update_status(CLAIMS, {**claim, "status": wanted})
@@ -307,11 +310,16 @@ class PersistentVolumeBinder(Controller):
     # volumes
 
     def _sync_volume(self, volume: Object) -> None:
+        annotations = volume["metadata"].get("annotations") or {}
+        heir = MIGRATED.get(annotations.get(PROVISIONED_BY, ""))
+        if heir is not None and annotations.get(MIGRATED_TO) != heir:
+            volume = self.client.update(VOLUMES, _annotated(volume, {MIGRATED_TO: heir}))
         reference = volume["spec"].get("claimRef")
         if reference is None or not reference.get("uid"):
             self._set_phase(volume, "Available")
             return
-        claim = self.informers.get(CLAIMS, reference["name"], reference["namespace"])
+        namespace, name = _claim_of(volume)
+        claim = self.informers.get(CLAIMS, name, namespace)
         # The claim is gone, or has a successor, to whom the old data does not belong.
         if claim is None or claim["metadata"]["uid"] != reference["uid"]:
             self._release(volume)
@@ -359,14 +367,14 @@ class PersistentVolumeBinder(Controller):
 
     def _recycle(self, volume: Object) -> None:
         """Empty a volume and offer it again; pods of the claim that is gone may still use it."""
-        reference = volume["spec"]["claimRef"]
+        namespace, name = _claim_of(volume)
         users = [
-            f"{reference['namespace']}/{pod['metadata']['name']}"
-            for pod in self.informers.pods_with_claim(reference["namespace"], reference["name"])
+            f"{namespace}/{pod['metadata']['name']}"
+            for pod in self.informers.pods_with_claim(namespace, name)
             if not is_terminal(pod)
         ]
         # With a new claim of that name, the pods mean that one.
-        if users and self.informers.get(CLAIMS, reference["name"], reference["namespace"]) is None:
+        if users and self.informers.get(CLAIMS, name, namespace) is None:
             # Deleted claims can still be mounted by pods that are shutting down.
             self.recorder.event(volume, "Normal", "VolumeFailedRecycle", IN_USE.format(names=",".join(sorted(users))))
             self._look_again(("", volume["metadata"]["name"]))

@@ -81,8 +81,12 @@ class ResourceQuotaController(Controller):
 
     def object_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: something that is gone gives back what it used."""
+        if old is None:
+            return
+        # A claim also counts with what its resizer has set out to make, which may become less again.
+        is_resized = old["kind"] == "PersistentVolumeClaim" and "allocatedResources" in old["status"]
         # Compared by identity: an update that leaves the spec alone shares it.
-        if old is not None and (new is None or ("spec" in old and old["spec"] is not new.get("spec"))):
+        if new is None or is_resized or ("spec" in old and old["spec"] is not new.get("spec")):
             self._recount(old)
 
     def _recount(self, obj: Object) -> None:

@@ -7,7 +7,7 @@ cmd/kube-controller-manager/app/plugins.go (recyclers: host path and NFS)
 from __future__ import annotations
 
 from k8scourse.machinery.objects import Object
-from k8scourse.storage.well_known import PROVISIONED_BY
+from k8scourse.storage.provisioning import maker_of
 
 ONLY_TMP = "host_path deleter only supports /tmp/.+ but received provided {path}"
 NO_DELETER = 'error getting deleter volume plugin for volume "{name}": no {which}volume plugin matched'
@@ -39,6 +39,6 @@ def is_recyclable(volume: Object) -> bool:
 
 
 def _is_of_a_driver(volume: Object) -> bool:
-    made_by = (volume["metadata"].get("annotations") or {}).get(PROVISIONED_BY, "")
+    made_by = maker_of(volume)
     # Made by a driver, or by hand for one.
     return (bool(made_by) and not made_by.startswith("kubernetes.io/")) or volume["spec"].get("csi") is not None

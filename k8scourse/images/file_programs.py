@@ -19,8 +19,8 @@ def folders(machine: Machine) -> set[str]:
     """The folders that there are."""
     # /tmp is in every image, if only because programs need it.
     found = {"/", "/tmp"}
-    for path in machine.files:
-        # A file makes all folders above it exist.
+    for path in (*machine.files, *(f"{folder}/" for folder in machine.folders)):
+        # A file makes all folders above it exist, and so does a volume, however empty.
         while path.count("/") > 1:
             path = path.rpartition("/")[0]
             found.add(path)

@@ -51,7 +51,7 @@ from k8scourse.machinery.timestamps import parse_time
 from k8scourse.networking.objects import INGRESSES, SLICES
 from k8scourse.networking.policies.network import CLUSTER_POLICIES, POLICIES
 from k8scourse.storage.expansion import NODE_PENDING, grown, resize_state
-from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS
+from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, DRIVERS
 
 NODE_GROUPS = ("system:nodes", "system:authenticated")
 
@@ -105,6 +105,7 @@ class Kubelet(Component):
         self.informers.subscribe(SECRETS, self.name, "secret_changed")
         self.informers.subscribe(CLAIMS, self.name, "claim_changed")
         self.informers.subscribe(ATTACHMENTS, self.name, "attachment_changed")
+        self.informers.subscribe(DRIVERS, self.name, "driver_changed")
         for resource in ("pods", "services", SLICES, INGRESSES, POLICIES, CLUSTER_POLICIES):
             self.informers.subscribe(resource, self.name, "network_changed")
 
@@ -161,6 +162,8 @@ class Kubelet(Component):
         # In a fixed order, for a set has none.
         for key in sorted(keys):
             self.enqueue(key)
+            for claim in self._pods[key].mounted if key in self._pods else ():
+                self.engine.call_soon(self.name, "grow_file_system", key, claim)
 
     # pods
 
@@ -430,11 +433,17 @@ class Kubelet(Component):
             return
         for pod in self.informers.pods_with_claim(namespace, name):
             runtime = self._pods.get(key_of(pod))
-            if grows and runtime is not None and name in runtime.mounted and not is_terminal(pod):
+            if grows and runtime is not None and name in runtime.mounted:
                 # The pod goes on while its file system grows.
                 self.engine.call_soon(self.name, "grow_file_system", key_of(pod), name)
             elif runtime is not None and not grows:
                 self.enqueue(key_of(pod))
+
+    def driver_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: a driver's volumes may need no attaching any more."""
+        for key, runtime in self._pods.items():
+            if runtime.awaits_disk:
+                self.enqueue(key)
 
     def attachment_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a volume has come to a node; pods there may be waiting for it."""
@@ -452,7 +461,7 @@ class Kubelet(Component):
         pod = self.informers.get("pods", key[1], key[0])
         if claim is None or pod is None or runtime is None or not self.heartbeats.alive(runtime.node):
             return
-        if resize_state(claim) == NODE_PENDING:
+        if resize_state(claim) == NODE_PENDING and not is_terminal(pod):
             # Now the claim's status can show the new size.
             self.client_of(runtime.node).update_status(CLAIMS, grown(claim))
             text = messages.FILE_SYSTEM_GREW.format(volume=claim["spec"]["volumeName"], node=runtime.node)

@@ -6,21 +6,27 @@ pkg/volume/util/operationexecutor/operation_generator.go GenerateMountVolumeFunc
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from k8scourse.client.informers import Informers
 from k8scourse.component_helpers.pod_references import claim_name
 from k8scourse.component_helpers.pod_status import is_terminal
 from k8scourse.kubelet import messages
+from k8scourse.kubelet.runtime import PodRuntime
 from k8scourse.kubelet.sources import (
     SECRETS,
     WORDS,
     used_by_volume,
 )
 from k8scourse.machinery.objects import Object, controller_of, key_of
+from k8scourse.machinery.well_known import PVC_PROTECTION_FINALIZER
 from k8scourse.storage.attachment import attachments_of
 from k8scourse.storage.topology import reaches
 from k8scourse.storage.well_known import ATTACHMENTS, CLAIMS, VOLUMES
+
+Runtimes = Mapping[tuple[str, str], PodRuntime]
+"""What the kubelets know of their pods, by namespace and name."""
 
 
 class MountFailure(NamedTuple):
@@ -57,19 +63,19 @@ def _named_in(pod: Object, field: str) -> set[str]:
 
 
 def bound_volumes(pod: Object, informers: Informers) -> dict[str, Object]:
-    """The PersistentVolumes behind the claims that a pod uses, by claim; `missing_for_volumes` has found them all."""
+    """The PersistentVolumes behind the claims that a pod uses, by claim."""
     names = filter(None, (claim_name(pod, volume) for volume in volumes_in_use(pod)))
     claims = filter(None, (informers.get(CLAIMS, name, pod["metadata"]["namespace"]) for name in names))
-    found = {claim["metadata"]["name"]: informers.get(VOLUMES, claim["spec"]["volumeName"]) for claim in claims}
+    found = {claim["metadata"]["name"]: informers.get(VOLUMES, claim["spec"].get("volumeName", "")) for claim in claims}
     return {name: volume for name, volume in found.items() if volume is not None}
 
 
-def missing_for_volumes(pod: Object, informers: Informers) -> MountFailure | None:
+def missing_for_volumes(pod: Object, informers: Informers, pods: Runtimes) -> MountFailure | None:
     """Why the first volume whose source or key is missing cannot be set up, or None."""
     namespace = pod["metadata"]["namespace"]
     for volume in volumes_in_use(pod):
         name = claim_name(pod, volume)
-        if name is not None and (failure := _claim_failure(pod, volume, name, informers)) is not None:
+        if name is not None and (failure := _claim_failure(pod, volume, name, informers, pods)) is not None:
             return failure
         if "configMap" not in volume and "secret" not in volume and "projected" not in volume:
             continue
@@ -95,9 +101,11 @@ def missing_for_volumes(pod: Object, informers: Informers) -> MountFailure | Non
     return None
 
 
-def _claim_failure(pod: Object, volume: Object, name: str, informers: Informers) -> MountFailure | None:
+def _claim_failure(pod: Object, volume: Object, name: str, informers: Informers, pods: Runtimes) -> MountFailure | None:
     """What keeps the claim *name* from being mounted. The scheduler sees to most of it, unless a pod names its node."""
     namespace, own = key_of(pod)
+    if name in pods[namespace, own].mounted:  # and the pod waits for something else, such as its image
+        return None
 
     def unprocessed(reason: str) -> MountFailure:
         return MountFailure(messages.NOT_MOUNTED.format(volume=volume["name"], reason=reason), backs_off=False)
@@ -117,26 +125,22 @@ def _claim_failure(pod: Object, volume: Object, name: str, informers: Informers)
     node = informers.get("nodes", pod["spec"]["nodeName"])
     if node is not None and not reaches(node, bound):
         return MountFailure(messages.OUT_OF_REACH.format(volume=bound["metadata"]["name"]))
+    others = (pods.get(key_of(other)) for other in informers.pods_with_claim(namespace, name) if not is_terminal(other))
     if bound["spec"]["accessModes"] == ["ReadWriteOncePod"] and any(
-        _has_mounted(other, pod["spec"]["nodeName"]) for other in informers.pods_with_claim(namespace, name)
+        other and other.node == pod["spec"]["nodeName"] and name in other.mounted for other in others
     ):
         return MountFailure(messages.FAILED_MOUNT.format(volume=bound["metadata"]["name"], reason=messages.ONE_POD))
     return None
-
-
-def _has_mounted(pod: Object, node: str) -> bool:
-    """A pod has its volumes from its first container to its end."""
-    statuses = (*pod["status"].get("initContainerStatuses", ()), *pod["status"].get("containerStatuses", ()))
-    return (
-        pod["spec"].get("nodeName") == node and not is_terminal(pod) and any(one.get("containerID") for one in statuses)
-    )
 
 
 def _claim_problem(claim: Object | None, name: str) -> str | None:
     """Source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go getPVCExtractPV."""
     if claim is None:
         return messages.NOT_FETCHED.format(name=name)
-    if "deletionTimestamp" in claim["metadata"]:
+    # While its finalizer holds it for this pod, a deleted claim is as good as any.
+    if "deletionTimestamp" in claim["metadata"] and PVC_PROTECTION_FINALIZER not in claim["metadata"].get(
+        "finalizers", ()
+    ):
         return messages.BEING_DELETED
     return None if (claim.get("status") or {}).get("phase") == "Bound" else messages.NOT_BOUND
 

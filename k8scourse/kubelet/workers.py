@@ -52,7 +52,7 @@ class Workers:
         if spec.get("volumes") and not any(state.serial for state in runtime.containers.values()):
             if self._tools.now < runtime.mount_at:
                 return
-            missing = missing_for_volumes(pod, self._tools.informers)
+            missing = missing_for_volumes(pod, self._tools.informers, self._tools.processes.pods)
             if missing is not None:
                 self._tools.recorder.event(pod, "Warning", "FailedMount", missing.text, host=runtime.node)
                 if missing.backs_off:
@@ -63,7 +63,7 @@ class Workers:
             runtime.awaits_disk = awaits_attaching(pod, self._tools.informers)
             if runtime.awaits_disk:
                 return  # the attachment wakes the pod
-            runtime.mounted = bound_volumes(pod, self._tools.informers)
+            runtime.mounted = {**bound_volumes(pod, self._tools.informers), **runtime.mounted}
             # A disk may have grown while no pod had it.
             for claim in runtime.mounted:
                 self._tools.engine.call_soon(KUBELET, "grow_file_system", key_of(pod), claim)

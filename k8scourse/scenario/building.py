@@ -5,17 +5,19 @@ from __future__ import annotations
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from k8scourse.images.build.builder import Build
 from k8scourse.images.build.tree import Directory, File, Link, Node, find
-from k8scourse.images.build.workshop import as_image
 from k8scourse.images.reference import ImageReferenceError, default_pull_policy, parse_image
 from k8scourse.scenario.answer import Answer
 from k8scourse.scenario.context import Context
 from k8scourse.scenario.values import contains_all, show
 from k8scourse.scenario.words import Miss, NoMeaning, action, expectation
 from k8scourse.scenario.world import World
+
+if TYPE_CHECKING:
+    from k8scourse.images.build.builder import Build
+    from k8scourse.images.image import Image
 
 Argument = Mapping[str, Any]
 _TYPES = {File: "file", Directory: "dir", Link: "symlink"}
@@ -63,6 +65,13 @@ def _last(context: Context) -> Build:
     if last is None:
         raise NoMeaning("nothing was built before")
     return last
+
+
+def _runnable(context: Context) -> Image:
+    # Every scenario knows these words, few need the builder behind them.
+    from k8scourse.images.build.workshop import as_image
+
+    return as_image(_image(context))
 
 
 def _image(context: Context) -> Build:
@@ -141,7 +150,7 @@ def _shown(node: Node) -> dict[str, Any]:
 @expectation("image_run")
 def image_run(context: Context, argument: Argument) -> Miss | None:
     """A container of the image in a pod: whether it starts, and what comes of it."""
-    trial = context.world.trial({"probe": as_image(_image(context))})
+    trial = context.world.trial({"probe": _runnable(context)})
     status = _run(trial, {name: argument[name] for name in ("command", "args") if name in argument})
     state, body = next(iter((status.get("state") or {}).items()), ("waiting", {}))
     starts = state == "running" or (state == "terminated" and body.get("reason") != "StartError")
@@ -176,7 +185,7 @@ def _run(trial: World, container: Mapping[str, Any]) -> Mapping[str, Any]:
 def image_exec(context: Context, argument: Argument) -> Miss | None:
     """kubectl exec into a container of the image, which runs on whatever its own process does."""
     # a process of its own that runs on, whatever the image would start
-    held = replace(as_image(_image(context)), entrypoint=None, cmd=None, ending=None, fixed=True)
+    held = replace(_runnable(context), entrypoint=None, cmd=None, ending=None, fixed=True)
     trial = context.world.trial({"probe": held})
     _run(trial, {})
     answer = trial.kubectl(shlex.join(["exec", "probe", "--", *argument["command"]]))

@@ -11,7 +11,7 @@ from hashlib import sha256
 from typing import NamedTuple, Protocol
 
 from k8scourse.component_helpers.pod_references import claim_name
-from k8scourse.machinery.objects import Object
+from k8scourse.machinery.objects import Object, controller_of
 from k8scourse.storage.migration import Disk, csi_disk, inline_volume
 from k8scourse.storage.well_known import CLAIMS, CSI_NODES, DRIVERS, VOLUMES
 
@@ -67,19 +67,28 @@ def attachments_of(pod: Object, objects: Objects, volumes: Iterable[Object]) -> 
     node = pod["spec"]["nodeName"]
     for source in volumes:
         name = claim_name(pod, source)
-        if name is None:
-            volume = inline_volume(source)
-        else:
-            claim = objects.get(CLAIMS, name, pod["metadata"]["namespace"])
-            volume = claim and objects.get(VOLUMES, claim["spec"].get("volumeName", ""))
-        if not volume or (disk := csi_disk(volume)) is None:
-            continue
-        driver = objects.get(DRIVERS, disk[0])
-        if driver is not None and driver["spec"].get("attachRequired") is False:
+        volume = inline_volume(source) if name is None else _own_volume(pod, source, name, objects)
+        if volume is None or (disk := csi_disk(volume)) is None or not needs_attaching(disk, objects):
             continue
         is_in_tree = name is None or "csi" not in volume["spec"]
         if not is_in_tree or has_driver(objects.get(CSI_NODES, node), disk[0]):
             yield Attachment(disk, node, volume, is_inline=name is None)
+
+
+def _own_volume(pod: Object, source: Object, name: str, objects: Objects) -> Object | None:
+    """The volume of the claim *name*, if it really is the pod's: anybody can name one (util.go CreateVolumeSpec)."""
+    claim = objects.get(CLAIMS, name, pod["metadata"]["namespace"])
+    if claim is None or claim["status"].get("phase") != "Bound":
+        return None
+    if "ephemeral" in source and (controller_of(claim) or {}).get("uid") != pod["metadata"]["uid"]:
+        return None
+    return objects.get(VOLUMES, claim["spec"].get("volumeName", ""))
+
+
+def needs_attaching(disk: Disk, objects: Objects) -> bool:
+    """Whether a disk's driver attaches; all do that do not say otherwise (CSIDriver spec.attachRequired)."""
+    driver = objects.get(DRIVERS, disk[0])
+    return driver is None or driver["spec"].get("attachRequired") is not False
 
 
 def has_driver(csi_node: Object | None, driver: str) -> bool:

@@ -54,6 +54,18 @@ def sidecar_refusal(claim: Object, storage_class: Object, original: Object | Non
     return None
 
 
+def attributes_refusal(claim: Object, attributes_class: Object | None, driver: str) -> Refusal | None:
+    """What the provisioner of *driver* says to the VolumeAttributesClass that a claim names, if it names one."""
+    name = claim["spec"].get("volumeAttributesClassName")
+    if name and attributes_class is None:
+        text = f'volumeattributesclasses.storage.k8s.io "{name}" not found'
+        return Refusal(text, f'there is no VolumeAttributesClass "{name}"')
+    if attributes_class is not None and (other := attributes_class["driverName"]) != driver:
+        text = f"VAC {name} referenced in PVC is for driver {other} which does not match driver name {driver}"
+        return Refusal(text, f"its VolumeAttributesClass is for {other}")
+    return None
+
+
 def _source_fault(claim: Object, source: Object, original: Object | None) -> str:
     """A clone is made of a bound claim that is no larger (getPVCSource)."""
     name, namespace = source["name"], claim["metadata"]["namespace"]
@@ -73,6 +85,12 @@ def _source_fault(claim: Object, source: Object, original: Object | None) -> str
 def driver_of(storage_class: Object) -> str:
     """Who makes the volumes of a class: classes for drivers that were part of Kubernetes still work."""
     name: str = storage_class["provisioner"]
+    return MIGRATED.get(name, name)
+
+
+def maker_of(volume: Object) -> str:
+    """The provisioner that has made a volume and may delete it, or its heir; empty for one that was made by hand."""
+    name: str = (volume["metadata"].get("annotations") or {}).get(PROVISIONED_BY, "")
     return MIGRATED.get(name, name)
 
 

@@ -6,6 +6,10 @@ Source: kubernetes staging/src/k8s.io/component-helpers/storage/volume/pv_helper
 BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
 """On a volume or claim that the controller, not a person, pointed at the other."""
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
+MIGRATED_TO = "pv.kubernetes.io/migrated-to"
+"""On a volume that an in-tree plugin has made: the driver that looks after it now."""
+STORAGE_RESIZER = "volume.kubernetes.io/storage-resizer"
+"""On the claim of an in-tree disk: the driver that is to grow it."""
 STORAGE_PROVISIONERS = ("volume.beta.kubernetes.io/storage-provisioner", "volume.kubernetes.io/storage-provisioner")
 """On a claim: who is to make its volume."""
 SELECTED_NODE = "volume.kubernetes.io/selected-node"

@@ -1000,3 +1000,61 @@
   - {run: 5s}
   expect:
   - {field: {kind: PersistentVolume, name: v, path: status.message, equals: 'error getting deleter volume plugin for volume "v": no deletable volume plugin matched'}}
+
+- id: storage-claimref-without-a-namespace
+  area: storage
+  source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go syncVolume
+  world: {nodes: 0}
+  given:
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], nfs: {server: s, path: /v}, claimRef: {name: c, uid: '1'}}}
+  do:
+  - {run: 17s}
+  expect:
+  - {field: {kind: PersistentVolume, name: v, path: status.phase, equals: Released}}
+
+- id: storage-lost-claim-follows-its-volume-again
+  area: storage
+  source: kubernetes:pkg/controller/volume/persistentvolume/pv_controller.go syncBoundClaim
+  world: {nodes: 0}
+  given:
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], nfs: {server: s, path: /v}}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: ''}}
+  do:
+  - {run: 17s}
+  - {patch: {kind: PersistentVolume, name: v, type: merge, patch: {spec: {claimRef: {uid: null}}}}}
+  - {run: 17s}
+  - {patch: {kind: PersistentVolume, name: v, type: merge, patch: {spec: {claimRef: null}}}}
+  - {run: 17s}
+  - {patch: {kind: PersistentVolume, name: v, type: merge, patch: {spec: {accessModes: [ReadWriteMany]}}}}
+  - {run: 17s}
+  expect:
+  - {field: {kind: PersistentVolumeClaim, name: c, path: status.phase, equals: Bound}}
+  - {field: {kind: PersistentVolumeClaim, name: c, path: status.accessModes, equals: [ReadWriteMany]}}
+
+- id: storage-unreadable-zone-label
+  area: storage
+  source: kubernetes:pkg/scheduler/framework/plugins/volumezone/volume_zone.go getPVTopologies
+  world: {nodes: [{name: n1, labels: {topology.kubernetes.io/zone: a}}]}
+  given:
+  - {apiVersion: v1, kind: PersistentVolume, metadata: {name: v, labels: {topology.kubernetes.io/zone: b____c}}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], nfs: {server: s, path: /v}}}
+  - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: ''}}
+  do:
+  - {run: 17s}
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  expect:
+  - {field: {kind: Pod, name: p, path: spec.nodeName, equals: n1}}
+
+- id: storage-quota-counts-whole-bytes-and-ephemeral-claims
+  area: storage
+  source: kubernetes:pkg/quota/v1/evaluator/core/persistent_volume_claims.go getStorageUsage
+  world: {nodes: 0}
+  given:
+  - {apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {requests.storage: 1Gi}}}
+  do:
+  - {run: 3s}
+  - {create: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1500m}}, storageClassName: ''}}}
+  - {create: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {volumes: [{name: d, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}], containers: [{name: c, image: nginx}]}}}
+  - {run: 3s}
+  expect:
+  - {event: {kind: Pod, name: p, reason: FailedBinding, message: 'ephemeral volume d: create PVC p-d: persistentvolumeclaims "p-d" is forbidden: exceeded quota: q, requested: requests.storage=1Gi, used: requests.storage=2, limited: requests.storage=1Gi'}}

@@ -7,6 +7,7 @@ from k8scourse import Cluster
 ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 BY_HAND = "kubernetes.io/no-provisioner"
 WISH = {"accessModes": ["ReadWriteOnce"], "storageClassName": "s", "resources": {"requests": {"storage": "1Gi"}}}
+GROW = """patch pvc d -p '{"spec":{"resources":{"requests":{"storage":"4Gi"}}}}'"""
 MOUNT = {"volumeMounts": [{"name": "d", "mountPath": "/d"}]}
 
 
@@ -105,7 +106,7 @@ def test_a_disk_is_made_where_the_class_allows_though_no_node_is_there(world: Wo
 
 def test_a_file_system_follows_its_disk_with_the_next_pod(in_use: World) -> None:
     in_use.kubectl("delete pod p")
-    in_use.kubectl("""patch pvc d -p '{"spec":{"resources":{"requests":{"storage":"4Gi"}}}}'""")
+    in_use.kubectl(GROW)
     assert in_use.cluster.get("pvc", "d")["status"]["capacity"] == {"storage": "1Gi"}
     in_use.pod("q")
     status = in_use.cluster.get("pvc", "d")["status"]
@@ -159,6 +160,7 @@ def test_a_mount_outlasts_its_claim(in_use: World) -> None:
     in_use.pod("unscheduled")
     assert "is Terminating: it goes when the pods that use it are gone (p)" in in_use.why("pvc/d")
     in_use.kubectl("""patch pvc d -p '{"metadata":{"finalizers":null}}'""")
+    in_use.kubectl("label csinode a looked=again")
     assert in_use.kubectl("exec p -- cat /d/note").stdout == "kept\n"
 
 
@@ -217,3 +219,68 @@ def test_what_is_foretold_of_a_hand_made_volume_comes_true(world: World, source:
     assert phase in world.why("pv/on-a")
     world.kubectl("delete pvc d")
     assert world.cluster.get("pv", "on-a")["status"]["phase"] == phase
+
+
+def test_an_empty_volume_is_an_empty_folder(in_use: World) -> None:
+    listed = in_use.kubectl("exec p -- ls /d")
+    assert (listed.exit_code, str(listed)) == (0, "")
+
+
+def test_a_terminating_claim_is_mounted_for_a_pod_that_holds_it(in_use: World) -> None:
+    in_use.pod("q", nodeName="b")
+    in_use.kubectl("delete pvc/d pod/p --wait=false")
+    in_use.run("1m")
+    assert in_use.running() == ["q"]
+
+
+def test_a_kubelet_makes_up_for_a_short_silence(in_use: World) -> None:
+    in_use.cluster.stop_kubelet("a")
+    in_use.kubectl(GROW)
+    in_use.cluster.start_kubelet("a")
+    assert in_use.cluster.get("pvc", "d")["status"]["capacity"] == {"storage": "4Gi"}
+    in_use.cluster.stop_kubelet("a")
+    in_use.kubectl("delete pod p --force")
+    in_use.pod("q", nodeName="b")
+    in_use.cluster.start_kubelet("a")
+    assert in_use.running() == ["q"]
+
+
+def test_a_claim_that_only_names_a_volume_does_not_get_it_attached(world: World) -> None:
+    world.volume("a", {"csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "h"}})
+    world.claim(storageClassName="", volumeName="on-a")
+    world.pod("p", nodeName="a")
+    assert world.cluster.list("volumeattachments") == []
+
+
+def test_an_attributes_class_must_be_there_and_a_mistyped_one_can_be_taken_back(world: World) -> None:
+    world.storage_class(volumeBindingMode="Immediate")
+    world.claim(volumeAttributesClassName="gold")
+    assert 'no VolumeAttributesClass "gold"' in world.why("pvc/d")
+    gold = {"apiVersion": "storage.k8s.io/v1", "driverName": "ebs.csi.aws.com", "parameters": {"iops": "4000"}}
+    world.make("VolumeAttributesClass", "gold", **gold)
+    world.run("1m")
+    for name in ("glod", "gold"):
+        world.kubectl(f"""patch pvc d -p '{{"spec":{{"volumeAttributesClassName":"{name}"}}}}'""")
+    assert 'VAC "glod" does not exist.' in world.warnings()
+    assert "modifyVolumeStatus" not in world.cluster.get("pvc", "d")["status"]
+
+
+def test_the_driver_grows_and_deletes_what_its_in_tree_plugin_has_made(world: World) -> None:
+    world.storage_class()
+    world.volume("a", {"awsElasticBlockStore": {"volumeID": "vol-1"}}, "Delete")
+    world.kubectl("annotate pv on-a pv.kubernetes.io/provisioned-by=kubernetes.io/aws-ebs")
+    world.claim()
+    world.pod("p")
+    world.kubectl(GROW)
+    claim = world.cluster.get("pvc", "d")
+    assert claim["status"]["capacity"] == {"storage": "4Gi"}
+    assert claim["metadata"]["annotations"]["volume.kubernetes.io/storage-resizer"] == "ebs.csi.aws.com"
+    world.kubectl("delete pod/p pvc/d")
+    assert world.cluster.list("pv") == []
+
+
+def test_quota_comes_back_when_an_impossible_size_is_given_up(in_use: World) -> None:
+    in_use.kubectl("create quota q --hard=requests.storage=1Pi")
+    for size in ("100Ti", "4Gi"):
+        in_use.kubectl(GROW.replace("4Gi", size))
+        assert in_use.cluster.get("quota", "q")["status"]["used"] == {"requests.storage": size}

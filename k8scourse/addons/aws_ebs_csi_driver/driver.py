@@ -12,9 +12,10 @@ from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
 from k8scourse.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.controllers.csi_resizer import CSIResizer
+from k8scourse.controllers.vac_protection import ATTRIBUTES_CLASSES
 from k8scourse.machinery.quantity import canonical
 from k8scourse.machinery.well_known import ZONE_LABEL
-from k8scourse.storage.provisioning import Refusal, sidecar_refusal
+from k8scourse.storage.provisioning import Refusal, attributes_refusal, sidecar_refusal
 from k8scourse.storage.well_known import CLAIMS, CSI_NODES, VOLUMES
 
 DRIVER = "ebs.csi.aws.com"
@@ -33,7 +34,12 @@ class EBSProvisioner(CSIProvisioner):
 
     def refusal(self, claim: Object, storage_class: Object) -> Refusal | None:
         """Why it makes no volume for a claim."""
-        return sidecar_refusal(claim, storage_class, self._original(claim)) or driver_refusal(claim, storage_class)
+        attributes = self.informers.get(ATTRIBUTES_CLASSES, claim["spec"].get("volumeAttributesClassName") or "")
+        return (
+            sidecar_refusal(claim, storage_class, self._original(claim))
+            or attributes_refusal(claim, attributes, DRIVER)
+            or driver_refusal(claim, storage_class)
+        )
 
     def make_volume(self, claim: Object, storage_class: Object, node: str | None) -> Object:
         """A disk of whole GiB; a clone has the files of its original."""

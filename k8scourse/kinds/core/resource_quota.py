@@ -18,6 +18,7 @@ from k8scourse.kinds.strategy import keep
 from k8scourse.kinds.validation.object_meta import check_metadata, check_metadata_update
 from k8scourse.kinds.validation.support import IMMUTABLE, Errors
 from k8scourse.machinery.field import FieldError, invalid, key, required
+from k8scourse.machinery.go_format import Struct
 from k8scourse.machinery.objects import Object
 
 _POD_COUNT = ("pods",)
@@ -159,11 +160,9 @@ def _selector_value(expressions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """Return the selector with the field names of the internal type."""
     return {
         "MatchExpressions": [
-            {
-                "ScopeName": item.get("scopeName") or "",
-                "Operator": item.get("operator") or "",
-                "Values": item.get("values"),
-            }
+            Struct(
+                ScopeName=item.get("scopeName") or "", Operator=item.get("operator") or "", Values=item.get("values")
+            )
             for item in expressions
         ]
     }

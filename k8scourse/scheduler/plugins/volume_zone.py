@@ -35,7 +35,8 @@ def _places(state: CycleState, pod: PodInfo) -> list[tuple[str, frozenset[str]]]
         labels = (volume["metadata"].get("labels") if volume is not None else None) or {}
         # Volumes that span zones have several values, joined by two underscores (ZonesToSet).
         found += [(label, frozenset(labels[label].split("__"))) for label in _LABELS if label in labels]
-    return found
+    # A label with an empty value among them cannot be read, and is passed over.
+    return [(label, values) for label, values in found if "" not in values]
 
 
 def _is_of_the_pod(context: HintContext) -> bool:

@@ -133,7 +133,9 @@ def _why_waiting(cluster: Cluster, pod: Object, decisions: Sequence[Decision]) -
             return f"there is no PersistentVolumeClaim {name}."
         for fault in claim(cluster, found):
             if not fault.waits:
-                return f"its PersistentVolumeClaim {name} has no volume: {fault.text}."
+                return (
+                    f"its PersistentVolumeClaim {name} has no volume: {fault.text.removeprefix('it has no volume: ')}."
+                )
     nodes = len(cluster.informers.list("nodes"))
     if not nodes:
         return "there is no node."

@@ -25,6 +25,7 @@ from k8scourse.storage.matching import (
     requested_volume_obstacle,
     wish_of,
 )
+from k8scourse.storage.provisioning import maker_of
 from k8scourse.storage.topology import reaches
 from k8scourse.storage.well_known import BOUND_BY_CONTROLLER, CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
 from k8scourse.views.explain.common import explain_any
@@ -214,7 +215,7 @@ def _fate(cluster: Cluster, volume: Object) -> str:
     policy = volume["spec"]["persistentVolumeReclaimPolicy"]
     if (policy == "Delete" and failure_of_deletion(volume)) or (policy == "Recycle" and not is_recyclable(volume)):
         return f"the volume becomes Failed and keeps its data: nobody can {policy.lower()} one of its kind"
-    maker = (volume["metadata"].get("annotations") or {}).get(PROVISIONED_BY)
+    maker = maker_of(volume)
     if policy == "Delete" and not deletes_itself(volume) and maker not in running_drivers(cluster):
         return "the volume stays Released, with its data: none of the provisioners here has made it"
     return _FATES[policy]

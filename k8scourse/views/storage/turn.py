@@ -58,7 +58,7 @@ def _growing(cluster: Cluster, claim: Object) -> Turn:
         return Turn(
             YOU, "the driver can't make it as large as asked: ask for less, though not for less than it has", BAD
         )
-    return Turn(RESIZER, "the claim asks for more, and the driver's resizer has not acted: does one run?", BAD)
+    return Turn(RESIZER, "the claim asks for more, and the driver's resizer has not acted: perhaps none runs", BAD)
 
 
 def _waiting(cluster: Cluster, claim: Object) -> Turn:
