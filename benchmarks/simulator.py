@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 import resource
+import subprocess
 import sys
 from typing import Any
 
@@ -91,7 +92,9 @@ def copy_pods(count: int) -> float:
 def main() -> int:
     """Measure, print, and say with the exit code whether every goal is reached."""
     bare, whole = program("pass"), program("import k8scourse; k8scourse.Cluster")
-    first = program("from k8scourse import Cluster; Cluster(nodes=3)") - whole
+    # Timed inside: the difference of two whole processes is smaller than their noise.
+    timed = "import timeit; from k8scourse import Cluster; print(timeit.timeit(lambda: Cluster(nodes=3), number=1))"
+    first = min(float(subprocess.check_output([sys.executable, "-c", timed])) for _ in range(5))
     pods = copy_pods(1000)
     warm = best_of(20, lambda: Cluster(nodes=3))
     thousand = roll_out(1000, 100, 3)

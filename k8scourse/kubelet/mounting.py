@@ -138,9 +138,8 @@ def _claim_problem(claim: Object | None, name: str) -> str | None:
     if claim is None:
         return messages.NOT_FETCHED.format(name=name)
     # While its finalizer holds it for this pod, a deleted claim is as good as any.
-    if "deletionTimestamp" in claim["metadata"] and PVC_PROTECTION_FINALIZER not in claim["metadata"].get(
-        "finalizers", ()
-    ):
+    is_held = PVC_PROTECTION_FINALIZER in claim["metadata"].get("finalizers", ())
+    if "deletionTimestamp" in claim["metadata"] and not is_held:
         return messages.BEING_DELETED
     return None if (claim.get("status") or {}).get("phase") == "Bound" else messages.NOT_BOUND
 
