@@ -224,12 +224,7 @@ def patch(call: Call) -> tuple[int, Object]:
     old = call.server.read(call.resource, call.namespace, call.info.name)
     current = field_management.as_patched(call, old, change)
     patched = apply_patch(current, change, call.request.content_type, call.server.schema_of(call.resource))
-    # The spec is most of a pod, has been decoded before, and decides no default of the status.
-    is_report = call.info.subresource == "status" and call.resource.group_resource == "pods"
-    kept = (
-        {"spec": old["spec"]} if is_report and isinstance(patched, dict) and patched.get("spec") == old["spec"] else {}
-    )
-    return 200, replace(call, _decode_patched(call, patched, change, kept), old)
+    return 200, replace(call, _decode_patched(call, patched, change), old)
 
 
 def _apply(call: Call) -> tuple[int, Object]:
@@ -246,20 +241,17 @@ def _apply(call: Call) -> tuple[int, Object]:
     return 200, replace(call, obj, outcome.live, outcome.managers)
 
 
-def _decode_patched(call: Call, patched: Object, change: Any, kept: Object) -> Object:
-    """The patched object, private but for the stored parts that are *kept*.
-
-    An unknown field is a 422 about the patch, as in the real server.
-    """
+def _decode_patched(call: Call, patched: Object, change: Any) -> Object:
+    """The patched object as a private one; an unknown field is a 422 about the patch, as in the real server."""
     mode = call.request.query.get("fieldValidation") or "Warn"
     try:
-        obj = decode_for(call, {**patched, **{name: {} for name in kept}} if kept else patched, mode)
+        obj = decode_for(call, patched, mode)
     except status.ApiError as error:
         raise patch_error(error, change, patched, call.request.content_type) from None
     set_defaults(obj, call)
     drop_repeated_owners(call, obj, patched=True)
     check_name(call, obj)
-    return obj | kept
+    return obj
 
 
 def check_name(call: Call, obj: Object) -> str:

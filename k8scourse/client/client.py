@@ -12,7 +12,6 @@ from typing import Any
 
 from k8scourse.apiserver.request import (
     APPLY_PATCH,
-    JSON,
     JSON_PATCH,
     MERGE_PATCH,
     PROTOBUF,
@@ -99,7 +98,7 @@ class Client:
         # The one road for all verbs: the request that goes out here has the same form as one that came over
         # HTTP.
         path = _path(resource, namespace, name, subresource)
-        request = Request(method, path, query or {}, body, content_type, fresh, JSON, self.user, self.groups, {})
+        request = Request(method, path, query or {}, body, content_type, fresh, user=self.user, groups=self.groups)
         response = self._handler(request)
         # The body of a refusal is a Status object; ApiError keeps it whole, with causes and retryAfterSeconds.
         if response.code >= 400:

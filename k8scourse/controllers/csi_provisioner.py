@@ -22,7 +22,7 @@ from k8scourse.machinery.status import ApiError
 from k8scourse.machinery.timestamps import parse_time
 from k8scourse.storage.objects import StorageObjects
 from k8scourse.storage.provisioning import Refusal, driver_of, maker_of, provisioned_volume
-from k8scourse.storage.topology import segment_of, segments
+from k8scourse.storage.topology import registration, segment_of, segments
 from k8scourse.storage.well_known import (
     ATTACHMENTS,
     CLAIMS,
@@ -134,8 +134,7 @@ class CSIProvisioner(CSISidecar):
         """Whether the chosen node is gone, and with it all that a driver of zones knew about where it stood."""
         if self.informers.get("nodes", node) or self.informers.get(CSI_NODES, node):
             return False
-        known = (one for other in self.informers.list(CSI_NODES) for one in other["spec"].get("drivers") or ())
-        return any(one["name"] == driver and one.get("topologyKeys") for one in known)
+        return any(registration(other, driver).get("topologyKeys") for other in self.informers.list(CSI_NODES))
 
     def refusal(self, claim: Object, storage_class: Object) -> Refusal | None:
         """Why it makes no volume for a claim. The drivers that a world merely names make every one."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
-from k8scourse.machinery.objects import controller_of, key_of
+from k8scourse.machinery.objects import controller_of, is_controlled_by, key_of
 from k8scourse.machinery.status import ApiError, bad_request
 from k8scourse.storage.well_known import CLAIMS
 
@@ -62,8 +62,7 @@ class EphemeralVolumeController(Controller):
         namespace, name = metadata["namespace"], f"{metadata['name']}-{volume['name']}"
         claim = self.informers.get(CLAIMS, name, namespace)
         if claim is not None:
-            owner = controller_of(claim)
-            if owner is None or owner["uid"] != metadata["uid"]:
+            if not is_controlled_by(claim, metadata["uid"]):
                 # Mounting a foreign claim of that name would give the pod somebody else's data.
                 raise bad_request(NOT_OWNER.format(namespace=namespace, claim=name, pod=metadata["name"]))
             return

@@ -8,6 +8,7 @@ from __future__ import annotations
 from k8scourse.client.informers import Key, Object
 from k8scourse.client.workqueue import Controller
 from k8scourse.component_helpers.pod_references import claim_names
+from k8scourse.machinery.objects import is_controlled_by
 from k8scourse.machinery.well_known import PVC_PROTECTION_FINALIZER
 
 CLAIMS = "persistentvolumeclaims"
@@ -61,7 +62,7 @@ def holds(pod: Object, claim: Object) -> bool:
             return True
         owned = volume.get("ephemeral") is not None and f"{metadata['name']}-{volume['name']}" == name
         # Only the pod's own claim: a foreign one of that name was never mounted.
-        if owned and not _is_shut_down(pod) and _is_owner(pod, claim):
+        if owned and not _is_shut_down(pod) and is_controlled_by(claim, metadata["uid"]):
             return True
     return False
 
@@ -71,11 +72,6 @@ def _is_shut_down(pod: Object) -> bool:
     # 0 seconds: the last write before the pod vanishes.
     metadata = pod["metadata"]
     return "deletionTimestamp" in metadata and metadata.get("deletionGracePeriodSeconds") == 0
-
-
-def _is_owner(pod: Object, claim: Object) -> bool:
-    references = claim["metadata"].get("ownerReferences") or ()
-    return any(one.get("controller") and one["uid"] == pod["metadata"].get("uid") for one in references)
 
 
 def is_candidate(obj: Object, finalizer: str) -> bool:

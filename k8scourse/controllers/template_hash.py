@@ -74,7 +74,10 @@ def _without_hash(template: Object) -> Object:
 
 
 def _alike(left: object, right: object) -> bool:
-    """Equal, where empty counts as absent; only parts that differ to the letter are looked into."""
+    """Equal, where empty counts as absent; only parts that differ to the letter are looked into.
+
+    Not `semantic_equal`, for which "" is absent as well: an annotation with an empty value makes another template.
+    """
     if left == right:
         return True
     if isinstance(left, dict | None) and isinstance(right, dict | None):

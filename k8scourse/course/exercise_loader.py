@@ -6,7 +6,6 @@ Faults are those of scenario files: `FILE:LINE: ID: PATH: what is wrong; what wa
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, lru_cache
@@ -76,9 +75,8 @@ def exercise_ids(root: FilePath | None = None) -> list[str]:
 def find_exercise(name: str, root: FilePath | None = None) -> Exercise:
     """The exercise with the id *name*, as it was proven. Raises NoSuchExercise, InvalidFile."""
     top = root or content_dir("exercises")
-    # An ordinary name leads nowhere else, and spares looking through all folders.
-    is_there = re.fullmatch("[a-z0-9-]{1,99}/[a-z0-9-]{1,99}", name) and (top / name / EXERCISE).is_file()
-    if not is_there and name not in (known := exercise_ids(root)):
+    known = exercise_ids(root)
+    if name not in known:
         raise NoSuchExercise(f'there is no exercise "{name}"; {suggest(name, known)}')
     return load_exercise(top / name)
 

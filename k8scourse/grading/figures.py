@@ -93,7 +93,7 @@ class _Tally:
     tries: int = 0
     late: int = 0
     shown: Counter[str] = field(default_factory=Counter)
-    examples: dict[str, tuple[str, Learner]] = field(default_factory=dict)
+    examples: dict[str, str] = field(default_factory=dict)
 
 
 def class_figures(
@@ -106,14 +106,13 @@ def class_figures(
     )
     for record in records:
         tries = Counter(grade.exercise for grade in record.earlier)
-        earned = record.earned
         for grade in record.grades:
             if grade.exercise in tallies:
                 _count(tallies[grade.exercise], grade, tries[grade.exercise] + 1, record, people[record.learner])
             for check in _checks(grade):
                 scores, others = passed[grade.exercise, check["id"]]
                 scores.append(check["verdict"] == "right")
-                others.append(earned - check["earned"])
+                others.append(record.earned - check["earned"])
     return [_figures(exercise, tallies[exercise.id], passed) for exercise in exercises]
 
 
@@ -138,8 +137,8 @@ def _count(tally: _Tally, grade: Grade, tries: int, record: LearnerGrades, perso
         tally.shown[name] += 1
         if text and len(text) <= LONGEST_EXAMPLE:
             # The shortest answer shows it best, and is the same in whatever order the class is read.
-            known = [(text, person), *filter(None, [tally.examples.get(name)])]
-            tally.examples[name] = min(known, key=lambda example: (len(example[0]), example[0], example[1].id))
+            known = [without_names(text, person), *filter(None, [tally.examples.get(name)])]
+            tally.examples[name] = min(known, key=lambda example: (len(example), example))
 
 
 def without_names(text: str, person: Learner) -> str:
@@ -159,7 +158,6 @@ def _figures(exercise: Exercise, tally: _Tally, passed: Mapping[tuple[str, str],
     order = {check["id"]: index for index, check in enumerate(exercise.raw["checks"])}
     judged = tally.answered - tally.open
     shown = sorted(tally.shown.items(), key=lambda item: (-item[1], item[0]))
-    examples = {name: without_names(*example) for name, example in tally.examples.items()}
     return ExerciseFigures(
         exercise=exercise,
         answered=tally.answered,
@@ -169,7 +167,7 @@ def _figures(exercise: Exercise, tally: _Tally, passed: Mapping[tuple[str, str],
         tries=tally.tries / tally.answered if tally.answered else 0.0,
         late=tally.late,
         checks=tuple(sorted(checks, key=lambda check: order.get(check.id, len(order)))),
-        misconceptions=tuple(Misconception(text, count, examples.get(text, "")) for text, count in shown),
+        misconceptions=tuple(Misconception(text, count, tally.examples.get(text, "")) for text, count in shown),
     )
 
 

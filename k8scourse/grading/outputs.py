@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -32,7 +31,7 @@ from k8scourse.grading.grades import LearnerGrades
 from k8scourse.grading.journal import Journal
 from k8scourse.grading.likeness import Judge, likenesses
 from k8scourse.grading.marks import Marks
-from k8scourse.grading.plain import file_name
+from k8scourse.grading.plain import digest, file_name
 from k8scourse.grading.report import report
 from k8scourse.grading.systems import moodle, nbgrader
 from k8scourse.grading.systems.nbgrader_book import write_nbgrader
@@ -99,8 +98,7 @@ class Outputs:
             name, person = file_name(record.learner), self.people[record.learner]
             page, data = folder / f"{name}.html", as_json(record, person)
             # The page says at its end what it was made of: after a few new answers most pages need not be made again.
-            causes = f"{__version__}{titles!a}{marks!a}{data}"
-            made_of = f"<!-- {hashlib.sha256(causes.encode()).hexdigest()} -->\n"
+            made_of = f"<!-- {digest([__version__, titles, data, repr(marks)])} -->\n"
             if not self.journal.resumed or not _ends_with(page, made_of):
                 _write_changed(page, report(record, person, self.titles, marks) + made_of)
             _write_changed(folder / f"{name}.json", data)

@@ -451,7 +451,7 @@ class Kubelet(Component):
             return
         # By node and not by claim: a disk may be reached through several volumes, or through none.
         for pod in self.informers.pods_on(new["spec"]["nodeName"]):
-            runtime = self._pods.get((pod["metadata"]["namespace"], pod["metadata"]["name"]))
+            runtime = self._pods.get(key_of(pod))
             if runtime is not None and runtime.awaits_disk:
                 self.enqueue(key_of(pod))
 

@@ -13,13 +13,9 @@ from k8scourse.client.informers import Informers
 from k8scourse.component_helpers.pod_references import claim_name
 from k8scourse.component_helpers.pod_status import is_terminal
 from k8scourse.kubelet import messages
-from k8scourse.kubelet.runtime import PodRuntime
-from k8scourse.kubelet.sources import (
-    SECRETS,
-    WORDS,
-    used_by_volume,
-)
-from k8scourse.machinery.objects import Object, controller_of, key_of
+from k8scourse.kubelet.runtime import PodRuntime, all_containers
+from k8scourse.kubelet.sources import SECRETS, WORDS, used_by_volume
+from k8scourse.machinery.objects import Object, is_controlled_by, key_of
 from k8scourse.machinery.well_known import PVC_PROTECTION_FINALIZER
 from k8scourse.storage.attachment import attachments_of
 from k8scourse.storage.topology import reaches
@@ -57,23 +53,23 @@ def volumes_in_use(pod: Object) -> list[Object]:
 
 
 def _named_in(pod: Object, field: str) -> set[str]:
-    spec = pod["spec"]
-    containers = (*spec.get("initContainers", ()), *spec["containers"], *spec.get("ephemeralContainers", ()))
-    return {use["name"] for container in containers for use in container.get(field) or ()}
+    return {use["name"] for container in all_containers(pod) for use in container.get(field) or ()}
 
 
-def bound_volumes(pod: Object, informers: Informers) -> dict[str, Object]:
-    """The PersistentVolumes behind the claims that a pod uses, by claim."""
-    names = filter(None, (claim_name(pod, volume) for volume in volumes_in_use(pod)))
+def bound_volumes(pod: Object, volumes: list[Object], informers: Informers) -> dict[str, Object]:
+    """The PersistentVolumes behind the claims among *volumes* of a pod, by claim."""
+    names = filter(None, (claim_name(pod, volume) for volume in volumes))
     claims = filter(None, (informers.get(CLAIMS, name, pod["metadata"]["namespace"]) for name in names))
     found = {claim["metadata"]["name"]: informers.get(VOLUMES, claim["spec"].get("volumeName", "")) for claim in claims}
     return {name: volume for name, volume in found.items() if volume is not None}
 
 
-def missing_for_volumes(pod: Object, informers: Informers, pods: Runtimes) -> MountFailure | None:
-    """Why the first volume whose source or key is missing cannot be set up, or None."""
+def missing_for_volumes(
+    pod: Object, volumes: list[Object], informers: Informers, pods: Runtimes
+) -> MountFailure | None:
+    """Why the first of *volumes* whose source or key is missing cannot be set up, or None."""
     namespace = pod["metadata"]["namespace"]
-    for volume in volumes_in_use(pod):
+    for volume in volumes:
         name = claim_name(pod, volume)
         if name is not None and (failure := _claim_failure(pod, volume, name, informers, pods)) is not None:
             return failure
@@ -116,7 +112,7 @@ def _claim_failure(pod: Object, volume: Object, name: str, informers: Informers,
     if reason or not claim or not bound:
         reason = reason or messages.NOT_BOUND
         return unprocessed(messages.CLAIM_PROBLEM.format(namespace=namespace, name=name, reason=reason))
-    if "ephemeral" in volume and (controller_of(claim) or {}).get("uid") != pod["metadata"]["uid"]:
+    if "ephemeral" in volume and not is_controlled_by(claim, pod["metadata"]["uid"]):
         return unprocessed(messages.CLAIM_OF_ANOTHER.format(namespace=namespace, name=name, pod=own))
     mode = bound["spec"]["volumeMode"]
     field = "volumeMounts" if mode == "Block" else "volumeDevices"
@@ -144,9 +140,9 @@ def _claim_problem(claim: Object | None, name: str) -> str | None:
     return None if (claim.get("status") or {}).get("phase") == "Bound" else messages.NOT_BOUND
 
 
-def awaits_attaching(pod: Object, informers: Informers) -> bool:
-    """Whether one of a pod's volumes has not come to its node yet."""
-    found = (informers.get(ATTACHMENTS, one.name) for one in attachments_of(pod, informers, volumes_in_use(pod)))
+def awaits_attaching(pod: Object, volumes: list[Object], informers: Informers) -> bool:
+    """Whether one of *volumes* of a pod has not come to its node yet."""
+    found = (informers.get(ATTACHMENTS, one.name) for one in attachments_of(pod, informers, volumes))
     return not all(one is not None and one["status"].get("attached") for one in found)
 
 

@@ -11,7 +11,13 @@ from k8scourse.component_helpers.container_restart import container_should_resta
 from k8scourse.component_helpers.pod_requests import is_sidecar
 from k8scourse.images.commands import Ending
 from k8scourse.kubelet import messages, restarts
-from k8scourse.kubelet.mounting import awaits_attaching, bound_volumes, missing_for_volumes, mount_back_off
+from k8scourse.kubelet.mounting import (
+    awaits_attaching,
+    bound_volumes,
+    missing_for_volumes,
+    mount_back_off,
+    volumes_in_use,
+)
 from k8scourse.kubelet.probing import FIELDS
 from k8scourse.kubelet.pulling import ImagePuller
 from k8scourse.kubelet.runtime import (
@@ -52,7 +58,8 @@ class Workers:
         if spec.get("volumes") and not any(state.serial for state in runtime.containers.values()):
             if self._tools.now < runtime.mount_at:
                 return
-            missing = missing_for_volumes(pod, self._tools.informers, self._tools.processes.pods)
+            volumes = volumes_in_use(pod)
+            missing = missing_for_volumes(pod, volumes, self._tools.informers, self._tools.processes.pods)
             if missing is not None:
                 self._tools.recorder.event(pod, "Warning", "FailedMount", missing.text, host=runtime.node)
                 if missing.backs_off:
@@ -60,10 +67,10 @@ class Workers:
                     runtime.mount_at = self._tools.now + mount_back_off(runtime.mount_failures)
                 self._tools.look_again(pod, runtime.mount_at if missing.backs_off else self._tools.now + RETRY)
                 return
-            runtime.awaits_disk = awaits_attaching(pod, self._tools.informers)
+            runtime.awaits_disk = awaits_attaching(pod, volumes, self._tools.informers)
             if runtime.awaits_disk:
                 return  # the attachment wakes the pod
-            runtime.mounted = {**bound_volumes(pod, self._tools.informers), **runtime.mounted}
+            runtime.mounted = {**bound_volumes(pod, volumes, self._tools.informers), **runtime.mounted}
             # A disk may have grown while no pod had it.
             for claim in runtime.mounted:
                 self._tools.engine.call_soon(KUBELET, "grow_file_system", key_of(pod), claim)

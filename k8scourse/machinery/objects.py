@@ -30,3 +30,9 @@ def controller_of(obj: Mapping[str, Any]) -> Object | None:
         if owner.get("controller"):
             return owner
     return None
+
+
+def is_controlled_by(obj: Mapping[str, Any], uid: str) -> bool:
+    """Whether the controller of *obj* is the object with *uid* (metav1.IsControlledBy)."""
+    owner = controller_of(obj)
+    return owner is not None and owner["uid"] == uid

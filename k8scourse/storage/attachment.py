@@ -11,8 +11,9 @@ from hashlib import sha256
 from typing import NamedTuple, Protocol
 
 from k8scourse.component_helpers.pod_references import claim_name
-from k8scourse.machinery.objects import Object, controller_of
+from k8scourse.machinery.objects import Object, is_controlled_by
 from k8scourse.storage.migration import Disk, csi_disk, inline_volume
+from k8scourse.storage.topology import registration
 from k8scourse.storage.well_known import CLAIMS, CSI_NODES, DRIVERS, VOLUMES
 
 MANY_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})
@@ -71,7 +72,7 @@ def attachments_of(pod: Object, objects: Objects, volumes: Iterable[Object]) -> 
         if volume is None or (disk := csi_disk(volume)) is None or not needs_attaching(disk, objects):
             continue
         is_in_tree = name is None or "csi" not in volume["spec"]
-        if not is_in_tree or has_driver(objects.get(CSI_NODES, node), disk[0]):
+        if not is_in_tree or registration(objects.get(CSI_NODES, node), disk[0]):
             yield Attachment(disk, node, volume, is_inline=name is None)
 
 
@@ -80,7 +81,7 @@ def _own_volume(pod: Object, source: Object, name: str, objects: Objects) -> Obj
     claim = objects.get(CLAIMS, name, pod["metadata"]["namespace"])
     if claim is None or claim["status"].get("phase") != "Bound":
         return None
-    if "ephemeral" in source and (controller_of(claim) or {}).get("uid") != pod["metadata"]["uid"]:
+    if "ephemeral" in source and not is_controlled_by(claim, pod["metadata"]["uid"]):
         return None
     return objects.get(VOLUMES, claim["spec"].get("volumeName", ""))
 
@@ -89,11 +90,6 @@ def needs_attaching(disk: Disk, objects: Objects) -> bool:
     """Whether a disk's driver attaches; all do that do not say otherwise (CSIDriver spec.attachRequired)."""
     driver = objects.get(DRIVERS, disk[0])
     return driver is None or driver["spec"].get("attachRequired") is not False
-
-
-def has_driver(csi_node: Object | None, driver: str) -> bool:
-    """Whether *driver* has registered with a node's kubelet."""
-    return csi_node is not None and any(one["name"] == driver for one in csi_node["spec"].get("drivers") or ())
 
 
 def attached_disk(attachment: Object, objects: Objects) -> Disk | None:

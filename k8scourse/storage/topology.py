@@ -60,10 +60,15 @@ def has_room(claim: Object, storage_class: Object, labels: Labels, storage: Stor
     return False
 
 
+def registration(csi_node: Object | None, driver: str) -> Object:
+    """What *driver* has told a node's kubelet of itself; empty where it has not registered."""
+    drivers = ((csi_node or {}).get("spec") or {}).get("drivers") or ()
+    return next((one for one in drivers if one["name"] == driver), {})
+
+
 def segment_of(node: Object, csi_node: Object | None, driver: str) -> dict[str, str] | None:
     """The place of a node as *driver* knows it (e.g. its zone); None if the driver tells no places apart."""
-    drivers = ((csi_node or {}).get("spec") or {}).get("drivers") or ()
-    keys = next((one.get("topologyKeys") or () for one in drivers if one["name"] == driver), ())
+    keys = registration(csi_node, driver).get("topologyKeys") or ()
     labels = node["metadata"].get("labels") or {}
     return {key: labels[key] for key in keys if key in labels} or None
 

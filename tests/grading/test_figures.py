@@ -48,7 +48,7 @@ def test_a_misconception_comes_with_the_shortest_answer_and_without_its_writers_
     records = [record(number, True, False, False, misconception="m", text=text) for number, text in enumerate(texts)]
     for order in itertools.permutations(records):
         (found,) = class_figures(order, people, [place(root)])[0].misconceptions
-        assert (found.text, found.count, found.example) == ("m", 3, "# by …: first")
+        assert (found.text, found.count, found.example) == ("m", 3, "# by … …")
 
 
 def test_names_go_as_whole_words_only() -> None:

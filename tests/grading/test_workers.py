@@ -114,7 +114,7 @@ def test_a_defect_while_checking_becomes_a_reply(root, monkeypatch) -> None:
 
     monkeypatch.setattr("k8scourse.grading.judging.check_answer", broken)
     reply = perform(checking(place(root), "s", {}, 100))
-    assert reply["trouble"].startswith("a defect of k8scourse: ZeroDivisionError (")
+    assert reply["trouble"].startswith("a defect of k8scourse: ZeroDivisionError (grading/judging.py:")
 
 
 def test_running_out_of_memory_becomes_a_reply(root, monkeypatch) -> None:

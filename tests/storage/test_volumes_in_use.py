@@ -284,3 +284,30 @@ def test_quota_comes_back_when_an_impossible_size_is_given_up(in_use: World) -> 
     for size in ("100Ti", "4Gi"):
         in_use.kubectl(GROW.replace("4Gi", size))
         assert in_use.cluster.get("quota", "q")["status"]["used"] == {"requests.storage": size}
+
+
+def test_an_attributes_class_of_another_driver_is_refused(world: World) -> None:
+    other = {"apiVersion": "storage.k8s.io/v1", "driverName": "other.io", "parameters": {"a": "b"}}
+    world.make("VolumeAttributesClass", "gold", **other)
+    world.storage_class(volumeBindingMode="Immediate")
+    world.claim(volumeAttributesClassName="gold")
+    assert "is for driver other.io which does not match driver name ebs.csi.aws.com" in world.warnings()
+
+
+def test_a_lost_claim_forgets_its_attributes_for_good(world: World) -> None:
+    world.volume("a", {"csi": {"driver": "other.io", "volumeHandle": "h"}, "volumeAttributesClassName": "gold"})
+    world.claim(volumeAttributesClassName="gold")
+    assert world.cluster.get("pvc", "d")["status"]["currentVolumeAttributesClassName"] == "gold"
+    for reference, phase in (('{"uid":null}', "Lost"), ("null", "Bound")):
+        world.kubectl(f"""patch pv on-a -p '{{"spec":{{"claimRef":{reference}}}}}'""")
+        world.run("16s")
+        status = world.cluster.get("pvc", "d")["status"]
+        assert (status["phase"], status.get("currentVolumeAttributesClassName")) == (phase, None)
+
+
+def test_nobody_waits_for_a_driver_that_attaches_no_more(in_use: World) -> None:
+    in_use.pod("q", nodeName="b")
+    in_use.kubectl("delete csidriver --all")
+    assert in_use.running() == ["p"]
+    in_use.make("CSIDriver", "ebs.csi.aws.com", apiVersion="storage.k8s.io/v1", spec={"attachRequired": False})
+    assert (in_use.running(), in_use.cluster.list("volumeattachments")) == (["p", "q"], [])

@@ -98,7 +98,7 @@ def mark_row(learner: str, mark: Mark) -> Row:
 
 def mark(row: Mapping[str, Any]) -> Mark:
     """The grade in a row."""
-    notes = tuple(json.loads(row["notes"])) if row["notes"] != "[]" else ()
+    notes = tuple(json.loads(row["notes"]))
     return Mark(
         row["exercise"], row["earned"], row["points"], notes, row["comment"], bool(row["counts"]), bool(row["released"])
     )

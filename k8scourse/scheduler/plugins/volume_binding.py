@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from k8scourse.machinery.objects import Object, controller_of
+from k8scourse.machinery.objects import Object, is_controlled_by
 from k8scourse.scheduler import messages
 from k8scourse.scheduler.framework import (
     SKIP,
@@ -60,9 +60,8 @@ def _problem(pod: PodInfo, name: str, storage: StorageObjects) -> str | None:
         return messages.CLAIM_LOST.format(name=name, volume=claim["spec"].get("volumeName", ""))
     if "deletionTimestamp" in claim["metadata"]:
         return messages.CLAIM_DELETED.format(name=name)
-    owner = controller_of(claim) if is_ephemeral else None
     # A claim of that name that somebody else has made: mounting it would hand over foreign data.
-    if is_ephemeral and (owner is None or owner["uid"] != pod.uid):
+    if is_ephemeral and not is_controlled_by(claim, pod.uid):
         return messages.CLAIM_OF_ANOTHER.format(namespace=pod.key[0], name=name, pod=pod.key[1])
     return None
 

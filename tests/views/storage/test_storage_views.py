@@ -104,7 +104,8 @@ def test_a_pod_says_that_it_waits_for_its_volumes() -> None:
     spec = {"containers": [{"name": "main", "image": "nginx"}], "volumes": volumes}
     cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "reader"}, "spec": spec})
     found = cluster.explain("pod/reader")
-    assert "n1 is chosen for it, and the volume of claim album is not ready: it waits for nobody" in found.headline
+    why = "it waits for nobody.example.com, and no such provisioner runs here"
+    assert found.headline.endswith(f"n1 is chosen for it, and the volume of claim album is not ready: {why}.")
     assert "no such provisioner runs here" in cluster.explain("pvc/album").headline
 
 
