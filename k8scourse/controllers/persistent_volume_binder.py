@@ -234,21 +234,19 @@ class PersistentVolumeBinder(Controller):
         """A claim that names its volume."""
         name = claim["spec"]["volumeName"]
         volume = self.informers.get(VOLUMES, name)
-        whose = claimed(volume, claim) if volume is not None else Claimed.ANOTHER
-        obstacle = requested_volume_obstacle(volume, claim) if volume is not None else None
-        # Reserved for this claim, or free and fitting.
-        if volume is not None and (whose is Claimed.THIS or (whose is Claimed.NOBODY and obstacle is None)):
-            self._bind(volume, claim)
-            return
-        if whose is Claimed.NOBODY and obstacle is not None:
-            text = MISMATCH.format(name=name, reason=MISMATCHES[obstacle].format(name=name))
-            self.recorder.event(claim, "Warning", "VolumeMismatch", text)
-        elif volume is None:
+        if volume is None:
             # Quietly: the volume may come later.
             self._miss(name, claim)
             return
-        else:
+        obstacle = requested_volume_obstacle(volume, claim)
+        if obstacle is None:
+            self._bind(volume, claim)
+            return
+        if obstacle is Rule.CLAIMED:
             self.recorder.event(claim, "Warning", "FailedBinding", TAKEN.format(name=name))
+        else:
+            text = MISMATCH.format(name=name, reason=MISMATCHES[obstacle].format(name=name))
+            self.recorder.event(claim, "Warning", "VolumeMismatch", text)
         self._look_again(key_of(claim))
 
     def _sync_bound(self, claim: Object) -> None:

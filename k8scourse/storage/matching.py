@@ -189,7 +189,13 @@ def best_match(claim: Object, volumes: Iterable[Object], *, delayed: bool) -> Ob
 
 
 def requested_volume_obstacle(volume: Object, claim: Object) -> Rule | None:
-    """Why a volume that a claim names does not suit it, or None; nobody asks about the selector."""
+    """Why a claim that names its volume does not get *volume*, or None; nobody asks about the selector."""
+    if claim["spec"]["volumeName"] != volume["metadata"]["name"]:
+        return Rule.NAME
+    # Where both name each other, nothing is checked at all.
+    whose = claimed(volume, claim)
+    if whose is not Claimed.NOBODY:
+        return None if whose is Claimed.THIS else Rule.CLAIMED
     offer, wish = offer_of(volume), wish_of(claim)
     if offer.is_deleted:
         return Rule.DELETED
@@ -227,6 +233,9 @@ def match_table(
     known: dict[Wish, list[Rule | None]] = {}
     table: list[list[Rule | None]] = []
     for claim in claims:
+        if claim["spec"].get("volumeName") and (claim.get("status") or {}).get("phase") == "Pending":
+            table.append([requested_volume_obstacle(volume, claim) for volume in columns])
+            continue
         wish = wish_of(claim)
         waits = wish.storage_class in delayed
         if wish not in known:

@@ -3,6 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.storage.matching import Rule, match_table
 
 ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 BY_HAND = "kubernetes.io/no-provisioner"
@@ -311,3 +312,23 @@ def test_nobody_waits_for_a_driver_that_attaches_no_more(in_use: World) -> None:
     assert in_use.running() == ["p"]
     in_use.make("CSIDriver", "ebs.csi.aws.com", apiVersion="storage.k8s.io/v1", spec={"attachRequired": False})
     assert (in_use.running(), in_use.cluster.list("volumeattachments")) == (["p", "q"], [])
+
+
+def test_table_explanation_and_binder_agree_on_a_claim_that_names_its_volume(world: World) -> None:
+    world.volume("b")
+    world.claim(volumeName="on-a", storageClassName="other")
+    world.volume("a", {"local": {"path": "/v"}, "claimRef": {"namespace": "default", "name": "d"}})
+    assert match_table(world.cluster.list("pvc"), world.cluster.list("pv"), frozenset()) == [[None, Rule.NAME]]
+    assert "on-a: fits" in str(world.cluster.explain("pvc/d"))
+    world.run("16s")
+    assert world.cluster.get("pvc", "d")["status"]["phase"] == "Bound"
+
+
+def test_a_disk_that_is_not_mounted_is_not_blamed(in_use: World) -> None:
+    volumes = [
+        {"name": "d", "configMap": {"name": "missing"}},
+        {"name": "e", "persistentVolumeClaim": {"claimName": "d"}},
+    ]
+    in_use.pod("q", nodeName="b", volumes=volumes)
+    in_use.run("1m")
+    assert 'configmap "missing" not found' in in_use.why("pod/q")

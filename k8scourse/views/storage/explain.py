@@ -14,7 +14,6 @@ from k8scourse.machinery.timestamps import parse_time
 from k8scourse.origins import Place, Reference
 from k8scourse.simulation.journal import Decision
 from k8scourse.storage.matching import (
-    Claimed,
     Rule,
     best_match,
     capacity,
@@ -113,12 +112,9 @@ def _candidates(cluster: Cluster, claim: Object) -> Step:
 
 def first_rule(cluster: Cluster, volume: Object, claim: Object) -> Rule | None:
     """The first rule that keeps *claim* from *volume*, or None; a claim that names its volume takes no other."""
+    if claim["spec"].get("volumeName"):
+        return requested_volume_obstacle(volume, claim)
     whose = claimed(volume, claim)
-    name = claim["spec"].get("volumeName")
-    if name == volume["metadata"]["name"]:
-        return Rule.CLAIMED if whose is Claimed.ANOTHER else requested_volume_obstacle(volume, claim)
-    if name:
-        return Rule.NAME
     storage_class = cluster.informers.get(CLASSES, class_of(claim))
     delayed = storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
     rule = first_obstacle(offer_of(volume), wish_of(claim), whose, delayed=delayed)

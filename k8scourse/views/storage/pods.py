@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from k8scourse.component_helpers.pod_references import claim_names
 from k8scourse.component_helpers.pod_status import is_terminal
 from k8scourse.controllers.attach_detach import AttachDetachController
+from k8scourse.kubelet.mounting import awaits_attaching, volumes_in_use
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.storage.well_known import CLAIMS
 from k8scourse.views.explain.explanation import BAD
@@ -36,7 +37,8 @@ def who_has_its_claim(cluster: Cluster, pod: Object) -> str:
 def who_has_its_disk(cluster: Cluster, pod: Object) -> str:
     """Which other node keeps a disk of *pod*, and until when, as a part of a sentence; or empty."""
     found = next((one.obstacle(pod) for one in cluster.components if isinstance(one, AttachDetachController)), None)
-    if found is None:
+    # A disk that no container mounts holds nobody up.
+    if found is None or not awaits_attaching(pod, volumes_in_use(pod), cluster.informers):
         return ""
     node, holders = found
     taken = f"its disk serves one node at a time (Multi-Attach), and is attached to {node}"

@@ -9,7 +9,7 @@ from k8scourse.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.controllers.pvc_protection import holds
 from k8scourse.machinery.objects import Object, key_of
 from k8scourse.storage.expansion import CONTROLLER_INFEASIBLE, NODE_PENDING, resize_state, wants_more
-from k8scourse.storage.matching import Claimed, best_match, claimed, requested_volume_obstacle
+from k8scourse.storage.matching import best_match, requested_volume_obstacle
 from k8scourse.storage.provisioning import Refusal, driver_of
 from k8scourse.storage.well_known import CLASSES, NO_PROVISIONER, SELECTED_NODE, VOLUMES
 from k8scourse.views.explain.explanation import BAD, GOOD, PLAIN
@@ -65,12 +65,7 @@ def _waiting(cluster: Cluster, claim: Object) -> Turn:
     name = claim["spec"].get("volumeName")
     if name:
         volume = cluster.informers.get(VOLUMES, name)
-        whose = volume and claimed(volume, claim)
-        if (
-            volume
-            and whose is not Claimed.ANOTHER
-            and (whose is Claimed.THIS or not requested_volume_obstacle(volume, claim))
-        ):
+        if volume is not None and requested_volume_obstacle(volume, claim) is None:
             return Turn(BINDER, f"{name} suits, and the binder looks again within 15 seconds", PLAIN)
         return Turn(YOU, f"it names the volume {name}, which it does not get", BAD)
     wanted = class_of(claim)
