@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from posixpath import basename
 from typing import Any, NamedTuple
 
 from k8scourse.cluster.manifests import items_of
@@ -27,11 +28,15 @@ _COMMENTS = re.compile(r"(?:\s*#[^\n]*\n)*\s*")
 _MANIFEST_START = re.compile(r"""---|\{\s*"|["']?[\w./-]+["']?:(\s|$)""")
 _CLUSTER_COMMAND = re.compile(r"^[^#\n]*\b(kubectl|k|helm) ", re.MULTILINE)
 _OBJECT_KIND = re.compile(r"""(^|")kind"?:""", re.MULTILINE)
-_UNSIMULATED_PROGRAM = re.compile(
-    r"(?:^|[|;&(])[ \t]*(yq|python3?|perl|ruby|kustomize|kubens|kubectx|vim?|nano|(?:kubectl|k)(?: -n \S+)? edit) ",
-    re.MULTILINE,
+_EDITOR = re.compile(r"(?:^|[|;&(])[ \t]*(vim?|nano|(?:kubectl|k)(?: -n \S+)? edit) ", re.MULTILINE)
+_COMMON_PROGRAM = re.compile(
+    r"yq|python[\d.]*|perl|ruby|node|go|make|git|kustomize|kubens|kubectx|kubeadm|k9s|oc|podman|crictl|ctr|openssl"
+    r"|ed|emacs|patch|sponge|sudo|systemctl"
 )
-"""Programs with which a script can be correct on a real computer. Any other unknown command is taken for a mistake."""
+_SENDS_OBJECTS = re.compile(r"\b(kubectl|k|helm) .*\b(apply|create|replace|patch|install|upgrade)\b")
+_FENCE = re.compile(r"^ {0,3}(```|~~~)", re.MULTILINE)
+_OPENS_TEXT = re.compile(r"<<|: [|>][+-]?$", re.MULTILINE)
+"""The start of a here-document or a YAML block scalar, in which a fence is only text."""
 _PATIENCE = 600
 """The virtual seconds for which a typed command may run before the next one is typed."""
 _MAX_CHOICE_LENGTH = 100
@@ -78,6 +83,29 @@ def is_script_for_manifest(exercise: Exercise, part: AnswerPart, text: str) -> b
     is_only_part = [other for other in exercise.parts if other.is_about_cluster] == [part]
     is_script = not _starts_like_manifest(text) and _CLUSTER_COMMAND.search(text) is not None
     return part.kind == "manifest" and is_only_part and is_script
+
+
+def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | None]:
+    """Return the code in an answer's Markdown fences with its line numbers unchanged, or *text* if it has no fence.
+
+    The problem is set if the answer has further code, so that it is not certain which code was meant.
+    """
+    fence = _FENCE.search(text)
+    if fence is None or len(text) > MAX_ANSWER_LENGTH or _OPENS_TEXT.search(text, 0, fence.start()):
+        return text, None
+    from markdown_it import MarkdownIt
+
+    tokens = MarkdownIt("commonmark").parse(text)
+    blocks = [(token.map[0], token.content) for token in tokens if token.type == "fence" and token.map]
+    prose = "\n".join(token.content for token in tokens if token.type in ("inline", "code_block"))
+    is_certain = len(blocks) == 1 and not (_OBJECT_KIND.search(prose) or _CLUSTER_COMMAND.search(prose))
+    manifests = [block for block in blocks if _starts_like_manifest(block[1]) and _OBJECT_KIND.search(block[1])]
+    lines: list[str] = []
+    for start, content in manifests or blocks:
+        separator = "---" if manifests and lines else ""
+        lines += [*[""] * (start - len(lines)), separator, *content.splitlines()]
+    doubt = AnswerProblem("not simulated", "the answer has code in several places of a Markdown text", part.name)
+    return "\n".join([*lines, ""]), None if is_certain else doubt
 
 
 # manifests
@@ -146,10 +174,20 @@ def parse_commands(part: AnswerPart, text: str) -> list[Command]:
     return commands
 
 
-def unsimulated_program(part: AnswerPart, commands: Iterable[Command]) -> AnswerProblem | None:
-    """Return a problem for the first command that needs an editor or a common program that is not simulated."""
+def may_work_elsewhere(missing: str, is_unknown_command: bool, command_line: str) -> bool:
+    """Return whether a command line that lacked the feature *missing* may be correct on a real computer.
+
+    An unknown command is taken for a typing error, unless it is a common program or helps to send objects.
+    """
+    if not is_unknown_command:
+        return bool(missing)
+    return bool(_COMMON_PROGRAM.fullmatch(basename(missing)) or _SENDS_OBJECTS.search(command_line))
+
+
+def editor_problem(part: AnswerPart, commands: Iterable[Command]) -> AnswerProblem | None:
+    """Return a problem for the first command that needs an editor, which a script cannot operate."""
     for command in commands:
-        if match := _UNSIMULATED_PROGRAM.search(command.text):
+        if match := _EDITOR.search(command.text):
             return AnswerProblem("not simulated", f"`{match[1]}` cannot run in a script here", part.name, command.line)
     return None
 

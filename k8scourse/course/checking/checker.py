@@ -7,12 +7,14 @@ module adds their source locations.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from k8scourse import __version__
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.answers import AnswerParseError
+from k8scourse.course.checking.assumed_programs import without_images
 from k8scourse.course.checking.error_location import locate_type_error
 from k8scourse.course.checking.evaluation import Evaluation, FailedAction, Steps, evaluate, evaluate_snapshots
 from k8scourse.course.checking.evaluation_cache import evaluate_cached
@@ -106,6 +108,8 @@ class _AnswerChecker:
             evaluation = evaluate_cached(cache, self.exercise, self.variant, max_steps, reading.normalized, phases)
         else:
             evaluation = evaluate(self.exercise, self.variant.seed, max_steps, reading.normalized, to_the_end, phases)
+        if to_the_end or evaluation.earned == self.exercise.points:
+            evaluation = self._hold_assumed_checks(reading, evaluation, max_steps, phases)
         return self._locate(reading, evaluation)
 
     def result_of_snapshots(
@@ -118,7 +122,29 @@ class _AnswerChecker:
         evaluation = yield from evaluate_snapshots(
             self.exercise, self.variant.seed, DEFAULT_MAX_STEPS, reading.normalized, PHASES, snapshots, known
         )
-        return self._locate(reading, evaluation)
+        return self._locate(reading, self._hold_assumed_checks(reading, evaluation, DEFAULT_MAX_STEPS, PHASES))
+
+    def _hold_assumed_checks(
+        self, reading: ParsedAnswer, evaluation: Evaluation, max_steps: int, phases: tuple[PollingPhase, ...]
+    ) -> Evaluation:
+        """Make the checks pending that pass only if the answer's own images and programs are assumed to work."""
+        if not evaluation.assumptions:
+            return evaluation
+        seed = self.variant.seed
+        stricter = without_images(self.exercise, seed, tuple(item.image for item in evaluation.assumptions))
+        certain: set[str] = set()
+        with suppress(BrokenExerciseError):
+            results = evaluate(stricter, seed, max_steps, reading.normalized, True, phases).checks
+            certain = {check.id for check in results if check.verdict == "passed"}
+        checks = tuple(
+            replace(check, verdict="pending") if check.verdict == "passed" and check.id not in certain else check
+            for check in evaluation.checks
+        )
+        if checks == evaluation.checks:
+            return evaluation
+        text = f"{evaluation.assumptions[0].subject} is only assumed to work, and a goal depends on it"
+        problem = AnswerProblem("not simulated", text, remedy="use the task's image, or a common one such as busybox")
+        return replace(evaluation, checks=checks, end=problem, findings=())
 
     def _locate(self, reading: ParsedAnswer, evaluation: Evaluation) -> ExerciseResult:
         if reading.unsimulated and any(check.verdict == "failed" for check in evaluation.checks):

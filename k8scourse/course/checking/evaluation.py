@@ -18,6 +18,8 @@ from typing import Any, NamedTuple, TypeVar
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.access_bounds import Counterexample
 from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.answers import may_work_elsewhere
+from k8scourse.course.checking.assumed_programs import Assumption, own_assumptions
 from k8scourse.course.checking.collateral import collateral_damage
 from k8scourse.course.checking.failure_reasons import diagnose_pending_pod, diagnose_roles, diagnose_service
 from k8scourse.course.checking.outcome import Finding, Outcome
@@ -116,7 +118,9 @@ class Evaluation:
     notes: tuple[AnswerProblem, ...] = ()
     """The broken rules that belong to no line of the answer."""
     findings: tuple[Finding, ...] = ()
-    """What to compare with the reference solutions. Only an answer that meets every goal has findings."""
+    """What to compare with the reference solutions. Only an answer that meets every goal has all findings."""
+    assumptions: tuple[Assumption, ...] = ()
+    """The answer's own images and programs on which a passed check may depend."""
 
     @property
     def earned(self) -> int:
@@ -159,7 +163,11 @@ def evaluate(
     except (StepLimitError, ActionError):
         problem = AnswerProblem("too long", "the workbench log exceeds the limit on simulation steps")
         return _pending(exercise.task(exercise.variant(seed)), (), problem)
-    return finish(evaluate_snapshots(exercise, seed, max_steps, normalized, phases, session.snapshots(), {}))
+    evaluation = finish(evaluate_snapshots(exercise, seed, max_steps, normalized, phases, session.snapshots(), {}))
+    # The verdicts stay, as at the workbench, where the learner has seen the error and can go on.
+    if session.unsimulated and not evaluation.end and any(check.verdict == "failed" for check in evaluation.checks):
+        return replace(evaluation, end=AnswerProblem("not simulated", f"`{session.unsimulated}` cannot run here"))
+    return evaluation
 
 
 def findings_of(exercise: Exercise, seed: str, normalized: NormalizedAnswer) -> tuple[Finding, ...] | None:
@@ -274,9 +282,7 @@ class _Evaluator:
             unsimulated = next((failed for failed in self.failed if failed.kind == "not simulated"), None)
             is_complete = all(check.verdict == "passed" for check in checks)
             if unsimulated is None or is_complete:
-                # An unfinished answer differs from the solution anyway, and an answer is penalized only once.
-                findings = self._findings_in(next(iter(backends))) if is_complete and not self._has_violation else ()
-                return Evaluation(checks, tuple(self.failed), notes=self.damage, findings=findings)
+                return self._evaluation(checks, backends)
             self.failed.remove(unsimulated)
             cause = unsimulated
         except _StopEvaluation as end:
@@ -288,6 +294,19 @@ class _Evaluator:
 
     # the outcome
 
+    def _evaluation(self, checks: tuple[CheckResult, ...], backends: _LazyBackends) -> Evaluation:
+        passed = [check for check in checks if check.verdict == "passed"]
+        if not passed or all(part.kind == "choice" for part in self.exercise.parts):
+            return Evaluation(checks, tuple(self.failed), notes=self.damage)
+        backend, is_complete = next(iter(backends)), len(passed) == len(checks)
+        findings: tuple[Finding, ...] = ()
+        # An answer is penalized only once. An unfinished one differs from the solution anyway, but the tasks of an
+        # exam are independent.
+        if not self._has_violation and (is_complete or self.exercise.kind == "exam"):
+            findings = self._findings_in(backend, only_losses=not is_complete)
+        assumptions = own_assumptions(self.exercise, self.variant.seed, self.normalized, backend.cluster)
+        return Evaluation(checks, tuple(self.failed), None, self.damage, findings, assumptions)
+
     def findings(self) -> tuple[Finding, ...]:
         """Run the answer, and return the findings about its outcome."""
         return self._findings_in(next(self._backends_after_answer()))
@@ -297,18 +316,24 @@ class _Evaluator:
         broken = self.damage or (self.snapshot is not None and self.snapshot.violations)
         return bool(broken) or any(failed.kind == "rule violation" for failed in self.failed)
 
-    def _findings_in(self, backend: AnswerBackend) -> tuple[Finding, ...]:
+    def _findings_in(self, backend: AnswerBackend, *, only_losses: bool = False) -> tuple[Finding, ...]:
         if all(part.kind == "choice" for part in self.exercise.parts):
             return ()
         manifests = (part for part in self.exercise.parts if part.kind == "manifest")
         starter = [obj for part in manifests for obj in starter_objects(self.task.starter.get(part.name, ""))]
         before = prepare(self.exercise, self.variant, max_steps=self.max_steps)
         outcome = Outcome(before.cluster, backend.cluster, starter)
+        rules = self.task.restrictions.values()
+        findings: list[Finding] = []
+        if all(one.protects("data") for one in rules):
+            with suppress(StepLimitError):
+                findings += outcome.losses([item for one in rules for item in one.may_change])
+        if only_losses:
+            return tuple(findings)
         if self.exercise.kind == "task":
             # A lesson invites experiments, and a milestone leaves the design to the learner.
-            return tuple(finding for finding in outcome.findings() if finding.aspect == "security")
-        rules = self.task.restrictions.values()
-        findings = list(outcome.findings())
+            return (*findings, *(finding for finding in outcome.findings() if finding.aspect == "security"))
+        findings += outcome.findings()
         with suppress(StepLimitError):  # A busy cluster is not evidence of a failure.
             findings += outcome.lasting_failures()
         return tuple(item for item in findings if all(one.protects(item.aspect, item.name) for one in rules))
@@ -459,9 +484,9 @@ class _Evaluator:
     ) -> None:
         from k8scourse.course.checking.answer_shell import run_script
 
-        indexes = list(actions)
+        indexes, commands = list(actions), list(actions.values())
         outputs, violations = run_script(
-            backend, list(actions.values()), self.task.restrictions[part.name], tracker, self.exercise.max_steps_factor
+            backend, commands, self.task.restrictions[part.name], tracker, self.exercise.max_steps_factor
         )
         for step, text in violations:
             self._note(FailedAction(indexes[step], "rule violation", text))
@@ -470,7 +495,8 @@ class _Evaluator:
             # A command such as `grep` or `kubectl auth can-i` uses its exit code as a result, without an error message.
             if step not in denied and (output.missing or (output.exit_code and output.stderr)):
                 text = _error_text(ActionResponse.from_command(output))
-                self._note(FailedAction(indexes[step], "not simulated" if output.unsupported else "rejected", text))
+                is_unsimulated = may_work_elsewhere(output.missing, output.is_unknown_command, commands[step])
+                self._note(FailedAction(indexes[step], "not simulated" if is_unsimulated else "rejected", text))
 
     # the checks
 

@@ -11,6 +11,7 @@ from dataclasses import fields
 from typing import Any
 
 from k8scourse import __version__
+from k8scourse.course.checking.assumed_programs import Assumption
 from k8scourse.course.checking.evaluation import Evaluation, FailedAction, evaluate
 from k8scourse.course.checking.outcome import Finding
 from k8scourse.course.checking.parsing import NormalizedAnswer
@@ -54,7 +55,9 @@ def _read(text: str) -> Evaluation | None:
         cause = None if end is None else AnswerProblem(**end) if isinstance(end, dict) else _decode_failed_action(end)
         notes = tuple(AnswerProblem(**note) for note in data["notes"])
         findings = tuple(Finding(*finding) for finding in data["findings"])
-        return Evaluation(checks, tuple(map(_decode_failed_action, data["failed"])), cause, notes, findings)
+        assumptions = tuple(Assumption(*assumption) for assumption in data["assumptions"])
+        failed = tuple(map(_decode_failed_action, data["failed"]))
+        return Evaluation(checks, failed, cause, notes, findings, assumptions)
     except (ValueError, KeyError, TypeError):
         return None
 

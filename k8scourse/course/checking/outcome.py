@@ -13,9 +13,11 @@ from typing import NamedTuple
 from k8scourse.api import Cluster
 from k8scourse.course.checking.collateral import RECOVERY_TIME, is_ready
 from k8scourse.course.checking.image_findings import image_findings
+from k8scourse.course.checking.losses import losses
 from k8scourse.course.checking.object_findings import object_findings
-from k8scourse.course.checking.side_effects import object_id, object_title
+from k8scourse.course.checking.side_effects import is_controlled, object_id, object_title, stored_objects
 from k8scourse.course.checking.workload_changes import pod_spec_path
+from k8scourse.course.exercises.restrictions import AllowedChange
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
@@ -48,9 +50,10 @@ class Outcome:
     """
 
     def __init__(self, before: Cluster, after: Cluster, starter: Sequence[Object]) -> None:
+        self._before = before
         self._after = after
-        self._old = _objects(before)
-        self._new = _objects(after)
+        self._old = stored_objects(before)
+        self._new = stored_objects(after)
         self._starter = {object_id(obj): obj for obj in starter}
         self._changed = [obj for key, obj in self._new.items() if obj is not self._old.get(key)]
 
@@ -62,7 +65,7 @@ class Outcome:
             if MIRROR_POD_ANNOTATION in (obj["metadata"].get("annotations") or {}):
                 if original is not None and _security_flags(original) != _security_flags(obj):
                     yield self._finding(obj, "security", "has other security flags")
-            elif not _is_controlled(obj):
+            elif not is_controlled(obj):
                 is_stated = object_id(obj) in self._starter
                 is_autoscaled = obj["metadata"]["name"] in autoscaled
                 for aspect, text in object_findings(original, obj, is_stated=is_stated, is_autoscaled=is_autoscaled):
@@ -74,15 +77,26 @@ class Outcome:
         if self._after.view.has_built_images and (build := self._after.control.image_builder.last) is not None:
             yield from (Finding(_key("image", text), "security", "", text) for text in image_findings(build))
 
+    def losses(self, allowed: Sequence[AllowedChange]) -> Iterator[Finding]:
+        """Yield what the starting state has and the outcome lacks, other than the objects that *allowed* names."""
+
+        def is_open(obj: Object) -> bool:
+            reference = obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
+            # An entry for a whole kind hides which object has the fault. It does not offer all of them.
+            return object_id(obj) in self._starter or any(item.name and item.matches(*reference) for item in allowed)
+
+        for loss in losses(self._before, self._after, is_open):
+            yield Finding(_key("loss", loss.subject), "data", "", loss.text)
+
     def lasting_failures(self) -> Iterator[Finding]:
         """Yield the task's own objects that do not work, even after they have had time to recover."""
-        own = [obj for obj in self._changed if self._original(obj) is not None and not _is_controlled(obj)]
+        own = [obj for obj in self._changed if self._original(obj) is not None and not is_controlled(obj)]
         is_delayed = any(map(_can_be_restarted, own))
         if not is_delayed and not any(_failure(self._after, obj) for obj in own):
             return
         later = self._after.fork()
         later.run(RECOVERY_TIME)
-        current = _objects(later)
+        current = stored_objects(later)
         for obj in filter(None, (current.get(object_id(obj)) for obj in own)):
             if text := _failure(later, obj):
                 yield self._finding(obj, "health", text)
@@ -101,7 +115,7 @@ class Outcome:
         for obj in self._changed:
             if (
                 obj["kind"] in (*_WORKLOADS, "Job", "CronJob")
-                and not _is_controlled(obj)
+                and not is_controlled(obj)
                 and self._original(obj) is None
             ):
                 for image in _images(obj):
@@ -114,15 +128,6 @@ class Outcome:
 
 def _key(subject: str, text: str) -> str:
     return hashlib.sha256(ascii((subject, text)).encode()).hexdigest()[:12]
-
-
-def _objects(cluster: Cluster) -> dict[str, Object]:
-    values = (record.value for _, record in cluster.view.store.range("/registry/"))
-    return {object_id(obj): obj for obj in values if isinstance(obj, dict) and obj.get("kind", "Event") != "Event"}
-
-
-def _is_controlled(obj: Object) -> bool:
-    return any(owner.get("controller") for owner in obj["metadata"].get("ownerReferences") or ())
 
 
 def _containers(obj: Object) -> list[Object]:

@@ -16,12 +16,13 @@ from k8scourse.course.checking.answers import (
     Command,
     as_typed,
     check_length,
+    editor_problem,
     is_empty,
     is_script_for_manifest,
     parse_choices,
     parse_commands,
     parse_documents,
-    unsimulated_program,
+    without_markdown,
 )
 from k8scourse.course.checking.result import AnswerProblem
 from k8scourse.course.exercises.model import AnswerPart, Exercise, Task
@@ -72,7 +73,7 @@ class ParsedAnswer:
     """The lines of choice parts that answer no question."""
     log: tuple[Action, ...] | None = None
     unsimulated: AnswerProblem | None = None
-    """A command of a script that may be correct although it cannot run here."""
+    """Why the answer may be correct even if a check fails, such as a command that needs an editor."""
 
     @property
     def normalized(self) -> NormalizedAnswer:
@@ -87,6 +88,9 @@ def parse_answer(exercise: Exercise, task: Task, answers: Mapping[str, str]) -> 
     log_part = next(logs, None)
     for part in exercise.parts:
         text = answers.get(part.name, "")
+        if part is not log_part:
+            text, doubt = without_markdown(part, text)
+            reading.unsimulated = reading.unsimulated or doubt
         if part.is_about_cluster and log_part is not None:
             if part is log_part:
                 reading.log = _parse_log(part, text)
@@ -122,7 +126,7 @@ def parse_answer(exercise: Exercise, task: Task, answers: Mapping[str, str]) -> 
 
 def _read_script(reading: ParsedAnswer, part: AnswerPart, text: str) -> list[Command]:
     commands = parse_commands(part, text)
-    reading.unsimulated = reading.unsimulated or unsimulated_program(part, commands)
+    reading.unsimulated = reading.unsimulated or editor_problem(part, commands)
     return commands
 
 

@@ -187,6 +187,17 @@ def object_id(obj: Mapping[str, Any]) -> str:
     return f"{obj.get('kind')}/{'' if namespace == 'default' else namespace}/{metadata.get('name')}"
 
 
+def stored_objects(cluster: Cluster) -> dict[str, Object]:
+    """Return all objects except Events by their `object_id`."""
+    values = (record.value for _, record in cluster.view.store.range("/registry/"))
+    return {object_id(obj): obj for obj in values if isinstance(obj, dict) and obj.get("kind", "Event") != "Event"}
+
+
+def is_controlled(obj: Object) -> bool:
+    """Return whether an object has a controller among its owners."""
+    return any(owner.get("controller") for owner in obj["metadata"].get("ownerReferences") or ())
+
+
 def object_title(obj: Object) -> str:
     """Return the words for a stored object, such as "Pod web in the namespace shop"."""
     namespace = obj["metadata"].get("namespace", "")
@@ -223,8 +234,7 @@ def _in_starter(starter: Sequence[Object], obj: Object) -> Object | None:
 
 
 def _is_controlled_pod(obj: Object) -> bool:
-    owners = obj["metadata"].get("ownerReferences") or ()
-    return obj["kind"] == "Pod" and any(owner.get("controller") for owner in owners)
+    return obj["kind"] == "Pod" and is_controlled(obj)
 
 
 def _unwanted_change(old: Object | None, new: Object | None, allowed: Sequence[AllowedChange]) -> SideEffect | None:

@@ -14,6 +14,7 @@ from typing import Any
 from k8scourse.course.checking import access_bounds, load_steps, readiness_history, same_application, traffic_shares
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
+from k8scourse.course.checking.volume_data import add_application_data
 from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, Exercise, Option, Task
 from k8scourse.course.exercises.variants import Variant
 from k8scourse.errors import K8sCourseError
@@ -80,6 +81,7 @@ def _starting_state(key: _Key) -> AnswerBackend:
     failures = run_steps(exercise, task, backend, do=task.do[: first_answer_index(task)], given=task.given)
     if failures:
         raise BrokenExerciseError(f"{exercise.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
+    add_application_data(backend.cluster)
     backend.answered_at, backend.initial_policy = backend.cluster.revision, backend.cluster.view.policy
     backend.initial_kube_config = backend.cluster.control.kube_config().copy()
     return backend

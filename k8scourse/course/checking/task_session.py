@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answer_shell import WAIT_TIMEOUT, AnswerGuard
+from k8scourse.course.checking.answers import may_work_elsewhere
 from k8scourse.course.checking.opening import opening_commands, write_starting_files
 from k8scourse.course.checking.side_effects import (
     WriteTracker,
@@ -79,6 +80,7 @@ class TaskSession(Session):
 
     Attributes:
         course_commands: The arguments of each `course` command that has run. Their output is not part of the log.
+        unsimulated: The first program or feature that a command lacked and a real computer may have, or "".
 
     Raises:
         BrokenExerciseError: If the task's own steps fail.
@@ -99,6 +101,7 @@ class TaskSession(Session):
         self._finished_stages: list[Snapshot] = []
         self._guard = AnswerGuard(self._backend, self._restrictions, self._trackers[-1])
         self.course_commands: list[list[str]] = []
+        self.unsimulated = ""
         programs = {"course": self._note_course_command}
         programs |= {name: self._guard.programs[name] for name in (ETCD, RAFT) if name in self._restrictions.apis}
         terminal = cluster.terminal(guard=self._guard, programs=programs, wait_timeout=WAIT_TIMEOUT)
@@ -159,6 +162,7 @@ class TaskSession(Session):
         for command in opening_commands(self._exercise, self._task, self.cluster):
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
+        self.terminal.take_missing()
         self.started_at = self.cluster.now
 
     def _note_course_command(self, words: list[str]) -> ProgramResult:
@@ -175,6 +179,9 @@ class TaskSession(Session):
 
     def _finish_command(self, command: Step) -> str:
         messages: list[str] = []
+        missing, is_unknown_command = self.terminal.take_missing()
+        if not self.unsimulated and may_work_elsewhere(missing, is_unknown_command, command.title):
+            self.unsimulated = missing
         if not self.terminal.exit_code:
             self._applied |= {
                 path: text for path, text in self.files.texts().items() if _sends_file(command.title, path)

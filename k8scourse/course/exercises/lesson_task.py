@@ -21,7 +21,8 @@ _SOLUTION_KEYS = ("solution", "alternatives", "wrong_answers", "equivalent_mutan
 def as_exercise(task: Mapping[str, Any]) -> dict[str, Any]:
     """Return the content of the equivalent exercise.yaml. Each goal is worth one point."""
     # A short task shows one thing, which is often a probe, a command or a failure.
-    answer = {"type": "shell", "may_alter": list(ASPECTS), **{key: task[key] for key in _ANSWER_KEYS if key in task}}
+    may_alter = [aspect for aspect in ASPECTS if aspect != "data"]
+    answer = {"type": "shell", "may_alter": may_alter, **{key: task[key] for key in _ANSWER_KEYS if key in task}}
     return {
         **{key: task[key] for key in _COPIED_KEYS if key in task},
         "kind": "task",

@@ -24,6 +24,7 @@ ASPECTS = (
     "exposure",
     "health",
     "settings",
+    "data",
 )
 """What every answer must keep, unless `may_alter` names it."""
 

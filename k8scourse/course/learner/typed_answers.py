@@ -13,6 +13,7 @@ from k8scourse.course.checking.answers import (
     is_script_for_manifest,
     parse_choices,
     parse_commands,
+    without_markdown,
 )
 from k8scourse.course.exercises.model import AnswerPart, Exercise, Task
 from k8scourse.session.actions import Action, ActionError, is_log, parse_log
@@ -20,6 +21,11 @@ from k8scourse.session.actions import Action, ActionError, is_log, parse_log
 
 def actions_for(exercise: Exercise, task: Task, answers: Mapping[str, str]) -> list[Action]:
     """Return the actions that have the effect of *answers*. Text that cannot be parsed is only saved as a file."""
+    answers = {
+        part.name: text if is_log(text) else without_markdown(part, text)[0]
+        for part in exercise.parts
+        if (text := answers.get(part.name)) is not None
+    }
     choices = [action for part in exercise.parts if part.kind == "choice" for action in _choices(part, task, answers)]
     for part in exercise.parts:
         text = answers.get(part.name, "")

@@ -77,6 +77,7 @@ from k8scourse.kube.shell.process import Demand, file_sizes
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.signals import exit_after_sigterm
 from k8scourse.kube.shell.tree import EMPTY, Directory, File, find
+from k8scourse.kube.storage.disks import Disks, Files
 
 _FIRST_MINUTE = 60_000_000_000
 _TOP_DIRECTORIES = ("bin", "dev", "etc", "home", "lib", "proc", "root", "sys", "usr", "var")
@@ -658,6 +659,16 @@ class Processes:
             before = self.machine(pod, container, runtime, state, state.started_at).files
             after = self.history(pod, container, runtime, state, state.started_at, self._engine.now).files
             flush_changes(state, mounts, self._disks, after.changes_since(before))
+
+    @property
+    def disks(self) -> Disks:
+        """The disks behind all volumes."""
+        return self._disks
+
+    def stored_files(self) -> Mapping[str, Files]:
+        """Return the files of every disk, including what running containers have written so far."""
+        self._flush_disks(set(self.users))
+        return self._disks.contents()
 
     def _flush_disks(self, disks: set[str]) -> None:
         """Flush the writes of all running containers that share any of these disks."""

@@ -70,6 +70,10 @@ class Disks:
             {path[len(folder) :]: text for path, text in files.items() if path.startswith(folder)} if folder else files
         )
 
+    def contents(self) -> dict[str, Files]:
+        """Return the files of each file system. All directories of a node or an NFS server are one file system."""
+        return self._files.copy()
+
     def write(self, disk: str, changes: Mapping[str, str | None]) -> None:
         """Write files to a disk; None removes one."""
         if changes:

@@ -84,6 +84,10 @@ class TerminalSession:
         """Return the new simulator notes. They are not part of the text that the input methods return."""
         return self._current().take_notes()
 
+    def take_missing(self) -> tuple[str, bool]:
+        """Return and forget the last feature that a command lacked, with whether it is an unknown command."""
+        return self._current().take_missing()
+
     def run(self, script: str) -> Output:
         """Run a script as `Cluster.shell` does, and return its combined result."""
         with self._guarded():

@@ -126,6 +126,11 @@ class Workstation(Kernel):
         self._shown_notes.update(notes)
         return notes
 
+    def take_missing(self) -> tuple[str, bool]:
+        """Return and forget `missing`, with whether it is an unknown command."""
+        missing, self.missing = self.missing, ""
+        return missing, missing in self._unknown_commands
+
     # Scripts
 
     def transcript(

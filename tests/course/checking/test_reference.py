@@ -147,3 +147,66 @@ def test_a_lesson_task_is_compared_only_for_security() -> None:
     assert grade_changed_solution(name, "\nkubectl create service nodeport extra --tcp=80").complete
     patch = """kubectl patch deployments --type=merge -p '{"spec":{"template":{"spec":{"hostPID":true}}}}' spy"""
     assert grade_changed_solution(name, f"\nkubectl create deployment spy --image=nginx\n{patch}").penalty
+
+
+PAGE = "/usr/share/nginx/html/index.html"
+SHOP = """
+cluster: {provisioners: [disks.example.com]}
+given:
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: disks.example.com}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata: {name: data}
+  spec: {storageClassName: disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: shop, labels: {app: shop}}
+  spec:
+    containers: [{name: main, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
+    volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+do:
+- kubectl: create configmap prices --from-literal=tea=2
+- kubectl: create configmap notes --from-literal=a=1
+- kubectl: create rolebinding readers --clusterrole=view --user=ann
+- kubectl: create job report --image=busybox -- true
+- kubectl: patch job report -p '{"spec":{"ttlSecondsAfterFinished":600}}'
+- answer:
+    type: shell
+    may_change: [{kind: ConfigMap}, {kind: ConfigMap, name: notes}, {kind: Pod}, {kind: RoleBinding}]
+"""
+
+
+@pytest.fixture(scope="module")
+def shop(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+    scenario = json.dumps(yaml.safe_load(SHOP))
+    exercise = make_exercise(tmp_path_factory.mktemp("shop"), scenario, "exists: {kind: Service, name: web}")
+    (exercise.folder / "solution.yaml").write_text(json.dumps({"solution": CREATE.format("clusterip")}))
+    return exercise
+
+
+@pytest.mark.parametrize(
+    ("command", "is_loss"),
+    [
+        ("kubectl exec shop -- sh -c 'rm -rf /data/*'", True),
+        ("kubectl exec shop -- sh -c 'for f in /data/*; do echo > $f; done'", True),
+        (f"kubectl exec shop -- rm {PAGE}", True),
+        (f"kubectl exec shop -- sh -c 'echo hacked > {PAGE}'", True),
+        ("kubectl delete pod shop", True),
+        ("kubectl label pod shop app-", True),
+        ("kubectl delete configmap prices", True),
+        ("""kubectl patch configmap prices -p '{"data":{"tea":"0"}}'""", True),
+        ("kubectl delete rolebinding readers", True),
+        ("kubectl exec shop -- sh -c 'echo 1 > /data/test; echo 2 > /tmp/test; rm /data/test /tmp/test'", False),
+        ("kubectl get pod shop -o yaml | kubectl replace --force -f -", False),
+        ("kubectl label pod shop checked=yes", False),
+        ("kubectl delete configmap notes", False),
+        ("kubectl delete rolebinding readers; kubectl create rolebinding ann --clusterrole=view --user=ann", False),
+        ("sleep 3600", False),
+    ],
+)
+def test_what_the_solution_keeps_must_not_be_lost(shop: Exercise, command: str, is_loss: bool) -> None:
+    answer = f"{command}\n{CREATE.format('clusterip')}"
+    walkthrough = Walkthrough(shop, shop.variant("1"))
+    walkthrough.enter(shop.parts[0], answer)
+    for result in (grade(shop, answer), walkthrough.check()):
+        assert (result.problem, result.first_failure, bool(result.penalty)) == (None, None, is_loss), result

@@ -64,3 +64,23 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     variant = exercise.variant("1")
     problem = check_answer(exercise, variant, as_answers(exercise, text, variant)).problem
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
+
+
+@pytest.mark.parametrize(
+    "name", ["concepts/service-endpoints", "etcd/update-conflict", "distroless-images/image-layers"]
+)
+@pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
+def test_an_answer_in_a_markdown_fence_is_graded_like_the_code_alone(name: str, layout: str) -> None:
+    exercise = find_exercise(name)
+    variant = exercise.variant("1")
+    solution = as_answers(exercise, exercise.correct_answers(variant)[0], variant)[""]
+    assert check_answer(exercise, variant, {"": layout.format(solution)}).complete
+
+
+def test_a_wrong_answer_in_several_fences_is_pending() -> None:
+    exercise = find_exercise("etcd/update-conflict")
+    variant = exercise.variant("1")
+    block = "```\nkubectl get configmaps\n```\n"
+    assert check_answer(exercise, variant, {"": block}).problem is None
+    problem = check_answer(exercise, variant, {"": block * 2}).problem
+    assert problem is not None and problem.kind == "not simulated"

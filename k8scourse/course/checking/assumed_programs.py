@@ -1,0 +1,93 @@
+"""Finds the images and programs that an answer brings in and that the simulator only assumes to work.
+
+To learn which goals depend on them, the answer is evaluated again in a cluster that cannot pull those images.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Container, Iterator
+from functools import lru_cache
+from posixpath import basename
+from typing import NamedTuple
+
+from k8scourse.api import Cluster
+from k8scourse.course.checking.parsing import NormalizedAnswer
+from k8scourse.course.checking.side_effects import is_controlled
+from k8scourse.course.exercises.handout import Handout
+from k8scourse.course.exercises.model import Exercise
+from k8scourse.kube.images.behavior import declared_image
+from k8scourse.kube.images.image import Image
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import PodRuntime
+from k8scourse.kube.machinery.fieldpath import set_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.language_runtimes import INTERPRETERS
+from k8scourse.kube.shell.programs import ASSUMED_TO_SUCCEED, KNOWN_PROGRAMS
+
+_WORD = re.compile(r"[\w./:@-]*\w")
+_STANDARD_TOOLS = {*KNOWN_PROGRAMS, *ASSUMED_TO_SUCCEED} - {*INTERPRETERS}
+"""Programs of which the simulator knows enough, even if it skips an option. An interpreter can run anything."""
+
+
+class Assumption(NamedTuple):
+    """A container of the answer that may not work on a real cluster."""
+
+    image: str
+    subject: str
+    """The words for what is assumed to work."""
+
+
+def own_assumptions(exercise: Exercise, seed: str, answer: NormalizedAnswer, after: Cluster) -> tuple[Assumption, ...]:
+    """Return the assumptions about images and programs that the answer names and the exercise does not."""
+    kubelet = after.view.find_component(Kubelet)
+    if kubelet is None:
+        return ()
+    texts = [action.text for action in (*answer.actions, *(answer.log or ()))]
+    own = _words("\n".join(texts)) - _words_of_exercise(exercise, seed)
+    task = exercise.task(exercise.variant(seed))
+    found: dict[Assumption, None] = {}
+    for (namespace, name), runtime in kubelet.tools.processes.pods.items():
+        if (pod := after.view.informers.get("pods", name, namespace)) is None:
+            continue
+        for assumption in _assumptions(kubelet, pod, runtime, own):
+            # A test Pod often has the image of the task's client, which the second evaluation would stop too.
+            if assumption.image in own or is_controlled(pod) or task.names(name):
+                found[assumption] = None
+    return tuple(found)
+
+
+def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Container[str]) -> Iterator[Assumption]:
+    processes = kubelet.tools.processes
+    for container in (*pod["spec"].get("initContainers", ()), *pod["spec"]["containers"]):
+        name, state = container["image"], runtime.containers.get(container["name"])
+        # The simulator knows the content of an image that was built here.
+        if state is None or not state.serial or isinstance(declared_image(name, kubelet.tools.images), Image):
+            continue
+        image = processes.image(container)
+        if name in own and not (image.is_described or image.tree is not None or image.lacks or image.reads_commands):
+            yield Assumption(name, f"the image `{name}`")
+        elif state.has_assumptions and (container.get("command") or container.get("args")):
+            for command in processes.assumptions(pod, container, runtime, state):
+                program = command.partition(" ")[0]
+                if program in own and program != name and basename(program) not in _STANDARD_TOOLS:
+                    yield Assumption(name, f"the program `{program}`")
+
+
+@lru_cache(maxsize=16)
+def without_images(exercise: Exercise, seed: str, images: tuple[str, ...]) -> Exercise:
+    """Return one variant of an exercise, in a cluster that cannot pull *images*."""
+    raw = dict(exercise.definition(exercise.variant(seed)))
+    for image in images:
+        raw = set_path(raw, ("scenario", "cluster", "images", image), {"pull": "fails"})
+    return Handout(exercise.id, exercise.folder, raw, exercise.file)
+
+
+@lru_cache(maxsize=64)
+def _words_of_exercise(exercise: Exercise, seed: str) -> frozenset[str]:
+    return _words(json.dumps(exercise.definition(exercise.variant(seed))))
+
+
+def _words(text: str) -> frozenset[str]:
+    return frozenset(_WORD.findall(text.replace("\\n", " ")))

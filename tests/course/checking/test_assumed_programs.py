@@ -1,0 +1,60 @@
+"""A grade that depends on something that is not simulated is pending."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.authoring.workbench_routes import Walkthrough
+from k8scourse.course.exercises.model import Exercise
+from k8scourse.session.actions import Action, format_log
+from tests.course.conftest import grade, make_exercise
+
+CREATE = "kubectl create deployment web --image="
+
+
+@pytest.fixture(scope="module")
+def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+    folder: Path = tmp_path_factory.mktemp("assumed")
+    scenario = json.dumps({"do": [{"answer": {"type": "shell"}}]})
+    return make_exercise(folder, scenario, "condition: {kind: Deployment, name: web, type: Available}")
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_pending"),
+    [
+        (f"{CREATE}acme/shop:1", True),
+        (f"{CREATE}registry.example/made-up:1", True),
+        (f"{CREATE}python:3.12 -- python -c serve", True),
+        (f"{CREATE}nginx", False),
+        (f"{CREATE}busybox -- sleep 3600", False),
+        (f"kubectl run test --image=acme/tools\n{CREATE}nginx", False),
+        (f"{CREATE}acme/shop:1\nkubectl set image deployment/web '*=nginx'\nsleep 60", False),
+    ],
+)
+def test_a_goal_that_needs_an_assumed_container_is_pending(exercise: Exercise, answer: str, is_pending: bool) -> None:
+    walkthrough = Walkthrough(exercise, exercise.variant("1"))
+    walkthrough.enter(exercise.parts[0], answer)
+    for result in (grade(exercise, answer), walkthrough.check()):
+        assert (result.problem and result.problem.kind) == ("not simulated" if is_pending else None)
+        assert result.checks[0].verdict == ("pending" if is_pending else "passed")
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_pending"),
+    [
+        (["/usr/bin/python3 make.py > web.yaml", "kubectl apply -f web.yaml"], True),
+        (["jsonnet web.jsonnet | kubectl apply -f -"], True),
+        (["kubectl plugin list"], True),
+        (["kubeclt apply -f web.yaml", "cls"], False),
+        (["yq --version", f"{CREATE}nginx"], False),
+    ],
+)
+def test_saved_work_that_may_lose_points_to_a_missing_program_is_pending(
+    exercise: Exercise, lines: list[str], is_pending: bool
+) -> None:
+    for answer in (format_log([Action("line", line) for line in lines]), "\n".join(lines)):
+        problem = grade(exercise, answer).problem
+        assert (problem and problem.kind) == ("not simulated" if is_pending else None)
