@@ -16,7 +16,7 @@ opening:
 - kubectl get pods
 - kubectl rollout history deployment/$(app)
 scenario:
-  cluster: {nodes: 2}
+  cluster: {nodes: 2, images: {"registry.example/$(app):8.3": {}}}
   given:
   - apiVersion: apps/v1
     kind: Deployment
