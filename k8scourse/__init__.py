@@ -5,10 +5,9 @@ The names in `__all__` are the public API. They are imported on first use, so `i
 
 from __future__ import annotations
 
-from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
-from k8scourse._lazy import lazy_exports
+from k8scourse._lazy import import_without_gc, lazy_exports
 
 if TYPE_CHECKING:
     from k8scourse.analysis.explain.explanation import Explanation
@@ -64,4 +63,4 @@ __getattr__, __dir__ = lazy_exports(__name__, _EXPORTS)
 
 def load_ipython_extension(shell: Any) -> None:
     """Register the course's magics, such as %%answer. IPython calls this for `%load_ext k8scourse`."""
-    import_module("k8scourse.widgets.magics").load_ipython_extension(shell)
+    import_without_gc("k8scourse.widgets.magics").load_ipython_extension(shell)

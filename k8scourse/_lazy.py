@@ -2,10 +2,27 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 from collections.abc import Callable, Mapping
 from importlib import import_module
+from types import ModuleType
 from typing import Any
+
+
+def import_without_gc(name: str) -> ModuleType:
+    """Import a module without garbage collections, which would take a tenth of the time and find almost nothing."""
+    if name in sys.modules or not gc.isenabled():
+        return import_module(name)
+    gc.disable()
+    try:
+        return import_module(name)
+    finally:
+        if not gc.get_freeze_count():
+            # This moves the new objects to the oldest generation without scanning them.
+            gc.freeze()
+            gc.unfreeze()
+        gc.enable()
 
 
 def lazy_exports(package: str, modules: Mapping[str, str]) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
@@ -15,7 +32,7 @@ def lazy_exports(package: str, modules: Mapping[str, str]) -> tuple[Callable[[st
     def load(name: str) -> Any:
         if name not in modules:
             raise AttributeError(f"module {package!r} has no attribute {name!r}")
-        namespace[name] = getattr(import_module(modules[name]), name)
+        namespace[name] = getattr(import_without_gc(modules[name]), name)
         return namespace[name]
 
     return load, lambda: sorted({*namespace, *modules})

@@ -7,8 +7,6 @@ from functools import cache
 from importlib.resources import files
 from typing import Any
 
-import yaml
-
 from k8scourse.kube.kubectl import command_table
 from k8scourse.kube.kubectl.command_line import Flag
 
@@ -18,6 +16,8 @@ _GLOBAL_FLAGS = 'Use "kubectl options" for the global flags.\n'
 @cache
 def descriptions() -> Mapping[str, Any]:
     """Return the descriptions of the `commands`, of their `groups` and of the shared `flags`."""
+    import yaml  # Importing PyYAML is slow, and most commands need neither help nor a manifest.
+
     return yaml.safe_load(files("k8scourse.kube.kubectl").joinpath("help.yaml").read_text(encoding="utf-8"))
 
 
