@@ -1,4 +1,4 @@
-# `make lab` opens the course and `make test` runs all checks. Both install what they need.
+# `make lab` opens the course and `make test` runs the checks. Both install what they need.
 VENV ?= .venv
 BIN := $(VENV)/bin
 PYTHON ?= $(firstword $(foreach name,python3 python3.14 python3.13 python3.12 python3.11,\
@@ -9,13 +9,15 @@ unexport PYTHONDONTWRITEBYTECODE
 # `.ci/run` installs kubectl and Helm here.
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
+NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
 BENCHMARKS := lessons attempts release nbgrader simulator shell figures deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site
 
-.PHONY: help lab dev test run-tests check lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test run-tests test-long check lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
-	@echo "make test        run all checks: lint, types, unit, conformance, notebooks, exercises, browser"
+	@echo "make test        run the checks: lint, types, unit, conformance, notebooks, solutions, browser"
+	@echo "make test-long   run the tests that make test leaves to the weekly workflow"
 	@echo "make check       run the quick checks: lint, conformance, public API"
 	@echo "make format      format the sources"
 	@echo "make lock        update constraints.txt (UPGRADE=1 for newer versions)"
@@ -41,10 +43,15 @@ test:
 	@$(MAKE) --no-print-directory --keep-going -j2 lint types run-tests
 
 run-tests: dev
-	@$(BIN)/python -m pytest $(or $(PYTEST),-n auto --dist worksteal --ignore=tests/browser)
-	@$(if $(NOTEBOOKS),rm -rf build/tasks && $(BIN)/python tools/exercise_notebooks.py build/tasks --tasks)
-	@$(if $(NOTEBOOKS),$(BIN)/python -m pytest -n auto --dist loadscope --nbval --nbval-current-env $(NOTEBOOKS) build/tasks)
-	@$(if $(PYTEST),,$(BIN)/python -m pytest -n 2 --dist loadgroup tests/browser)
+	@$(BIN)/python -m pytest $(or $(PYTEST),-n auto --dist worksteal -m "not long" --ignore=tests/browser)
+	@$(if $(NOTEBOOKS),rm -rf build/solutions && $(BIN)/python tools/exercise_notebooks.py build/solutions --solutions)
+	@$(if $(NOTEBOOKS),$(BIN)/python -m pytest $(NBVAL) -p tests.notebooks.forked_kernels $(NOTEBOOKS) build/solutions)
+	@$(if $(PYTEST),,$(BIN)/python -m pytest -n 2 --dist loadgroup -m "not long" tests/browser)
+
+# The lessons run again here, in kernels that import the course themselves.
+test-long: dev
+	@$(BIN)/python -m pytest -n auto --dist loadgroup -m long $(PYTEST)
+	@$(BIN)/python -m pytest $(NBVAL) $(NOTEBOOKS)
 
 check: lint
 	@$(BIN)/python -m pytest -q -n auto --dist worksteal tests/conformance tests/cluster tests/test_public_api.py $(PYTEST)
@@ -92,14 +99,13 @@ docs:
 	@$(BIN)/python -m mkdocs build --quiet && echo "The documentation is in dist/docs."
 
 fuzz: dev
-	@$(BIN)/python -m pytest -n auto --hypothesis-profile=fuzz --timeout=0 tests/properties $$(grep -rl tests.effort tests --include='*.py') $(PYTEST)
+	@$(BIN)/python -m pytest -n auto --hypothesis-profile=fuzz --timeout=0 tests/properties $$(grep -rl 'tests.effort import examples' tests --include='*.py') $(PYTEST)
 	@HOSTILE_NOTEBOOKS=10000 $(BIN)/python -m pytest tests/grading/test_hostile.py --timeout=0 $(PYTEST)
 	@HOSTILE_DOWNLOADS=300 $(BIN)/python -m pytest tests/grading/test_download_fuzz.py --timeout=0 $(PYTEST)
 	@$(BIN)/python -m tests.kube.etcd.raft.fuzz 100000
 	@$(BIN)/python -m k8scourse exercise check exercises
-	@K8SCOURSE_ALL_NOTEBOOKS=1 $(BIN)/python -m pytest -n auto tests/course/authoring/test_notebook_runner.py
 	@$(BIN)/python tools/exercise_notebooks.py build/exercises
-	@$(BIN)/python -m pytest -n auto --dist loadscope --nbval --nbval-current-env build/exercises
+	@$(BIN)/python -m pytest $(NBVAL) build/exercises
 
 transfer: dev
 	@$(BIN)/python tools/check_transfer.py $(if $(REAL),--kubeconfig $(REAL))

@@ -1,7 +1,7 @@
 """Write starter and solved notebooks for each exercise, with expected outputs for nbval.
 
-    python tools/exercise_notebooks.py FOLDER [EXERCISE...]        chapter/slug; without names: all
-    python tools/exercise_notebooks.py FOLDER --tasks [TASK...]    one notebook with the solved tasks of the lessons
+    python tools/exercise_notebooks.py FOLDER [EXERCISE...]            chapter/slug; without names: all
+    python tools/exercise_notebooks.py FOLDER --solutions [NAME...]    only the solutions of tasks and exercises
     python -m pytest --nbval --nbval-current-env FOLDER
 
 The notebooks are generated from the exercise definitions and are not committed.
@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -64,13 +65,13 @@ assert result.complete and not result.notes, result"""
 """It avoids `_`, which IPython stops updating once anything else in the process has set `builtins._`."""
 
 
-def task_notebook(names: Iterable[str]) -> dict[str, Any]:
-    """Return a notebook that submits the solution of each task, and fails unless the task is solved."""
+def solutions_notebook(names: Iterable[str]) -> dict[str, Any]:
+    """Return a notebook that submits the solution of each task or exercise, and fails unless it earns full points."""
     sources = ["%reload_ext k8scourse"]
     for task in map(find_exercise, names):
-        solution = as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))[""]
+        solution = as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))
         # An assertion, because computing the expected output would check each solution a second time.
-        sources += [answer_source(task, "", solution), _ASSERTION]
+        sources += [*(answer_source(task, part, text) for part, text in solution.items()), _ASSERTION]
     return new_notebook(cells=[new_code_cell(text, metadata={"tags": ["nbval-ignore-output"]}) for text in sources])
 
 
@@ -78,10 +79,12 @@ def main(words: Sequence[str] | None = None) -> None:
     parser = argparse.ArgumentParser(description="Write exercise notebooks with their expected outputs.")
     parser.add_argument("folder", type=Path)
     parser.add_argument("exercises", nargs="*", metavar="EXERCISE", help="chapter/slug (all)")
-    parser.add_argument("--tasks", action="store_true", help="write the solved tasks of the lessons instead")
+    parser.add_argument("--solutions", action="store_true", help="write one notebook of solutions for each chapter")
     arguments = parser.parse_args(words)
-    if arguments.tasks:
-        files = [("solved-tasks.ipynb", task_notebook(arguments.exercises or task_ids()))]
+    if arguments.solutions:
+        names = sorted(arguments.exercises or [*task_ids(), *exercise_ids()])
+        chapters = groupby(names, key=lambda name: name.partition("/")[0])
+        files = ((f"{chapter}.ipynb", solutions_notebook(group)) for chapter, group in chapters)
     else:
         files = (file for name in arguments.exercises or exercise_ids() for file in notebooks(find_exercise(name)))
     try:

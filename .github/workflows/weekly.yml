@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [fuzz, lite-check, binder-check, docs]
+        target: [test-long, fuzz, lite-check, binder-check, docs]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6

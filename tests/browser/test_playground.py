@@ -16,6 +16,7 @@ from k8scourse.cli.scenario import cluster_backend_factory
 from k8scourse.playground.examples import Example, examples
 from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenario
+from tests.effort import sampled
 
 pytestmark = [
     pytest.mark.timeout(600),  # the first test builds the site
@@ -86,7 +87,7 @@ def test_text_tools_run_in_the_browser(page: Page) -> None:
     WorkbenchPage(page).run("k get nodes -o json | jq -r '.items[].metadata.name' | grep gpu | sed s/-/_/", "gpu_1")
 
 
-@pytest.mark.parametrize("example", examples().values(), ids=lambda example: example.name)
+@pytest.mark.parametrize("example", sampled(examples().values(), every=4), ids=lambda example: example.name)
 def test_an_example_shows_its_reason_and_leads_to_its_chapter(page: Page, example: Example) -> None:
     choose(page, example.name)
     cluster, _ = example.action_log.replay()

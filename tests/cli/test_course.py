@@ -102,6 +102,7 @@ def test_a_broken_exercise_is_not_handed_out(capsys, old, new, message) -> None:
     assert not Path("handouts").exists()
 
 
+@pytest.mark.long
 def test_an_exam_that_exceeds_the_step_limit_is_pending() -> None:
     Path("exercises/exams/midterm/exercise.yaml").write_text(
         "{title: Exam, kind: exam, minutes: 5, topics: {rbac: easy}}"

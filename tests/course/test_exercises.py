@@ -1,4 +1,7 @@
-"""Validates every exercise with two variants and some mutants; `make fuzz` uses five variants and all mutants."""
+"""Validates every exercise with two variants and some mutants; `make fuzz` uses five variants and all mutants.
+
+`make test` validates a sample, and runs every solution under nbval; see tools/exercise_notebooks.py.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ from k8scourse.course.content import content_dir
 from k8scourse.course.exercises.answer_cells import as_answers
 from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.loader import exercise_ids, find_exercise, load_exercise, load_solution, load_task, task_ids
+from tests.effort import sampled
 
 NAMES = exercise_ids(content_dir("exercises"))
 
@@ -37,21 +41,29 @@ def raw_material_in_feedback(exercise: Exercise) -> list[str]:
 
 
 @pytest.mark.parametrize("name", NAMES)
+def test_the_exercise_and_its_solution_match_their_schemas(name: str) -> None:
+    assert load_solution(load_exercise(content_dir("exercises") / name, strict=True), strict=True).solution
+
+
+@pytest.mark.parametrize("name", task_ids())
+def test_the_lesson_task_matches_its_schema(name: str) -> None:
+    assert load_task(Path(find_exercise(name).file.name), strict=True).id not in NAMES
+
+
+@pytest.mark.parametrize("name", sampled(NAMES, every=8))
 def test_the_exercise_is_validated(name: str) -> None:
-    exercise = load_exercise(content_dir("exercises") / name, strict=True)
-    proof = validate_exercise(exercise, load_solution(exercise, strict=True), variants=2, mutated=1, every=10)
+    exercise = find_exercise(name)
+    proof = validate_exercise(exercise, load_solution(exercise), variants=2, mutated=1, every=10)
     assert proof.errors == []
     assert proof.variants == 2
     assert raw_material_in_feedback(exercise) == []
 
 
-@pytest.mark.parametrize("name", task_ids())
+@pytest.mark.parametrize("name", sampled(task_ids(), every=8))
 def test_the_lesson_task_is_validated(name: str) -> None:
-    task = load_task(Path(find_exercise(name).file.name), strict=True)
-    # nbval runs the solution directly; see tools/exercise_notebooks.py.
+    task = find_exercise(name)
     assert validate_exercise(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
     assert raw_material_in_feedback(task) == []
-    assert name not in NAMES
 
 
 @pytest.mark.parametrize("name", NAMES)

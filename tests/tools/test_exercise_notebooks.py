@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import nbformat
-from exercise_notebooks import main, task_notebook
+from exercise_notebooks import main, solutions_notebook
 
 from k8scourse.course.authoring.notebook_runner import run_notebook
 from k8scourse.host.output import MANIFEST
@@ -28,7 +28,7 @@ def test_both_notebooks_hold_the_verdicts_that_a_run_returns(tmp_path: Path) -> 
 
 
 def test_the_notebook_of_solved_tasks_fails_for_an_answer_that_misses_a_goal() -> None:
-    notebook = task_notebook(["concepts/start-a-deployment"])
+    notebook = solutions_notebook(["concepts/start-a-deployment"])
     assert run_notebook(notebook).passed
     notebook["cells"][1]["source"] = notebook["cells"][1]["source"].replace("--replicas=3", "")
     assert "AssertionError" in run_notebook(notebook).errors[0]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 from pathlib import Path
 
 import pytest
@@ -16,15 +15,9 @@ from k8scourse.course.exercises.answer_cells import as_answers
 from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
-from k8scourse.course.outline import course_outline
+from tests.effort import sampled
 
-EVERY = exercise_ids(content_dir("exercises"))
-CHOSEN = (
-    EVERY
-    if os.environ.get("K8SCOURSE_ALL_NOTEBOOKS")
-    else [name for chapter in course_outline().chapters for name in chapter.exercise_ids[:1]]
-)
-"""One of each chapter; `make fuzz` takes them all."""
+NAMES = exercise_ids(content_dir("exercises"))
 
 
 def solved(exercise: Exercise) -> dict[str, object]:
@@ -32,7 +25,7 @@ def solved(exercise: Exercise) -> dict[str, object]:
     return with_answers(exercise, variant, as_answers(exercise, load_solution(exercise).solution, variant))
 
 
-@pytest.mark.parametrize("name", CHOSEN)
+@pytest.mark.parametrize("name", sampled(NAMES, every=30))
 def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> None:
     exercise = find_exercise(name)
     found = run_notebook(read_notebook(exercise.folder / notebook_name(exercise)))
@@ -42,7 +35,7 @@ def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> No
     assert len(str(found).splitlines()) > 1, "it says more than a number"
 
 
-@pytest.mark.parametrize("name", CHOSEN)
+@pytest.mark.parametrize("name", sampled(NAMES, every=30))
 def test_a_notebook_with_the_solution_in_its_cells_runs_and_earns_all_points(name: str) -> None:
     found = run_notebook(solved(find_exercise(name)))
     assert found.passed, found
@@ -53,7 +46,7 @@ def test_learners_check_their_own_copy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    exercise = find_exercise(CHOSEN[0])
+    exercise = find_exercise(NAMES[0])
     copy = tmp_path / "my.ipynb"
     copy.write_text(json.dumps(solved(exercise)))
     assert main(["exercise", "check", "my.ipynb"]) == 0

@@ -21,6 +21,7 @@ from k8scourse.course.loader import find_exercise, load_exercise, load_solution
 from k8scourse.session import session
 from k8scourse.session.actions import Action
 from k8scourse.views import language_service
+from tests.effort import examples
 
 REPAIR = "concepts/fix-image-and-port"
 FIX_IMAGE = "kubectl set image deployment/my-app main=nginx:1.27"
@@ -259,7 +260,7 @@ def look_around(attempt: Attempt) -> None:
     language_service.lint(attempt.cluster, {"text": text})
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=examples(6), deadline=None)
 @given(st.lists(STEPS, min_size=4, max_size=14))
 def test_check_the_answer_cell_and_a_reopened_attempt_agree(steps: list[Action | str]) -> None:
     with TemporaryDirectory() as folder:

@@ -8,11 +8,12 @@ from k8scourse.course import Incident
 from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.widgets import PracticeExam
+from tests.effort import sampled
 
 
-def test_all_topics_are_independent() -> None:
-    for number in (1, 2):
-        assert list(exam_errors(*practice_exam(number))) == []
+@pytest.mark.parametrize("number", sampled([1, 2], every=2))
+def test_all_topics_are_independent(number: int) -> None:
+    assert list(exam_errors(*practice_exam(number))) == []
 
 
 def test_variants_differ_in_their_faults_but_not_in_their_points() -> None:

@@ -76,7 +76,10 @@ def differences(line: str, ours: Result, theirs: Result, *, texts: bool) -> str:
 
 @pytest.mark.skipif(not PROGRAM, reason=NONE)
 @pytest.mark.parametrize("version", [VERSION], ids=[f"kubectl {VERSION}"])
-@pytest.mark.parametrize("script", SCRIPTS, ids=lambda path: path.stem)
+@pytest.mark.parametrize(
+    "script",
+    [pytest.param(path, id=path.stem, marks=() if path.stem == SMOKE else pytest.mark.long) for path in SCRIPTS],
+)
 def test_both_kubectls_say_the_same(
     script: Path, version: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
