@@ -155,6 +155,11 @@ class Gradebook:
         """Remove the points and the comment that `override` set."""
         return self._decide(learner, exercise, author, lambda _, before: GradeOverride(withdrawn=before.withdrawn))
 
+    def attempts(self, learner: str, exercise: str) -> dict[int, Grade]:
+        """Return a learner's graded attempts at an exercise, by the number that `withdraw` takes."""
+        with write_transaction(self._engine) as connection:
+            return dict(sorted(_attempts(connection, learner, exercise).items()))
+
     def withdraw(self, learner: str, exercise: str, author: Author, number: int | None) -> list[GradebookChange]:
         """Stop counting an attempt. *number* counts from 1 and may be None if there is only one attempt."""
 
@@ -376,9 +381,13 @@ def _mark_as_outdated(connection: Connection, changes: Sequence[GradebookChange]
         connection.execute(MARKS.update().where(is_affected).values(attention=NOT_APPLIED))
 
 
-def _select_attempt(connection: Connection, learner: str, exercise: str, number: int | None) -> Grade:
+def _attempts(connection: Connection, learner: str, exercise: str) -> dict[int, Grade]:
     stored = [row for row in rows.select(connection, ATTEMPTS, [learner]) if row["exercise"] == exercise]
-    attempts = {row["number"]: records.attempt_from_row(row) for row in stored}
+    return {row["number"]: records.attempt_from_row(row) for row in stored}
+
+
+def _select_attempt(connection: Connection, learner: str, exercise: str, number: int | None) -> Grade:
+    attempts = _attempts(connection, learner, exercise)
     if not attempts:
         raise GradebookError(f"{learner} has no graded attempt at {exercise}; remove the file from the submissions")
     if number is None and len(attempts) == 1:

@@ -15,6 +15,7 @@ from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place
 from k8scourse.grading.review.grade_form import Fields, grade_form, saved_fields
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import points_text
+from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import fragment
 
 _KEYS = (
@@ -66,11 +67,12 @@ def answer_page(
         label="Save and go on" if in_queue else "Save",
         can_clear=review.has_override(answer.place),
     )
+    attempts = _attempts(review, answer, site.answer_url(answer.place, in_queue=in_queue))
     problem = element("p", f"Not saved: {error}", role="alert", class_="warning") if error else None
     panes = (
         element("section", element("h2", "Task"), task_text(answer.item, answer.grade.variant), tabindex="0"),
         _work(site, answer),
-        element("section", element("h2", "Grade"), list(_status(review, answer)), problem, form),
+        element("section", element("h2", "Grade"), list(_status(review, answer)), problem, form, attempts),
     )
     return site.page(
         f"{answer.person.name or answer.person.id}: {answer.item.title}",
@@ -132,6 +134,25 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         facts.append("late, according to the LMS")
     if facts:
         yield element("p", "; ".join(facts), class_="facts")
+
+
+def _attempts(review: AssignmentReview, answer: Answer, action: str) -> Html | None:
+    attempts = [attempt for attempt in review.attempts(answer.place) if attempt.grade.status != "missing"]
+    if not attempts:
+        return None
+    entries: list[Html] = []
+    for number, grade, is_withdrawn in attempts:
+        at = datetime.fromisoformat(grade.at).astimezone(review.settings.rules.zone) if grade.at else None
+        text = f"{number}: {points_text(grade)} of {grade.points}" + (f", {at:%Y-%m-%d %H:%M} " if at else " ")
+        label = f"Withdraw attempt {number}"
+        button = element("button", "Withdraw", name="withdraw", value=grade.attempt_id, aria_label=label)
+        entries.append(element("p", text, element("strong", "withdrawn") if is_withdrawn else button))
+    has_withdrawn = any(attempt.is_withdrawn for attempt in attempts)
+    undo = element("button", "Count all attempts again", name="withdraw", value="") if has_withdrawn else None
+    note = element("p", "A withdrawn attempt does not count. Use this for work that was misfiled.", class_="facts")
+    form = element("form", entries, undo, note, method="post", action=action)
+    is_open = {"open": ""} if has_withdrawn or answer.final.attention else {}
+    return element("details", element("summary", pluralize(len(attempts), "attempt")), form, id="attempts", **is_open)
 
 
 # Submission and replay

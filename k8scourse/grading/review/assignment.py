@@ -22,7 +22,7 @@ from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.output_folder import RUN_ATTENTION
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
-from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 
@@ -68,6 +68,14 @@ class Answer(NamedTuple):
     @property
     def place(self) -> Place:
         return Place(self.person.id, self.item.id)
+
+
+class Attempt(NamedTuple):
+    """One graded version of an answer."""
+
+    number: int
+    grade: Grade
+    is_withdrawn: bool
 
 
 class AssignmentReview:
@@ -176,6 +184,18 @@ class AssignmentReview:
         override = override if override.fingerprint == grade.fingerprint else GradeOverride()
         return Answer(self.people[place.learner], self.items[place.task], record, grade, final, override)
 
+    def attempts(self, place: Place) -> list[Attempt]:
+        """Return the attempts that the gradebook has for an answer."""
+        withdrawn = self._overrides.get(place, GradeOverride()).withdrawn
+        with closing(self._open_gradebook()) as gradebook:
+            attempts = gradebook.attempts(*place)
+        return [Attempt(number, grade, is_withdrawn(grade, withdrawn)) for number, grade in attempts.items()]
+
+    def unreleased(self) -> list[GradedItem]:
+        """Return the tasks whose grades the LMS files leave out."""
+        held = {mark.exercise for final in self.finals.values() for mark in final.marks if not mark.released}
+        return [item for item in self.settings.items if item.id in held]
+
     def has_override(self, place: Place) -> bool:
         """Return whether points or a comment were entered, for this answer or for an earlier one."""
         override = self._overrides.get(place, GradeOverride())
@@ -222,10 +242,33 @@ class AssignmentReview:
                     extra_credit=entered.extra_credit,
                     fingerprint=entered.fingerprint,
                 )
-            self.has_entries = True
-            self.last_saved = place
-            self._compute(gradebook, [place.learner])
+            self._note_entry(gradebook, place)
+
+    def withdraw(self, place: Place, author: Author, attempt_id: str | None) -> None:
+        """Stop counting an attempt, or count all attempts again if *attempt_id* is None. Raises K8sCourseError."""
+        numbers = {attempt.grade.attempt_id: attempt.number for attempt in self.attempts(place)}
+        with closing(self._open_gradebook()) as gradebook:
+            if attempt_id is None:
+                gradebook.clear_withdrawals(*place, author)
+            elif attempt_id in numbers:
+                gradebook.withdraw(*place, author, numbers[attempt_id])
+            else:
+                raise UnknownAnswerError("the attempts have changed; choose one again")
+            self._note_entry(gradebook, place)
+
+    def _note_entry(self, gradebook: Gradebook, place: Place) -> None:
+        self.has_entries = True
+        self.last_saved = place
+        self._compute(gradebook, [place.learner])
         self._signature = self._file_signature()
+
+    def release(self, tasks: Sequence[str], author: Author) -> None:
+        """Release the grades of *tasks*, and write the grade files with them. Raises K8sCourseError."""
+        if not tasks or not self.items.keys() >= set(tasks):
+            raise UnknownAnswerError(f"select the tasks of {self.name} that you want to release")
+        with closing(self._open_gradebook()) as gradebook:
+            gradebook.release(tasks, author)
+        self.write_grade_files()
 
     def write_grade_files(self) -> None:
         """Grade new submissions, and write the tables, the reports and the LMS files. Raises K8sCourseError."""

@@ -45,7 +45,8 @@ def overview_page(site: Site, review: AssignmentReview, *, saved: bool = False) 
     bar = element(
         "div", element("h1", review.name), element("span", counts, class_="facts"), search, start, class_="bar"
     )
-    side = element("aside", _files(site, review), _attention(site, review), aria_label="Files and ATTENTION")
+    sections = _files(site, review), _release(site, review), _attention(site, review)
+    side = element("aside", *sections, aria_label="Files and ATTENTION")
     panes = element("div", element("div", _table(site, review), class_="grid"), side, class_="overview")
     return site.page(review.name, bar, saved_notice(site, review) if saved else None, panes, keys=_KEYS)
 
@@ -126,6 +127,19 @@ def _files(site: Site, review: AssignmentReview) -> Html:
         output = element("pre", review.messages, tabindex="0", class_="terminal")
         content.append(element("details", element("summary", "Messages of the latest run"), output))
     return element("section", element("h2", "Grade files"), content)
+
+
+def _release(site: Site, review: AssignmentReview) -> Html | None:
+    boxes = [
+        element("p", element("label", element("input", type="checkbox", name="task", value=item.id), " ", item.title))
+        for item in review.unreleased()
+    ]
+    if not boxes:
+        return None
+    text = element("p", "The LMS files leave out these tasks. A release cannot be undone.", class_="facts")
+    controls = element("button", "Release the selected tasks"), element("progress", hidden="", aria_label="Grading")
+    form = element("form", boxes, *controls, method="post", action=site.url("release"))
+    return element("section", element("h2", "Release"), text, form)
 
 
 def _attention(site: Site, review: AssignmentReview) -> Html:

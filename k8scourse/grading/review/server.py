@@ -81,6 +81,7 @@ class ReviewServer:
         self._worker = Worker()
         self._replay = lru_cache(maxsize=8)(self._run_replay)
         pages = {"": _Overview, "answer": _Answer, "replay": _Replay, "report": _Report, "file": _File, "grade": _Grade}
+        pages["release"] = _Release
         routes: list[Any] = [(r"/open/([^/]+)", _Launch), (r"/([^/]+)/review\.(css|js)", _Asset)]
         routes += [(rf"/([^/]+)/([^/]+)/{name}", handler) for name, handler in pages.items()]
         # The access log would contain the token.
@@ -213,21 +214,25 @@ class _Answer(_Page):
             self.set_status(400)
             await self.show(partial(self.render_answer, rejected=(fields, error)))
         else:
-            self.redirect(await self.server.with_state(partial(self.destination, "clear" in fields)), status=303)
+            stays = not fields.keys().isdisjoint(("clear", "withdraw"))
+            self.redirect(await self.server.with_state(partial(self.destination, stays)), status=303)
 
     def save(self, fields: dict[str, str]) -> str:
         """Save a form, and return the reason if it is refused."""
         answer = self.review.answer(self.place)
         author = replace(self.server.author, why=fields.get("reason") or self.server.author.why)
         try:
-            self.review.save(self.place, author, None if "clear" in fields else parse_form(answer, fields))
+            if "withdraw" in fields:
+                self.review.withdraw(self.place, author, fields["withdraw"] or None)
+            else:
+                self.review.save(self.place, author, None if "clear" in fields else parse_form(answer, fields))
         except K8sCourseError as error:
             return str(error)
         return ""
 
-    def destination(self, was_cleared: bool) -> str:
+    def destination(self, stays: bool) -> str:
         in_queue = bool(self.parameter("queue"))
-        following = neighbors(self.review, self.place, in_queue=True)[1] if in_queue and not was_cleared else self.place
+        following = neighbors(self.review, self.place, in_queue=True)[1] if in_queue and not stays else self.place
         return self.site.answer_url(following, in_queue=in_queue, saved=True) if following else self.site.url(saved=1)
 
 
@@ -271,7 +276,15 @@ class _File(_Page):
 
 
 class _Grade(_Page):
+    def change(self) -> None:
+        self.review.write_grade_files()
+
     async def post(self, *_: str) -> None:
-        await self.attempt(self.review.write_grade_files)
+        await self.attempt(self.change)
         if self.get_status() == 200:
             self.redirect(self.site.url(), status=303)
+
+
+class _Release(_Grade):
+    def change(self) -> None:
+        self.review.release(self.get_body_arguments("task"), self.server.author)

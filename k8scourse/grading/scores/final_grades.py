@@ -158,7 +158,7 @@ def _counted_attempt(
 ) -> FinalGrade:
     """Return the grade of the attempt that counts, after its late penalty."""
     current = attempts[-1]
-    counted = [grade for grade in attempts if grade.status != "missing" and not _is_withdrawn(grade, withdrawn)]
+    counted = [grade for grade in attempts if grade.status != "missing" and not is_withdrawn(grade, withdrawn)]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:
         marks = [_apply_late_penalty(grade, deadline) for grade in counted]
@@ -171,14 +171,14 @@ def _counted_attempt(
         if all(own.earned != mark.earned for own in collected):
             reason = "the attempt that counts is no longer in the submissions"
             return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
-    if current.status != "missing" and _is_withdrawn(current, withdrawn):
+    if current.status != "missing" and is_withdrawn(current, withdrawn):
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         return replace(mark, notes=(*mark.notes, "the latest attempt was withdrawn"), attention=attention)
     return mark
 
 
-def _is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:
-    """An attempt that was withdrawn without a submission time stays withdrawn when the time becomes known."""
+def is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:
+    """Return whether an attempt is withdrawn. It stays withdrawn when its submission time becomes known."""
     return grade.attempt_id in withdrawn or grade.fingerprint in withdrawn
 
 

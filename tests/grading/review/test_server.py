@@ -67,6 +67,34 @@ def test_points_can_be_cleared_and_the_files_updated_from_the_page(graded) -> No
             assert graded.column("final-grades.csv", "learner", PLACE_ID)["ada"] == expected
 
 
+def test_an_attempt_can_be_withdrawn_and_counted_again(graded) -> None:
+    with reviewing(graded) as client:
+        url = client.site.answer_url(Place("ada", PLACE_ID))
+        assert client.request(url, {"withdraw": "another attempt"}).status == 400
+        for expected in ("0", "1"):
+            attempt = re.search(r'name="withdraw" value="([^"]*)"', client.request(url).text)[1]
+            assert client.request(url, {"withdraw": attempt}).status == 303
+            client.request(client.site.url("grade"), {})
+            assert graded.column("final-grades.csv", "learner", PLACE_ID)["ada"] == expected
+
+
+def test_releasing_a_task_puts_its_grades_into_the_export(course) -> None:
+    course.settings["release"] = "manual"
+    course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\n")
+    course.submit(download("canvas", {"ada": {"place.yaml": course.manifest("ada", 1).encode()}}))
+    course.grade()
+    with reviewing(course) as client:
+        assert client.request(client.site.url("release"), {}).status == 404
+        assert graded_in_canvas(course) != "1"
+        assert client.request(client.site.url("release"), {"task": PLACE_ID}).status == 303
+        assert graded_in_canvas(course) == "1"
+        assert 'name="task"' not in client.request(client.site.url()).text
+
+
+def graded_in_canvas(course) -> str | None:
+    return course.column("canvas-grades.csv", "ID", "Homework (9)").get("201")
+
+
 def test_invalid_points_and_points_for_a_replaced_answer_are_not_saved(graded) -> None:
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("ada", PLACE_ID))
