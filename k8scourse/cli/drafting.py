@@ -14,7 +14,7 @@ from rich.progress import track
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.authoring import fault_search
 from k8scourse.course.authoring.draft import DraftError, draft_exercise
-from k8scourse.course.authoring.exam_validation import application_errors
+from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
 from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, load_exercise, read_manifest
 from k8scourse.host.atomic import atomic_write
@@ -71,7 +71,7 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
     if not isinstance(exam, PrivateExam):
         print(f"{args.folder} is not an exam with `tasks`; see docs/private-exams.md", file=sys.stderr)
         return 2
-    if errors := list(application_errors(exam)):
+    if errors := list(application_errors(exam)) or list(stated_value_errors(exam)):
         print(*errors, "No faults were generated. Correct the manifests or the requirements.", sep="\n", file=out)
         return 1
     proposed = track(
@@ -89,6 +89,12 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
         counts.update(["your own"] * len(task["faults"]))
         kinds = ", ".join(f"{count} {operator}" for operator, count in counts.items())
         print(f"{name}: {pluralize(counts.total(), 'fault')} ({kinds or 'write your own'})", file=out)
+        if stated := ", ".join(f"$({variable})" for variable in task["stated"]):
+            print(f"  Only the requirement determines {stated}.", file=out)
+        else:
+            print(
+                "  A script can solve this task without reading it. See docs/private-exams.md#stated-values.", file=out
+            )
     for reason, count in dropped.items():
         print(f"Dropped, because it {reason}: {pluralize(count, 'fault')}", file=out)
     print(f"Wrote {path}. Read it, and run `k8scourse exercise check {args.folder}`.", file=out)

@@ -1,13 +1,8 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: $(catalog)-page}
-data: {index.html: Search the library}
----
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: $(catalog)}
 spec:
-  replicas: 2
+  replicas: $(size.replicas)
   selector: {matchLabels: {app: $(catalog)}}
   template:
     metadata: {labels: {app: $(catalog)}}
@@ -17,7 +12,7 @@ spec:
         image: nginx:1.27
         readinessProbe: {httpGet: {path: /, port: 80}}
         volumeMounts: [{name: page, mountPath: /usr/share/nginx/html}]
-      volumes: [{name: page, configMap: {name: $(catalog)-page}}]
+      volumes: [{name: page, configMap: {name: $(page.name)}}]
 ---
 apiVersion: v1
 kind: Service

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Secret
 metadata: {name: $(loans)-database}
-stringData: {password: overdue-17}
+stringData: {reader: overdue-17, writer: bookmark-4, owner: index-card-9}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -19,7 +19,7 @@ spec:
       containers:
       - name: api
         image: registry.example/loans:2
-        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: $(loans)-database, key: password}}}]
+        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: $(loans)-database, key: $(account.key)}}}]
         volumeMounts: [{name: data, mountPath: /data}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: $(loans)-data}}]
 ---
@@ -36,5 +36,5 @@ metadata: {name: $(loans)}
 spec:
   podSelector: {matchLabels: {app: $(loans)}}
   ingress:
-  - from: [{podSelector: {matchLabels: {app: kiosk}}}]
+  - from: [{podSelector: {matchLabels: {app: $(client.app)}}}]
     ports: [{protocol: TCP, port: $(port)}]

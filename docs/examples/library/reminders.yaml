@@ -5,7 +5,7 @@ metadata: {name: reminders}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: read-settings}
-rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list]}]
+rules: [{apiGroups: [""], resources: [$(reads.resource)], verbs: [get, list]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -22,6 +22,6 @@ spec:
     metadata: {labels: {app: reminders}}
     spec:
       serviceAccountName: reminders
-      nodeSelector: {pool: batch}
-      tolerations: [{key: workload, value: batch, effect: NoSchedule}]
+      nodeSelector: {pool: $(pool.name)}
+      tolerations: [{key: workload, value: $(pool.name), effect: NoSchedule}]
       containers: [{name: main, image: "registry.example/reminders:1"}]

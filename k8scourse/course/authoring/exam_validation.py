@@ -9,7 +9,7 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import CheckResult, ExerciseResult
 from k8scourse.course.checking.starting_state import BrokenExerciseError, prepare
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, broken_object, find_object, with_faults
+from k8scourse.course.exam.private import FAULTS_FILE, NO_FAULT, PrivateExam, broken_object, find_object, with_faults
 from k8scourse.course.exercises.variants import Variant, substitute_variables
 
 _SEED = "proof-0"
@@ -27,7 +27,7 @@ def exam_errors(exam: Exam, variant: Variant) -> Iterator[str]:
         return
     cluster = prepare(exam, variant).cluster
     for before, after in zip(untouched.checks, solved.checks, strict=True):
-        if (fault := faults.get(before.id)) is None:
+        if (fault := faults.get(before.id)) is None or fault.id == NO_FAULT:
             yield f"{before.id} has no faults; run `k8scourse exercise faults {exam.folder}`, or write your own"
             continue
         name, diagnosis = f"{fault.topic}/{fault.id}", fault.diagnosis
@@ -64,6 +64,30 @@ def private_exam_errors(exam: PrivateExam) -> Iterator[str]:
             if error := fault_error(exam, name, fault):
                 remedy = f"delete it from {FAULTS_FILE}" if "operator" in fault else "change the fault or the task"
                 yield f"{name}/{fault['id']} {error}; {remedy}"
+    yield from () if errors else stated_value_errors(exam)
+
+
+def stated_value_errors(exam: PrivateExam) -> Iterator[str]:
+    """Yield why a wrong value of a variable that a requirement states does not make a fair task."""
+    for name, task in exam.settings["tasks"].items():
+        yield from filter(None, (_stated_value_error(exam, name, variable) for variable in task["stated"]))
+
+
+def _stated_value_error(exam: PrivateExam, task: str, variable: str) -> str:
+    misconfigured = with_faults(exam, {}, stated=[variable])
+    variant = misconfigured.variant(_SEED)
+    subject = f"{task}: a wrong value of $({variable})"
+    try:
+        failed = [check.id for check in _untouched(misconfigured, variant).checks if check.verdict != "passed"]
+    except BrokenExerciseError as error:
+        return f"{subject} is rejected by the API server: {error}"
+    if task not in failed:
+        return f"{subject} is not noticed; test it in `expect`"
+    if failed != [task]:
+        return f"{subject} also breaks another task; use the variable only for what belongs to this task"
+    if not _solved(misconfigured, variant).complete:
+        return f"{subject} is not corrected by replacing the objects; use the variable in another field"
+    return ""
 
 
 def fault_error(exam: PrivateExam, task: str, fault: Mapping[str, Any]) -> str:

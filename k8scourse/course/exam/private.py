@@ -7,12 +7,13 @@ at the top and in each task, and each task's generated `faults` after its own.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from k8scourse.course.exam.generator import Exam, Fault, fault_variable, new_exam
 from k8scourse.course.exam.requirements import guards, readiness
+from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
 from k8scourse.course.exercises.restrictions import ASPECTS
 from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
@@ -28,9 +29,10 @@ NO_FAULT = "none"
 """The fault of a task that has none, as while the faults of another task are verified."""
 
 _INSTRUCTIONS = (
-    "Each task has one fault. Correct the fault itself, and keep everything else: do not remove a probe, a limit or a "
-    "policy, and do not grant more than the task needs. A task earns its points if its requirement is met and its Pods "
-    "are ready. You can work on the tasks in any order."
+    "A task can have several faults, and a setting that causes no error can still contradict the requirement. Correct "
+    "the faults themselves, and keep everything else: do not remove a probe, a limit or a policy, and do not grant "
+    "more than the task needs. A task earns its points if its requirement is met and its Pods are ready. You can work "
+    "on the tasks in any order."
 )
 _ACCESS_KINDS = ("RoleBinding", "NetworkPolicy")
 
@@ -46,10 +48,17 @@ class PrivateExam(Exam):
     def faults(self, variant: Variant) -> list[Fault]:
         faults: list[Fault] = []
         for name, task in self._tasks(variant).items():
-            if (fault := _chosen_fault(name, task, variant)) is not None:
-                healthy = json.dumps(find_object(task["objects"], fault["object"]))
-                fix = fault.get("fix") or f"kubectl replace --force -f - <<'EOF'\n{healthy}\nEOF"
-                faults.append(Fault(name, fault["id"], "", {}, fix.strip()))
+            fault = _chosen_fault(name, task, variant) or {"id": NO_FAULT}
+            misconfigured = self._misconfigured_task(name, variant)["objects"]
+            replaced = [
+                json.dumps(obj)
+                for obj in task["objects"]
+                if obj not in misconfigured or (object_name(obj) == fault.get("object") and "fix" not in fault)
+            ]
+            script = [fault["fix"].strip()] if "fix" in fault else []
+            script += ["kubectl replace --force -f - <<'EOF'", *replaced, "EOF"] if replaced else []
+            if script:
+                faults.append(Fault(name, fault["id"], "", {}, "\n".join(script)))
         return faults
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
@@ -59,7 +68,8 @@ class PrivateExam(Exam):
         given, checks = list(shared), []
         for check, (name, task) in zip(raw["checks"], tasks.items(), strict=True):
             fault = _chosen_fault(name, task, variant)
-            given += _with_fault(task["objects"], fault)
+            misconfigured = self._misconfigured_task(name, variant)
+            given += _with_fault(misconfigured["objects"], _chosen_fault(name, misconfigured, variant))
             others = [obj for other in tasks.values() if other is not task for obj in other["objects"]]
             added = guards(task, fault, shared, others) if self.settings.get("has_guards", True) else ()
             checks.append({**check, "expect": [*task.get("expect", ()), *readiness(task["objects"]), *added]})
@@ -69,6 +79,11 @@ class PrivateExam(Exam):
 
     def _tasks(self, variant: Variant) -> dict[str, Data]:
         return substitute_variables(self.settings["tasks"], variant.values)
+
+    def _misconfigured_task(self, name: str, variant: Variant) -> Data:
+        task = self.settings["tasks"][name]
+        values = wrong_values(self.settings.get("variables", {}), task["stated"], name, variant)
+        return substitute_variables(task, values)
 
 
 def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> PrivateExam:
@@ -82,7 +97,11 @@ def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> Pri
     Returns:
         The exam.
     """
-    tasks = settings["tasks"]
+    tasks = {slug: {"stated": stated_variables(settings, slug), **task} for slug, task in settings["tasks"].items()}
+    rules = settings.get("variables", {})
+    offsets = {
+        offset_variable(slug): offset_rule(rules, task["stated"]) for slug, task in tasks.items() if task["stated"]
+    }
     objects = [obj for task in tasks.values() for obj in task["objects"]]
     choices = {
         fault_variable(slug): [fault["id"] for fault in task["faults"]] or [NO_FAULT] for slug, task in tasks.items()
@@ -113,16 +132,21 @@ def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> Pri
         "title": settings["title"],
         "minutes": settings["minutes"],
         "introduction": f"{settings['introduction'].strip()}\n\n{_INSTRUCTIONS}",
-        "variables": {**settings.get("variables", {}), **choices},
-        "topics": settings,
+        "variables": {**rules, **choices, **offsets},
+        "topics": {**settings, "tasks": tasks},
         "scenario": scenario,
     }
     return new_exam(PrivateExam, name, folder, content, answer, checks)
 
 
-def with_faults(exam: PrivateExam, faults: Mapping[str, Sequence[Data]], *, has_guards: bool = True) -> PrivateExam:
-    """Return an exam on the same application that has only *faults*, by task. The other tasks are healthy."""
-    tasks = {name: {**task, "faults": faults.get(name, [])} for name, task in exam.settings["tasks"].items()}
+def with_faults(
+    exam: PrivateExam, faults: Mapping[str, Sequence[Data]], *, stated: Container[str] = (), has_guards: bool = True
+) -> PrivateExam:
+    """Return an exam on the same application that has only *faults*, by task, and wrong values only for *stated*."""
+    tasks = {
+        name: {**task, "faults": faults.get(name, []), "stated": [one for one in task["stated"] if one in stated]}
+        for name, task in exam.settings["tasks"].items()
+    }
     return create_private_exam(exam.id, {**exam.settings, "tasks": tasks, "has_guards": has_guards}, exam.folder)
 
 

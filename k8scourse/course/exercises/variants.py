@@ -87,6 +87,11 @@ def substitute_variables(value: Any, values: Mapping[str, Any]) -> Any:
     return value
 
 
+def referenced_variables(text: str) -> set[str]:
+    """Return the names of the variables that *text* refers to."""
+    return {match[2].partition(".")[0] for match in _REFERENCE.finditer(text) if not match[1]}
+
+
 def escape_variables(text: str) -> str:
     """Return a text that `substitute_variables` turns into *text*."""
     return _REFERENCE.sub(lambda match: f"${match[0]}", text)

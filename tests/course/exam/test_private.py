@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,12 +12,12 @@ import yaml
 
 from k8scourse.cli.main import main
 from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.exam_validation import application_errors, fault_error
+from k8scourse.course.authoring.exam_validation import application_errors, fault_error, stated_value_errors
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.exam.operators import OPERATORS
 from k8scourse.course.exam.private import PrivateExam, with_faults
 from k8scourse.course.exercises.handout import parse_handout, serialize_handout
-from k8scourse.course.exercises.variants import substitute_variables
+from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.loader import file_schema, load_exercise
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
@@ -72,7 +73,7 @@ PROBE = "/spec/template/spec/containers/0/readinessProbe"
         ("catalog/probe-3", patch("deploy/$(catalog)", PROBE, {"exec": {"command": ["true"]}}), False),
         ("catalog/selector-1", "kubectl delete svc $(catalog); kubectl expose deploy $(catalog) --port=80", True),
         ("loans/policy-3", "kubectl delete networkpolicy $(loans)", False),
-        ("loans/policy-3", patch("netpol/$(loans)", "/spec/ingress/0/from/0/podSelector", {}), False),
+        ("loans/policy-2", patch("netpol/$(loans)", "/spec/ingress/0/from/0/podSelector", {}), False),
         ("loans/reference-1", "kubectl set env deploy/$(loans) PASSWORD=overdue-17", False),
         (
             "reminders/toleration-1",
@@ -109,6 +110,48 @@ def test_handouts_differ_only_in_the_broken_field(exam: PrivateExam) -> None:
     assert "secret-" not in texts[0] and "same_application" not in texts[0]
 
 
+def test_a_wrong_stated_value_is_consistent_and_the_handout_has_the_correct_one_only_in_words(
+    exam: PrivateExam,
+) -> None:
+    misconfigured = with_faults(exam, {}, stated=["pool"])
+    states: dict[str, set[str]] = {}
+    for seed in map(str, range(40)):
+        variant = misconfigured.variant(seed)
+        variant = replace(variant, values={**misconfigured.variant("0").values, **pool_values(variant)})
+        handout = json.loads(serialize_handout(misconfigured, variant))
+        pod = handout["scenario"]["given"][-1]["spec"]["template"]["spec"]
+        assert pod["nodeSelector"]["pool"] == pod["tolerations"][0]["value"] != variant.values["pool"]["name"]
+        rest = {key: value for key, value in handout.items() if key not in ("task", "variant")}
+        rest["checks"] = [{**check, "goal": ""} for check in rest["checks"]]
+        states.setdefault(json.dumps(rest), set()).add(variant.values["pool"]["name"])
+    # Each broken state belongs to both of the other pools.
+    assert [len(pools) for pools in states.values()] == [2, 2, 2]
+
+
+def pool_values(variant: Variant) -> dict[str, object]:
+    return {name: variant.values[name] for name in ("pool", "offset_reminders")}
+
+
+def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(exam: PrivateExam) -> None:
+    task, fault = generated(exam, "loans/selector-1")
+    broken = with_faults(exam, {task: [fault]}, stated=["client", "account"])
+    variant = broken.variant("1")
+    repair = substitute_variables(patch("service/$(loans)", "/spec/selector/app", "$(loans)"), variant.values)
+    assert [check.id for check in check_answer(broken, variant, {"": repair}).checks if not check.earned] == [task]
+    assert check_answer(broken, variant, {"": broken.faults(variant)[0].fix}).complete
+
+
+def test_a_stated_value_that_nothing_tests_is_reported(tmp_path: Path) -> None:
+    folder = copy_example(tmp_path / "final")
+    manifest = folder / "catalog.yaml"
+    annotation = "metadata: {annotations: {size: x$(size.replicas)}, labels:"
+    manifest.write_text(manifest.read_text().replace("$(size.replicas)", "2").replace("metadata: {labels:", annotation))
+    exam = load_exercise(folder)
+    assert isinstance(exam, PrivateExam)
+    (error,) = stated_value_errors(with_faults(exam, {}, stated=["size"]))
+    assert error.startswith("catalog: a wrong value of $(size) is not noticed")
+
+
 def copy_example(folder: Path, old: str = "", new: str = "") -> Path:
     shutil.copytree(EXAMPLE, folder, copy_function=shutil.copyfile)
     (folder / "exercise.yaml").write_text((EXAMPLE / "exercise.yaml").read_text().replace(old, new))
@@ -116,7 +159,7 @@ def copy_example(folder: Path, old: str = "", new: str = "") -> Path:
 
 
 def test_a_requirement_that_the_healthy_application_misses_is_reported(tmp_path: Path) -> None:
-    wrong = load_exercise(copy_example(tmp_path / "final", "Search the library", "Hello"))
+    wrong = load_exercise(copy_example(tmp_path / "final", "stdout_contains: $(page.text)", "stdout_contains: Hello"))
     assert isinstance(wrong, PrivateExam)
     assert [error.partition(":")[0] for error in application_errors(wrong)] == ["catalog"]
 
@@ -144,7 +187,13 @@ def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monke
     handout = parse_handout(notebook["cells"][1]["source"][-1].removeprefix("%handout "))
     attempt = Attempt(handout, handout.variant(handout.raw["variant"]), tmp_path / "work")
     assert "not available" in attempt.run("course explain deployment/reminders").stdout
-    attempt.run(patch("deploy/reminders", "/spec/template/spec/nodeSelector/pool", "batch"))
+    variables, requirement = content["variables"], handout.raw["checks"][2]["goal"]
+    pool = next(pool["name"] for pool in variables["pool"] if pool["purpose"] in requirement)
+    resource = next(kind["resource"] for kind in variables["reads"] if kind["meaning"] in requirement)
+    attempt.run(patch("deploy/reminders", "/spec/template/spec/nodeSelector/pool", pool))
+    attempt.run(patch("deploy/reminders", "/spec/template/spec/tolerations/0/value", pool))
+    attempt.run(patch("role/read-settings", "/rules/0/resources", [resource]))
+    assert {check.verdict for check in attempt.check().checks} == {"hidden"}
     notebook["cells"][-1]["source"] = f"%%answer exams/midterm\n{attempt.answers()['']}"
     Path("submissions/midterm/ada").mkdir(parents=True)
     Path("submissions/midterm/ada/midterm.ipynb").write_text(json.dumps(notebook))

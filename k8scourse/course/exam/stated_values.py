@@ -1,0 +1,52 @@
+"""Values that only a task's requirement determines.
+
+A fault operator leaves an inconsistency, which a script can find and remove. Here, a variable has another one of its
+values throughout a task's objects. They agree with each other, and only the requirement says that they are wrong.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from math import prod
+from typing import Any
+
+from k8scourse.course.exercises.variants import Variant, referenced_variables
+
+Data = Mapping[str, Any]
+
+
+def stated_variables(settings: Data, name: str) -> list[str]:
+    """Return the variables that both the requirement and the objects of a task use, and that nothing else reveals."""
+    task = settings["tasks"][name]
+    others = [(other["requirement"], other["objects"]) for slug, other in settings["tasks"].items() if slug != name]
+    addresses = [(obj["metadata"]["name"], obj["metadata"].get("namespace")) for obj in task["objects"]]
+    revealed = _references([others, addresses, settings["objects"], settings.get("cluster")])
+    usable = (_references(task["requirement"]) & _references(task["objects"])) - revealed
+    rules = settings.get("variables", {})
+    return [variable for variable, rule in rules.items() if variable in usable and isinstance(rule, list) and rule[1:]]
+
+
+def offset_variable(task: str) -> str:
+    """Return the name of the variable that selects the wrong values of a task."""
+    return f"offset_{task.replace('-', '_')}"
+
+
+def offset_rule(rules: Data, stated: Sequence[str]) -> Data:
+    """Return the generator of `offset_variable`: any combination of values except the correct one."""
+    return {"integer": [1, prod(len(rules[variable]) for variable in stated) - 1]}
+
+
+def wrong_values(rules: Data, stated: Sequence[str], task: str, variant: Variant) -> dict[str, Any]:
+    """Return the variant's values as the broken objects of a task have them."""
+    values = dict(variant.values)
+    rest = values.get(offset_variable(task), 0)
+    for variable in stated:
+        choices = rules[variable]
+        rest, offset = divmod(rest, len(choices))
+        values[variable] = choices[(choices.index(values[variable]) + offset) % len(choices)]
+    return values
+
+
+def _references(value: Any) -> set[str]:
+    return referenced_variables(json.dumps(value))
