@@ -12,7 +12,7 @@ NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
 BENCHMARKS := lessons attempts release nbgrader simulator shell figures deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site
 
-.PHONY: help lab dev test run-tests test-long check lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test run-tests browser-tests test-long check lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -39,14 +39,17 @@ lab:
 dev:
 	@$(START) --install test
 
+# Browser tests often wait, so the other checks run beside them, with a lower priority.
 test:
-	@$(MAKE) --no-print-directory --keep-going -j2 lint types run-tests
+	@$(MAKE) --no-print-directory --keep-going -j4 lint types run-tests $(if $(PYTEST),,browser-tests)
 
 run-tests: dev
-	@$(BIN)/python -m pytest $(or $(PYTEST),-n auto --dist worksteal -m "not long" --ignore=tests/browser)
-	@$(if $(NOTEBOOKS),rm -rf build/solutions && $(BIN)/python tools/exercise_notebooks.py build/solutions --solutions)
-	@$(if $(NOTEBOOKS),$(BIN)/python -m pytest $(NBVAL) -p tests.notebooks.forked_kernels $(NOTEBOOKS) build/solutions)
-	@$(if $(PYTEST),,$(BIN)/python -m pytest -n 2 --dist loadgroup -m "not long" tests/browser)
+	@nice -n 5 $(BIN)/python -m pytest $(or $(PYTEST),-n auto --dist worksteal -m "not long" --ignore=tests/browser)
+	@rm -rf build/solutions && $(BIN)/python tools/exercise_notebooks.py build/solutions --solutions
+	@nice -n 5 $(BIN)/python -m pytest $(NBVAL) -p tests.notebooks.forked_kernels $(NOTEBOOKS) build/solutions
+
+browser-tests: dev
+	@$(BIN)/python -m pytest -m "not long" tests/browser
 
 # The lessons run again here, in kernels that import the course themselves.
 test-long: dev
@@ -63,7 +66,7 @@ lint: dev
 	@$(BIN)/python tools/lint_js.py
 
 types: dev
-	@$(BIN)/pyright --pythonpath $(BIN)/python
+	@nice -n 5 $(BIN)/pyright --pythonpath $(BIN)/python
 
 format: dev
 	@$(BIN)/ruff check --quiet --fix .

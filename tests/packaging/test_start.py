@@ -22,6 +22,7 @@ def test_a_foreign_folder_is_rejected_unchanged(tmp_path, capsys, action, existi
     assert (sorted(tmp_path.rglob("*")), file.read_text()) == (before, "mine")
 
 
+@pytest.mark.long
 def test_removal_keeps_files_that_the_user_added(tmp_path):
     venv = tmp_path / "env"
     start.create(venv)

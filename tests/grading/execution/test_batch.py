@@ -300,6 +300,7 @@ def test_nothing_half_written_stays(graded) -> None:
     }
 
 
+@pytest.mark.long
 def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
     entries = entries_of(find_submissions(graded.submissions), None)
     journal = Journal(tmp_path / "journal", resume=False)
@@ -311,6 +312,7 @@ def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
     assert found == {name: record for name, record in graded.records.items() if name != "broken-huge"}
 
 
+@pytest.mark.long
 def test_the_hash_seed_of_python_changes_no_byte(graded, tmp_path) -> None:
     code = (
         "import pathlib, sys; from k8scourse.cli import course; from tests.grading.workshop import parse\n"
