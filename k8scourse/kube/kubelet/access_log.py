@@ -13,7 +13,7 @@ from urllib.parse import parse_qsl, urlsplit
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.kubelet.addresses import host_ip
 from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
-from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, all_containers
+from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, Target, all_containers
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.machinery.version import GIT_VERSION
@@ -29,8 +29,6 @@ _ERROR_PAGE_SIZE = 153
 _MAX_STORED = 1000
 _MAX_PROBES = 10_000
 _PROBE_AGENT = f"kube-probe/{GIT_VERSION[1:].rpartition('.')[0]}"
-
-Target = tuple[Object, Object, PodRuntime, ContainerRuntime]
 
 
 class AccessLogs:

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from zlib import crc32
 
 from k8scourse.kube.client.informers import Key
+from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, SourceKey, all_containers
@@ -46,8 +47,8 @@ class SourceChanges:
             if state is not None and state.state == RUNNING and _needs_restart_to_update(container, source, volumes):
                 self._pin_for_container(state, source, old)
         # After several changes between syncs, the volumes still show the version before the first.
-        if volumes and source not in runtime.pinned and any(state.serial for state in runtime.containers.values()):
-            runtime.pinned[source] = old
+        if volumes and any(state.serial for state in runtime.containers.values()):
+            runtime.pinned.setdefault(source, old)
             self.sync_later(key, runtime, source)
 
     def sync_later(self, key: Key, runtime: PodRuntime, source: SourceKey) -> None:
@@ -72,9 +73,26 @@ class SourceChanges:
         resource, name = source
         # The kubelet keeps the existing files if it cannot fetch the source.
         if self._tools.informers.get(resource, name, pod["metadata"]["namespace"]) is not None:
+            previous = runtime.copy()
             runtime.pinned.pop(source, None)
-            # An exec probe may read one of these files.
-            self._probing.wake(pod, runtime)
+            self._update_files(pod, previous, pod, runtime)
+
+    def metadata_changed(self, old: Object, new: Object, runtime: PodRuntime) -> None:
+        """Update the downward API files of a pod if its labels or annotations have changed."""
+        if any(old["metadata"].get(field) != new["metadata"].get(field) for field in ("labels", "annotations")):
+            self._update_files(old, runtime, new, runtime)
+
+    def _update_files(self, old_pod: Object, old_runtime: PodRuntime, pod: Object, runtime: PodRuntime) -> None:
+        processes = self._tools.processes
+        for container in all_containers(pod):
+            state = runtime.containers.get(container["name"])
+            if state is not None and state.serial and process_of(container, processes.image(container)):
+                before = processes.projected_files(old_pod, container, old_runtime, state)
+                after = processes.projected_files(pod, container, runtime, state)
+                if before != after:
+                    processes.updates.projected((pod, container, runtime, state), before, after)
+        # An exec probe may read one of these files.
+        self._probing.wake(pod, runtime)
 
 
 def _needs_restart_to_update(container: Object, source: SourceKey, volumes: list[str]) -> bool:

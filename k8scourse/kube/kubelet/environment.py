@@ -91,7 +91,7 @@ def variables_of(
                 prefix = source.get("prefix", "")
                 own.update({f"{prefix}{key}": value for key, value in decoded_data(resource, found).items()})
     # Service links are set when the container starts, so they omit Services created later.
-    links = service_links(pod, informers, state.started_at if state.serial else None)
+    links = service_links(pod, informers, state.links_until if state.serial else None)
     for variable in container.get("env") or ():
         # Variables may refer to those before them, not to those after.
         value: str | None = variable.get("value") or ""

@@ -202,6 +202,8 @@ class Kubelet(Component):
         pod = new or old
         if pod is None or not pod["spec"].get("nodeName"):
             return
+        if old is not None and new is not None and (runtime := self._pods.get(key_of(new))) is not None:
+            self.changes.metadata_changed(old, new, runtime)
         for key in self._unadmitted if new is None or is_terminal(new) else ():
             self.enqueue(key)
         # Ignore status updates, which are mostly the kubelet's own and would cause a loop. Readiness gates are the
@@ -496,7 +498,10 @@ class Kubelet(Component):
 
     def _source_changed(self, resource: str, old: Object | None, new: Object | None) -> None:
         # Metadata changes are not visible to containers.
-        if old is not None and (
+        if old is None and new is not None:
+            # For a pod that has started without it, a new source was empty until now.
+            self.changes.changed((resource, new["metadata"]["name"]), {"metadata": new["metadata"]}, self._pods)
+        elif old is not None and (
             new is None or (old.get("data"), old.get("binaryData")) != (new.get("data"), new.get("binaryData"))
         ):
             self.changes.changed((resource, old["metadata"]["name"]), old, self._pods)
@@ -572,6 +577,13 @@ class Kubelet(Component):
     def execute(self, pod: Object, container: str, command: Sequence[str]) -> Object:
         """Run *command* in a container and return stdout, stderr and exitCode. Raises ApiError."""
         return self.queries.execute(pod, container, command)
+
+    def files_changed(self, key: Key, uid: str, container: str, serial: int) -> None:
+        """Recompute a script after others have changed its files."""
+        found = self._find_running_container(key, uid, container, serial)
+        if found is not None:
+            self.starter.handle_file_change(*found)
+            self.probing.wake(found[0], found[2])
 
     def exec_changed(self, key: Key, uid: str, container: str, serial: int) -> None:
         """Repeat the probes and apply the limits after an exec command has changed files or used resources."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
@@ -27,6 +27,7 @@ from k8scourse.kube.kubelet import node_files
 from k8scourse.kube.kubelet.access_log import AccessLogs
 from k8scourse.kube.kubelet.environment import expand_command, host_name, variables_of
 from k8scourse.kube.kubelet.etcd_access import static_pod_error
+from k8scourse.kube.kubelet.file_updates import FileUpdates
 from k8scourse.kube.kubelet.mounted_programs import (
     check_mounted_executable,
     comes_from_volume,
@@ -43,6 +44,7 @@ from k8scourse.kube.kubelet.runtime import (
     ContainerRuntime,
     ObservedResponse,
     PodRuntime,
+    Target,
     all_containers,
 )
 from k8scourse.kube.kubelet.users import identity_of, owner_of_process, security_context
@@ -77,6 +79,7 @@ from k8scourse.kube.shell.process import Demand, file_sizes
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.signals import exit_after_sigterm
 from k8scourse.kube.shell.tree import EMPTY, Directory, File, find
+from k8scourse.kube.shell.updates import Appended, FileUpdate, update_between
 from k8scourse.kube.storage.disks import Disks, Files
 
 _FIRST_MINUTE = 60_000_000_000
@@ -99,7 +102,7 @@ class Processes:
         self._images = context.images
         self._engine = context.engine
         self._disks = context.disks
-        self._disks.flush = self._flush_disks
+        self._disks.flush = self.flush_disks
         self.pods: Mapping[ObjectKey, PodRuntime] = {}
         """The runtime state of all pods on nodes."""
         self.users: dict[str, dict[ObjectKey, None]] = {}
@@ -107,6 +110,7 @@ class Processes:
         self._context = context
         self.servers = ContainerServers(self._images, self._served_files)
         self.access_logs = AccessLogs(self, context)
+        self.updates = FileUpdates(self, context)
         self._serves = False
         """A reentrancy guard for serving a page: flushing other containers' writes can trigger more requests."""
 
@@ -145,12 +149,13 @@ class Processes:
                 files.overlay({f"{path}/": StoredFile.of(root)})
         files.overlay({**managed_files(pod, runtime), **self._target_files(pod, container)})
         files.overlay(mounted_node_files(pod, container, runtime.node))
-        from_api = mounted_files(pod, container, runtime, state, self._informers, self._engine)
-        files.overlay(with_data_links(container, from_api, runtime.started_at))
+        files.overlay(self.projected_files(pod, container, runtime, state))
+        files.replace(state.replaced_files or {})
         # Use the disk contents from the start, because the process replays its own changes.
         if state.found:
             files.overlay(container_files(self._mounts(pod, container, runtime), state.found))
         musl = files.find(MUSL_LOADER) is not None or any(word in container["image"] for word in ("alpine", "musl"))
+        is_script = self.updates.is_script(container)
         return Machine(
             self._process_variables(pod, container, runtime, state),
             files,
@@ -177,7 +182,15 @@ class Processes:
             processes=partial(visible_processes, pod, container, runtime, self._images),
             disks=partial(mounted_disks, pod, container, runtime, self._informers),
             sigterm_at=state.sigterm[1] - start if state.sigterm and state.sigterm[0] == start else FOREVER,
+            updates=partial(self.updates.of, (pod, container, runtime, state)) if is_script else tuple,
         )
+
+    def projected_files(
+        self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime
+    ) -> dict[str, str]:
+        """Return the current files of a container's ConfigMap, Secret, downward API and projected volumes."""
+        files = mounted_files(pod, container, runtime, state, self._informers, self._engine)
+        return with_data_links(container, files, runtime.started_at)
 
     def _knows_modes(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> bool:
         """Return whether *path* is in a volume with known modes, which no unknown program may have changed."""
@@ -228,8 +241,10 @@ class Processes:
 
     def append(self, pod: Object, container: Object, runtime: PodRuntime, path: str, text: str) -> None:
         """Append to a file in one of a container's volumes."""
-        old = self.files(pod, container, runtime, runtime.containers[container["name"]]).get(path, "")
+        target = (pod, container, runtime, runtime.containers[container["name"]])
+        old = self.files(*target).get(path, "")
         write(self._disks, self._mounts(pod, container, runtime), {path: old + text})
+        self.updates.written(target, FileUpdate(self._engine.now, {path: Appended(text)}))
 
     def requests(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, until: int
@@ -297,7 +312,7 @@ class Processes:
             mounts = self._mounts(pod, container, runtime)
             if not self._serves:
                 self._serves = True
-                self._flush_disks({mount.disk for mount in mounts})
+                self.flush_disks({mount.disk for mount in mounts})
                 self._serves = False
             mounts = (writable_layer(pod, container, state), *mounts)
             files |= container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts})
@@ -553,6 +568,7 @@ class Processes:
             network=network or self._network_now(pod, runtime, state),
             ends=False,
             sigterm_at=FOREVER,
+            updates=tuple,
             demands=[*state.demands],
         )
 
@@ -563,7 +579,7 @@ class Processes:
 
     def begin(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Record the contents of a container's volumes when it starts."""
-        state.found = None
+        state.found, state.updates, state.replaced_files = None, (), None
         neighbors = [(pod, runtime)]
         if pod["spec"].get("hostNetwork") and self.image(container).server is not None:
             others = self._with_runtime(key for key, one in self.pods.items() if one.node == runtime.node)
@@ -578,8 +594,11 @@ class Processes:
         mounts = self._mounts(pod, container, runtime)
         if mounts:
             # Flush the pending writes of other containers first.
-            self._flush_disks({mount.disk for mount in mounts})
+            self.flush_disks({mount.disk for mount in mounts})
             record_initial_files(state, mounts, self._disks)
+            if self.updates.is_script(container):
+                earlier = self.updates.neighbors((pod, container, runtime, state))
+                state.start_order = 1 + max((other.start_order for *_, other in earlier), default=0)
             for mount in mounts:
                 self.users.setdefault(mount.disk, {})[key_of(pod)] = None
             self._open_data_directory(pod, container, runtime, state)
@@ -652,13 +671,9 @@ class Processes:
                     return other["metadata"]["name"]
         return ""
 
-    def flush_writes(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
-        """Persist the container's writes so far to its disks."""
-        mounts = self._mounts(pod, container, runtime) if state.found else ()
-        if mounts:
-            before = self.machine(pod, container, runtime, state, state.started_at).files
-            after = self.history(pod, container, runtime, state, state.started_at, self._engine.now).files
-            flush_changes(state, mounts, self._disks, after.changes_since(before))
+    def users_of(self, disks: Iterable[str]) -> Iterator[tuple[Object, PodRuntime]]:
+        """Yield the pods that have mounted any of these disks, each once."""
+        return self._with_runtime(dict.fromkeys(key for disk in sorted(disks) for key in self.users.get(disk, ())))
 
     @property
     def disks(self) -> Disks:
@@ -667,28 +682,37 @@ class Processes:
 
     def stored_files(self) -> Mapping[str, Files]:
         """Return the files of every disk, including what running containers have written so far."""
-        self._flush_disks(set(self.users))
+        self.flush_disks(set(self.users))
         return self._disks.contents()
 
-    def _flush_disks(self, disks: set[str]) -> None:
-        """Flush the writes of all running containers that share any of these disks."""
-        # Deduplicate the pods, preserving their order.
-        keys = dict.fromkeys(key for disk in sorted(disks) for key in self.users.get(disk, ()))
-        for pod, runtime in self._with_runtime(keys):
+    def flush_disks(self, disks: Collection[str], *also: Target) -> None:
+        """Persist the writes so far of the running containers that share any of these disks, and of *also*."""
+        writers = {id(target[3]): target for target in also if target[3].found}
+        for pod, runtime in self.users_of(disks):
             for container in all_containers(pod):
                 state = runtime.containers.get(container["name"])
                 # Terminated containers have already flushed their writes.
-                if state is not None and state.state == RUNNING and not disks.isdisjoint(state.found or ()):
-                    self.flush_writes(pod, container, runtime, state)
+                if state is not None and state.state == RUNNING and any(disk in disks for disk in state.found or ()):
+                    writers[id(state)] = (pod, container, runtime, state)
+        histories = [(self.history(*one, one[3].started_at, self._engine.now), one) for one in writers.values()]
+        # If several have written the same file, the last one has seen the writes of the others.
+        histories.sort(key=lambda entry: entry[1][3].started_at + entry[0].last_write)
+        for process, (pod, container, runtime, state) in histories:
+            flush_changes(state, self._mounts(pod, container, runtime), self._disks, process.own_changes)
 
     def files(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> FileSystem:
         """Return a container's current files, including other containers' writes to its volumes."""
-        found = self.history(pod, container, runtime, state, state.started_at, self._engine.now).files
+        process = self.history(pod, container, runtime, state, state.started_at, self._engine.now)
+        found = process.files
+        if state.replaced_files:
+            found.replace(dict.fromkeys(state.replaced_files))
+            found.overlay(self.projected_files(pod, container, runtime, state))
         mounts = (writable_layer(pod, container, state), *self._mounts(pod, container, runtime))
         if len(mounts) > 1:
             # The disk is authoritative, because other containers may have changed or deleted files.
-            self._flush_disks({mount.disk for mount in mounts[1:]})
-            for path in [*container_files(mounts[1:], state.found or {}), *(state.written or ())]:
+            self.flush_disks({mount.disk for mount in mounts[1:]})
+            at_start = container_files(mounts[1:], state.found or {})
+            for path in (*at_start, *(state.written or ()), *process.updated_paths):
                 if any(path.rstrip("/").startswith(f"{mount.mount_path}/") for mount in mounts[1:]):
                     found.store(path, None)
         found.overlay(container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts}))
@@ -725,6 +749,9 @@ class Processes:
         state.demands = demands
         mounts = (writable_layer(pod, container, state), *self._mounts(pod, container, runtime))
         write(self._disks, mounts, changes)
+        if changes:
+            update = update_between(self._engine.now, before, after.files)
+            self.updates.written((pod, container, runtime, state), update)
 
 
 def runs_to_completion(pod: Object, container: Object, state: ContainerRuntime) -> bool:

@@ -14,6 +14,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.shell.process import Demand
+from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.storage.disks import Files
 
 SourceKey = tuple[str, str]
@@ -137,6 +138,14 @@ class ContainerRuntime:
     """The contents of the container's volumes at start time, by disk."""
     written: dict[str, str | None] | None = None
     """The file changes that have already been flushed to disk."""
+    start_order: int = 0
+    """Higher than that of every container that was using one of its disks when it started."""
+    updates: tuple[FileUpdate, ...] = ()
+    """The recorded changes that others have made to its files since it started."""
+    replaced_files: Mapping[str, str | None] | None = None
+    """The content at start time of the files that the kubelet has updated since. None means that one was missing."""
+    links_until: int = 0
+    """The time up to which Services have link variables in its environment."""
     responses: tuple[ObservedResponse, ...] = ()
     """The network responses from the current and previous runs."""
     exec_requests: Mapping[str, int] | None = None
@@ -225,6 +234,10 @@ class PodRuntime:
         containers = {name: container.copy() for name, container in self.containers.items()}
         volumes = {name: volume.copy() for name, volume in self.image_volumes.items()}
         return replace(self, containers=containers, image_volumes=volumes, pinned=self.pinned.copy())
+
+
+Target = tuple[Object, Object, PodRuntime, ContainerRuntime]
+"""A pod and one of its containers, with the state of both."""
 
 
 def container_id(uid: str, name: str, serial: int) -> str:

@@ -5,6 +5,7 @@ Source: pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer
 
 from __future__ import annotations
 
+from dataclasses import replace
 from hashlib import sha256
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
@@ -164,6 +165,8 @@ class ContainerStarter:
         # Increment first, because the container ID depends on it.
         state.serial += 1
         state.started_at = now
+        # An instant start would miss a Service from the same manifest, which a real container finds.
+        state.links_until = now - 1 if self._tools.start_delays else now
         state.image = container["image"]
         state.responses = retained_responses(state)
         state.metadata = pod["metadata"]
@@ -202,6 +205,7 @@ class ContainerStarter:
         if ending is not None:
             # Schedule the predicted exit. Otherwise, the container runs until it is stopped.
             self._tools.call(now + ending.after, "container_ends", pod, container, state, ending)
+        self._tools.processes.updates.starts((pod, container, runtime, state))
         if state.responses:
             self._tools.network_clients.add((pod["metadata"]["namespace"], pod["metadata"]["name"]))
 
@@ -233,27 +237,35 @@ class ContainerStarter:
     def handle_new_usage(self, pod: Object, container: Object, state: ContainerRuntime) -> None:
         """Apply the limits again after an exec command has used resources."""
         behavior = ContainerBehavior(self._tools.processes.image(container), state.ending, state.demands)
-        ending = self._apply_limits(pod, container, state, behavior)
-        if ending is not None and ending != state.ending:
-            state.ending = ending
-            self._tools.call(state.started_at + ending.after, "container_ends", pod, container, state, ending)
+        self._update_exit(pod, container, state, behavior)
 
     def handle_network_change(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime
     ) -> None:
         """Recompute a running container's predicted exit if its network responses have changed."""
-        processes, now = self._tools.processes, self._tools.now
-        if not processes.network(pod, runtime, state).refresh_network(now):
-            return
-        ending = self._apply_limits(
-            pod, container, state, processes.behavior(pod, container, runtime, state, state.started_at)
-        )
+        processes = self._tools.processes
+        if processes.network(pod, runtime, state).refresh_network(self._tools.now):
+            self._update_exit(
+                pod, container, state, processes.behavior(pod, container, runtime, state, state.started_at)
+            )
+
+    def handle_file_change(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
+        """Recompute a running container's predicted exit after others have changed its files."""
+        if not state.stopping:
+            behavior = self._tools.processes.behavior(pod, container, runtime, state, state.started_at)
+            # Keep the usage of exec commands.
+            demands = tuple(dict.fromkeys((*state.demands, *behavior.demands)))
+            self._update_exit(pod, container, state, replace(behavior, demands=demands))
+
+    def _update_exit(
+        self, pod: Object, container: Object, state: ContainerRuntime, behavior: ContainerBehavior
+    ) -> None:
+        ending = self._apply_limits(pod, container, state, behavior)
         if ending != state.ending:
             state.ending = ending
             if ending is not None:
-                self._tools.call(
-                    max(now, state.started_at + ending.after), "container_ends", pod, container, state, ending
-                )
+                time = max(self._tools.now, state.started_at + ending.after)
+                self._tools.call(time, "container_ends", pod, container, state, ending)
 
     def _post_start_failed(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         self._tools.event(pod, container, state, "Warning", "FailedPostStartHook", messages.POST_START_FAILED)

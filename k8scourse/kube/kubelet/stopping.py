@@ -178,7 +178,8 @@ class ContainerStopper:
         """Record that the container's process exited with *code*."""
         self._tools.processes.access_logs.client_exits(pod, container, runtime, state)
         # Files that it has written to volumes outlive it.
-        self._tools.processes.flush_writes(pod, container, runtime, state)
+        self._tools.processes.flush_disks(state.found or (), (pod, container, runtime, state))
+        self._tools.processes.updates.exits((pod, container, runtime, state))
         name = container_id(pod["metadata"]["uid"], container["name"], state.serial)
         reason = reason or ("Completed" if code == 0 else "Error")
         message = self._termination_message(pod, container, runtime, state, code)

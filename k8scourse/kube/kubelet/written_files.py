@@ -7,7 +7,7 @@ process exits or before the files are read, so that other pods see them.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_name
@@ -16,9 +16,10 @@ from k8scourse.kube.kubelet.writable import is_read_only
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.filesystem import StoredFile
 from k8scourse.kube.shell.tree import WHITEOUT, Directory, Owner
-from k8scourse.kube.storage.disks import Disks, Files, disk_of
+from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 
+_Content = TypeVar("_Content", bound=str | None)
 Changes = Mapping[str, str | None]
 """Maps paths to their new content, or to None if removed.
 
@@ -80,9 +81,9 @@ def writable_layer(pod: Object, container: Object, state: ContainerRuntime) -> M
     return Mount("", f"{pod_disk_prefix(pod['metadata']['uid'])}{name}", "", read_only=False)
 
 
-def container_files(mounts: Iterable[Mount], files: Mapping[str, Files]) -> dict[str, str]:
+def container_files(mounts: Iterable[Mount], files: Mapping[str, Mapping[str, _Content]]) -> dict[str, _Content | str]:
     """Return {container path: content} for *mounts*. *files* is keyed by disk."""
-    found: dict[str, str] = {}
+    found: dict[str, _Content | str] = {}
     for mount in mounts:
         disk = files.get(mount.disk, {})
         # The kubelet creates a missing subPath with the mode of the volume's top directory.
@@ -97,7 +98,13 @@ def container_files(mounts: Iterable[Mount], files: Mapping[str, Files]) -> dict
 
 
 def write(disks: Disks, mounts: Iterable[Mount], changes: Changes) -> None:
-    """Write a container's file changes to the disk of the deepest matching mount."""
+    """Write a container's file changes to its disks."""
+    for disk, files in disk_changes(mounts, changes).items():
+        disks.write(disk, files)
+
+
+def disk_changes(mounts: Iterable[Mount], changes: Changes) -> dict[str, dict[str, str | None]]:
+    """Group a container's file changes by the disk of the deepest matching mount."""
     # /data/cache and /data may be different volumes.
     by_depth = sorted(mounts, key=lambda mount: len(mount.mount_path), reverse=True)
     by_disk: dict[str, dict[str, str | None]] = {}
@@ -108,8 +115,7 @@ def write(disks: Disks, mounts: Iterable[Mount], changes: Changes) -> None:
             # The writable layer must hide a deleted file, which may come from the image.
             stored = StoredFile.of(WHITEOUT) if text is None and not mount.mount_path else text
             by_disk.setdefault(mount.disk, {})[f"{mount.sub_path}{path[len(mount.mount_path) + 1 :]}"] = stored
-    for disk, files in by_disk.items():
-        disks.write(disk, files)
+    return by_disk
 
 
 def record_initial_files(state: ContainerRuntime, mounts: Iterable[Mount], disks: Disks) -> None:

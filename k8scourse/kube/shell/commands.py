@@ -6,7 +6,7 @@ without output.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -18,6 +18,7 @@ from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.limits import MAX_STEPS, Budget, ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine
 from k8scourse.kube.shell.tree import Directory
+from k8scourse.kube.shell.updates import PendingUpdates
 from k8scourse.kube.shell.words import IncompleteScriptError, UnsupportedScriptError
 
 _STEPS_PER_SECOND, _MAX_REPLAY_STEPS = 50, 1_000_000
@@ -36,6 +37,8 @@ class ProcessStep(NamedTuple):
     code: int | None = None
     endless: bool = False
     """Whether the process enters an infinite loop."""
+    previous: Directory | None = None
+    """The tree that the process itself turned into `root`. It includes the earlier updates by others."""
 
 
 class ProcessExit(NamedTuple):
@@ -63,6 +66,20 @@ class ProcessHistory:
     """The path and printed length of each file that the process follows."""
     next_change: int | None = None
     """The time of the next file change in nanoseconds since start, or None."""
+    edits: list[tuple[Directory, Directory]] = field(default_factory=list)
+    """The trees before and after each series of the process's own changes. Updates by others lie between them."""
+    last_write: int = 0
+    """The time of its latest own change, in nanoseconds since start."""
+    updated_paths: Collection[str] = ()
+    """The paths that others have changed."""
+
+    @property
+    def own_changes(self) -> dict[str, str | None]:
+        """What the process itself has written, in the format of `FileSystem.changes_since`."""
+        changes: dict[str, str | None] = {}
+        for before, after in self.edits:
+            changes |= FileSystem(root=after).changes_since(FileSystem(root=before))
+        return changes
 
 
 def is_bare_shell(argv: Sequence[str]) -> bool:
@@ -94,7 +111,8 @@ def history(argv: Sequence[str], machine: Machine, elapsed: int) -> ProcessHisto
     found = ProcessHistory(files=machine.files.copy())
     endless = False
     reached = 0
-    for step in process_steps(argv, clone):
+    kernel = Kernel()
+    for step in process_steps(argv, clone, kernel):
         reached = step.at
         # In an infinite loop, treat every future step as a potential change.
         endless = endless or step.endless
@@ -109,6 +127,11 @@ def history(argv: Sequence[str], machine: Machine, elapsed: int) -> ProcessHisto
         if step.root:
             found.files.root = step.root
             found.versions.append((step.at, step.root))
+        if step.root and step.previous and step.root is not step.previous:
+            found.last_write = step.at
+            continues = found.edits and found.edits[-1][1] is step.previous
+            found.edits.append((found.edits.pop()[0] if continues else step.previous, step.root))
+    found.updated_paths = kernel.updates.paths
     if reached <= elapsed:
         found.followed = clone.followed
     return found
@@ -153,11 +176,19 @@ def exec_command(argv: Sequence[str], machine: Machine) -> ExecResult | None:
 def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None = None) -> Iterator[ProcessStep]:
     """Lazily yield the steps of a process. If it exits, the last step has the exit code."""
     kernel = kernel or Kernel()
+    updates = kernel.updates = PendingUpdates(machine.updates())
     shell, root, code, last_error = Shell(machine, kernel), machine.files.root, None, ""
+
+    def file_changes() -> Iterator[ProcessStep]:
+        nonlocal root
+        if machine.files.root is not root:
+            previous, root = updates.latest_root or root, machine.files.root
+            updates.latest_root = None
+            yield ProcessStep(kernel.elapsed, root=root, previous=previous)
+
     try:
         for event in kernel.schedule(shell.start(argv)):
-            if machine.files.root is not root:
-                yield ProcessStep(kernel.elapsed, root=(root := machine.files.root))
+            yield from file_changes()
             if isinstance(event, Write):
                 last_error = event.text if event.is_error else last_error
                 yield ProcessStep(kernel.elapsed, printable(event.text), event.is_error)
@@ -184,4 +215,5 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
             machine.assumed.append(str(error))
     except (ScriptLimitError, RecursionError, OSError):
         machine.assumed.append("a script that exceeds the simulator's limits")
-    yield ProcessStep(kernel.elapsed, root=None if machine.files.root is root else machine.files.root, code=code)
+    yield from file_changes()
+    yield ProcessStep(kernel.elapsed, code=code)

@@ -171,6 +171,11 @@ class FileSystem(Mapping[str, str]):
                 node = Directory(old.entries if isinstance(old, Directory) else {}, node.mode, node.owner)
             self.root = put(self.root, parts, None if node is WHITEOUT else node)
 
+    def replace(self, changes: Mapping[str, str | None]) -> None:
+        """Apply *changes* in the format of `changes_since`."""
+        for path, text in changes.items():
+            self.overlay({path: StoredFile.of(WHITEOUT) if text is None else text})
+
     def changes_since(self, before: FileSystem) -> dict[str, str | None]:
         """Return the changed paths in the format of `overlay`, with None for removed ones."""
         return dict(_changes("", before.root, self.root))

@@ -181,6 +181,9 @@ class Shell(ShellState):
     def command(self, item: object) -> Events:
         """Run one node of the syntax tree."""
         self.machine.budget.spend()
+        # At the very start, a container is ahead of those that start after it.
+        if self.kernel.elapsed:
+            self.kernel.updates.apply(self.machine.files, self.machine.now + self.kernel.elapsed)
         pipes = self.machine.pipes
         try:
             if isinstance(item, Simple):
@@ -351,17 +354,18 @@ class Shell(ShellState):
         raise UnsupportedScriptError("an infinite loop")
 
     def _is_isolated(self) -> bool:
-        """Return whether only the network can change the result of a command."""
+        """Return whether only the network or another process's writes can change the result of a command."""
         has_jobs = self.kernel.earliest(Wait(FOREVER)).until < FOREVER
         return not (self.machine.reads_clock or self.machine.input or has_jobs or len(self.parameters) > 1)
 
     def _skip_iterations(self, period: int) -> Events:
-        """Skip loop iterations until a network response changes. If none will, the loop is infinite.
+        """Skip loop iterations until a network response or a file changes. If none will, the loop is infinite.
 
         This avoids simulating hundreds of retries in a script that waits for a database.
         """
         now = self.machine.now + self.kernel.elapsed
-        change = self.machine.network.changes_after(now - period) if self.machine.network is not None else None
+        network = self.machine.network.changes_after(now - period) if self.machine.network is not None else None
+        change = min((time for time in (network, self.kernel.updates.next_time) if time is not None), default=None)
         if change is None or not period:
             yield InfiniteLoop()
             raise UnsupportedScriptError("an infinite loop")

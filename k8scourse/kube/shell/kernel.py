@@ -14,6 +14,7 @@ from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult
 from k8scourse.kube.shell.paths import absolute
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS, PACKAGE_MANAGERS
+from k8scourse.kube.shell.updates import PendingUpdates
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
 COMMAND_NOT_FOUND = 127
@@ -67,6 +68,7 @@ class Kernel:
         self.sigterm_trap: str | None = None
         """The main shell's trap for SIGTERM."""
         self.is_sigterm_delivered = False
+        self.updates = PendingUpdates()
         self._elapsed = 0
 
     @property

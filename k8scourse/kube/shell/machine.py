@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from posixpath import dirname
@@ -13,6 +13,7 @@ from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute
 from k8scourse.kube.shell.process import READ, WRITE, Demand, Identity, MountedDisk
 from k8scourse.kube.shell.tree import File, Node
+from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
 SECOND = 1_000_000_000
@@ -132,6 +133,8 @@ class Machine:
     processes: Callable[[], Sequence[tuple[int, str]]] = tuple
     """Returns the UID and command line of the other visible processes."""
     disks: Callable[[], Sequence[MountedDisk]] = tuple
+    updates: Callable[[], Iterable[FileUpdate]] = tuple
+    """Returns the changes that others make to the files while the process runs, in order of time."""
     demands: list[Demand] = field(default_factory=list)
     """The resources that programs have used. Shared between copies."""
 
