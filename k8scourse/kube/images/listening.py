@@ -142,8 +142,14 @@ def page_of(container: Container, path: str, files: Mapping[str, str], host_name
 class ContainerServers:
     """Looks up the ports and pages that containers serve, given the cluster's *images*."""
 
-    def __init__(self, images: Images, files: Callable[[Any, Any], Mapping[str, str]] | None = None) -> None:
-        """*files* returns the current files of a pod's container."""
+    def __init__(
+        self,
+        images: Images,
+        files: Callable[[Any, Any], Mapping[str, str]] | None = None,
+        is_absent: Callable[[Any, Any, str], bool] = lambda pod, container, path: False,
+    ) -> None:
+        """*files* returns the current files of a pod's container, and *is_absent* whether it has no other at a path."""
+        self._is_absent = is_absent
         self._files = files
         self._images = images
 
@@ -163,21 +169,32 @@ class ContainerServers:
         """Return why a container accepts connections to *port* only from its own pod, or ""."""
         return loopback_cause(container, self._images, port)
 
-    def status(self, container: Container, path: str, pod: Container | None = None) -> int:
+    def status(self, container: Container, path: str, pod: Container | None = None, method: str = "GET") -> int:
         """Return the HTTP status for *path*, based on the image and on the files that the container has in *pod*."""
         image = image_of(container["image"], self._images)
         document, is_known = _document(image.root, path), has_page(container, path, self._images)
         if self._files is None or pod is None or not image.root:
             return 200 if is_known else 404
         has_file_list = document in default_files(container, image) or is_api_backed(pod, container, document)
+        has_file_list = has_file_list or self._is_absent(pod, container, document)
         if is_known and (not has_file_list or _is_reconfigured(container, image)):
             return 200
         files = self._files(pod, container)
+        # nginx serves static files only.
+        if image.has_access_log and method not in ("GET", "HEAD") and (document in files or method != "POST"):
+            return 405
         if document in files or f"{document}/index.html" in files:
             return 200
         if not is_known or path.endswith("index.html"):
             return 404
         return 200 if image.lists_directories else 403
+
+    def is_simulated(self, pod: Container, container: Container, path: str) -> bool:
+        """Return whether a successful response follows from known files, and not from an assumption about them."""
+        image = image_of(container["image"], self._images)
+        if _is_reconfigured(container, image):
+            return False
+        return not image.root or self._files is None or _document(image.root, path) in self._files(pod, container)
 
     def page(self, pod: Container, container: Container, path: str, host_name: str) -> str:
         """Return the response body for *path*."""

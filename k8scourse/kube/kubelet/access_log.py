@@ -46,7 +46,7 @@ class AccessLogs:
             if comes_from_volume(container, [_LOG_FILE]):
                 self._processes.append(pod, container, runtime, _LOG_FILE, lines[-1])
             else:
-                state.access_log = (*state.access_log, *((now, line) for line in lines))[-_MAX_STORED:]
+                state.add_log_lines(now, lines)
 
     def client_exits(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Keep what is needed to compute a process's requests after it has exited."""
@@ -63,7 +63,6 @@ class AccessLogs:
         image = self._processes.image(container)
         if not image.has_access_log or comes_from_volume(container, [_LOG_FILE]):
             return
-        yield from state.access_log
         name = (pod["metadata"]["uid"], container["name"])
         running = [(*target[:3], end) for target in self._running()]
         for client_pod, client, client_runtime, until in (*state.past_clients, *running):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from http import HTTPStatus
 from posixpath import basename, dirname
 
 from k8scourse.kube.apiserver.admission.pod_security_checks import SAFE_SYSCTLS
@@ -72,7 +73,8 @@ def unchecked(
     is_replaced = (
         image.root and comes_from_volume(container, [image.root]) and not is_api_backed(pod, container, image.root)
     )
-    if is_replaced and f"{image.root}/index.html" not in processes.files(pod, container, runtime, state):
+    is_assumed = is_replaced and processes.servers.status(container, "/", pod) == HTTPStatus.OK
+    if is_assumed and f"{image.root}/index.html" not in processes.files(pod, container, runtime, state):
         yield f"{image.root} has no index.html; a real server may respond with 403, which is not simulated"
     if hook := (container.get("lifecycle") or {}).get("postStart"):
         command = (hook.get("exec") or {}).get("command")

@@ -16,15 +16,16 @@ NOT_SIMULATED: Mapping[str, str] = {
     ),
     "usage in loops": "stress, dd and fallocate do not count inside an endless loop; a busy shell loop uses no CPU",
     "large files": (
-        "files from dd and fallocate read as empty; their size counts only until their container restarts; removing "
+        "files from dd and fallocate cannot be read; their size counts only until their container restarts; removing "
         "one from a tmpfs does not free its memory"
     ),
     "file permissions": (
         "chmod and chown affect writing and executing only in an emptyDir, a cloud disk or a new host directory; "
         "umask and the sticky bit have no effect"
     ),
+    "shared files": "a running script sees the writes of at most four other running scripts to its volumes",
     "signals": "`kill` works only for the background jobs of the same shell",
-    "document roots": "nginx serves its default page instead of 403 if a writable volume has no index.html",
+    "document roots": "a probe succeeds instead of getting 403 if a volume with unknown content has no index.html",
     "usage": (
         "only stress, dd, fallocate, request loops and the estimates in the image catalog use resources; other "
         "programs are assumed to be idle; throttling does not slow a process, and pods do not compete for CPU; "

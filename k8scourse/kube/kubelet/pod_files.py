@@ -8,7 +8,7 @@ from __future__ import annotations
 from k8scourse.kube.kubelet.environment import host_name
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.dns import CLUSTER_DNS
+from k8scourse.kube.networking.dns import CLUSTER_DNS, resolver_of
 
 DOMAIN = "cluster.local"
 _HOSTS = """# Kubernetes-managed hosts file.
@@ -22,18 +22,30 @@ fe00::2\tip6-allrouters
 
 
 def managed_files(pod: Object, runtime: PodRuntime) -> dict[str, str]:
-    """Return the managed files by path. hostNetwork pods get none, because they use the node's files."""
-    if pod["spec"].get("hostNetwork"):
-        return {}
-    files = {"/etc/hostname": f"{host_name(pod)}\n", "/etc/hosts": _hosts(pod, runtime)}
-    # Other policies depend on the node's resolver, which is not simulated.
-    if pod["spec"].get("dnsPolicy", "ClusterFirst") == "ClusterFirst" and not pod["spec"].get("dnsConfig"):
-        namespace = pod["metadata"]["namespace"]
-        search = f"{namespace}.svc.{DOMAIN} svc.{DOMAIN} {DOMAIN}"
-        # ndots:5: names with fewer than five dots are tried with all search domains first. That is why a query for
-        # example.com becomes several.
-        files["/etc/resolv.conf"] = f"search {search}\nnameserver {CLUSTER_DNS}\noptions ndots:5\n"
+    """Return the managed files by path. Those that come from the node's own files are not simulated."""
+    spec = pod["spec"]
+    files = (
+        {} if spec.get("hostNetwork") else {"/etc/hostname": f"{host_name(pod)}\n", "/etc/hosts": _hosts(pod, runtime)}
+    )
+    policy = spec.get("dnsPolicy", "ClusterFirst")
+    if policy in ("None", "ClusterFirstWithHostNet") or (policy == "ClusterFirst" and not spec.get("hostNetwork")):
+        files["/etc/resolv.conf"] = _resolver_configuration(pod, uses_cluster_dns=policy != "None")
     return files
+
+
+def _resolver_configuration(pod: Object, *, uses_cluster_dns: bool) -> str:
+    config = pod["spec"].get("dnsConfig") or {}
+    servers = dict.fromkeys([CLUSTER_DNS] * uses_cluster_dns + (config.get("nameservers") or []))
+    # ndots:5: names with fewer than five dots are tried with all search domains first. That is why a query for
+    # example.com becomes several.
+    options = {"ndots": "5"} if uses_cluster_dns else {}
+    options |= {option["name"]: option.get("value") for option in config.get("options") or ()}
+    searches = resolver_of(pod).searches
+    lines = [f"search {' '.join(searches)}"] if searches else []
+    lines += (f"nameserver {server}" for server in servers)
+    if options:
+        lines.append("options " + " ".join(f"{name}:{value}" if value else name for name, value in options.items()))
+    return "".join(f"{line}\n" for line in lines)
 
 
 def _hosts(pod: Object, runtime: PodRuntime) -> str:

@@ -14,6 +14,8 @@ from urllib.parse import unquote
 from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
 from k8scourse.kube.apiserver.simulated_clients import http_reply, read_only
 from k8scourse.kube.client.component import ComponentContext
+from k8scourse.kube.images.behavior import process_of
+from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kubelet.environment import host_name
 from k8scourse.kube.kubelet.etcd_access import call_etcd
@@ -35,6 +37,18 @@ _OUTCOMES = {
     outcomes.NO_DNS: DNS_TIMEOUT,
 }
 _OK = 200
+_NGINX_ERRORS = {
+    403: "Forbidden",
+    404: "Not Found",
+    405: "Not Allowed",
+    502: "Bad Gateway",
+    503: "Service Temporarily Unavailable",
+    504: "Gateway Time-out",
+}
+_ERROR_PAGE = (
+    "<html>\r\n<head><title>{title}</title></head>\r\n<body>\r\n<center><h1>{title}</h1></center>\r\n"
+    "<hr><center>{server}</center>\r\n</body>\r\n</html>\r\n"
+)
 _NGINX_VERSION = re.compile(r"(?:docker\.io/)?(?:library/)?nginx:(\d+\.\d+\.\d+)")
 
 
@@ -140,15 +154,30 @@ def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
     code, page, is_placeholder = found.code, "", False
     if found.server is not None and code == _OK:
         page = servers.page(*found.server, found.path, host_name(found.server[0]))
-        is_placeholder = not page and not servers.is_declared(found.server[1])
+        is_placeholder = not (page and servers.is_simulated(*found.server, found.path))
+        is_placeholder = is_placeholder and not servers.is_declared(found.server[1])
         page = page or f"{found.reason}\n"
+    elif code in _NGINX_ERRORS and (name := _nginx_name(found, servers)):
+        page = _ERROR_PAGE.format(title=f"{code} {_NGINX_ERRORS[code]}", server=name)
     elif outcome == OPEN and code is None and found.server is None:
         code, page, is_placeholder = _OK, f"(the response from {found.name} is not simulated)\n", True
     headers = f"Location: {found.location}\r\n" if found.location else _server_header(found)
     reply = NetworkReply(outcome, found.name, found.addresses, code, page, headers, is_placeholder)
+    if found.server is not None and "--requirepass" in " ".join(process_of(found.server[1], Image())):
+        return reply._replace(needs_password=True)
     if found.server is not None and code is not None and servers.has_access_log(found.server[1]):
         return reply._replace(served_by=(found.server[0]["metadata"]["uid"], found.server[1]["name"], found.path))
     return reply
+
+
+def _nginx_name(found: RequestTrace, servers: ContainerServers) -> str:
+    """Return the name at the end of nginx's error pages, or "" if another program has responded."""
+    if found.server is None:
+        return "nginx" if any(hop.kind == outcomes.INGRESS for hop in found.hops) else ""
+    if not servers.has_access_log(found.server[1]):
+        return ""
+    version = _NGINX_VERSION.match(found.server[1]["image"])
+    return f"nginx/{version[1]}" if version else "nginx"
 
 
 def _server_header(found: RequestTrace) -> str:

@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
-from posixpath import basename, dirname, join
+from posixpath import join
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
@@ -23,7 +23,7 @@ from k8scourse.kube.images.loading import MUSL_LOADER, LoadError, is_application
 from k8scourse.kube.images.server import VERSION_ERROR, VERSION_FILE
 from k8scourse.kube.images.starting import exec_error, missing_program
 from k8scourse.kube.images.traffic import repeated_requests
-from k8scourse.kube.kubelet import node_files
+from k8scourse.kube.kubelet import image_files, node_files
 from k8scourse.kube.kubelet.access_log import AccessLogs
 from k8scourse.kube.kubelet.environment import expand_command, host_name, variables_of
 from k8scourse.kube.kubelet.etcd_access import static_pod_error
@@ -35,7 +35,7 @@ from k8scourse.kube.kubelet.mounted_programs import (
     overlay_mounts,
 )
 from k8scourse.kube.kubelet.namespaces import block_file_system, conflicting_ports, mounted_disks, visible_processes
-from k8scourse.kube.kubelet.node_files import host_mounts, mounted_node_files
+from k8scourse.kube.kubelet.node_files import mounted_node_files
 from k8scourse.kube.kubelet.pod_files import managed_files
 from k8scourse.kube.kubelet.pod_network import PodNetwork
 from k8scourse.kube.kubelet.runtime import (
@@ -78,20 +78,12 @@ from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.process import Demand, file_sizes
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.signals import exit_after_sigterm
-from k8scourse.kube.shell.tree import EMPTY, Directory, File, find
+from k8scourse.kube.shell.tree import EMPTY, File, find
 from k8scourse.kube.shell.updates import Appended, FileUpdate, update_between
 from k8scourse.kube.storage.disks import Disks, Files
 
 _FIRST_MINUTE = 60_000_000_000
-_TOP_DIRECTORIES = ("bin", "dev", "etc", "home", "lib", "proc", "root", "sys", "usr", "var")
-_DISTRIBUTION = Directory({name: Directory() for name in _TOP_DIRECTORIES})
-"""The directories that every image with a shell has."""
 _SYSTEM_FOLDERS = ("/bin/", "/sbin/", "/usr/")
-_SYSTEM_FILES = (
-    r"((/usr(/local)?)?/(s?bin|lib|lib64)|/usr/share|/etc/(\w+-release|debian_version|group|issue|ssl))(/|$)"
-    r"|(/var)?/run/.*\.pid$"
-)
-"""Matches the files of a distribution and the PID files of servers."""
 
 
 class Processes:
@@ -108,7 +100,7 @@ class Processes:
         self.users: dict[str, dict[ObjectKey, None]] = {}
         """The pods that have mounted each disk and may write to it."""
         self._context = context
-        self.servers = ContainerServers(self._images, self._served_files)
+        self.servers = ContainerServers(self._images, self._served_files, self._lacks_document)
         self.access_logs = AccessLogs(self, context)
         self.updates = FileUpdates(self, context)
         self._serves = False
@@ -133,9 +125,8 @@ class Processes:
     ) -> Machine:
         """Build the execution environment of a container that starts at *start* (ns)."""
         image = self.image(container)
-        files, identity = FileSystem(root=image.tree or _DISTRIBUTION), identity_of(pod, container, image)
-        if image.passwd and image.tree is None:
-            files.overlay({"/etc/passwd": image.passwd})
+        files = image_files.initial_files(image, container)
+        identity = identity_of(pod, container, image)
         files.owner = identity.owner
         files.overlay(default_files(container, image))
         overlay_mounts(pod, container, files, self._images)
@@ -176,8 +167,9 @@ class Processes:
             may_hide=image.may_hide,
             has_minimal_sh=bool(image.programs),
             has_old_busybox="busybox:1.28" in container["image"],
-            is_unlisted=partial(_is_unlisted, image, pod, container),
-            is_partly_listed=partial(_is_partly_listed, image, pod, container),
+            is_absent=partial(self._is_absent, pod, container, runtime),
+            is_unlisted=partial(image_files.is_unlisted, image, pod, container),
+            is_partly_listed=partial(image_files.is_partly_listed, image, pod, container),
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
             processes=partial(visible_processes, pod, container, runtime, self._images),
             disks=partial(mounted_disks, pod, container, runtime, self._informers),
@@ -191,6 +183,18 @@ class Processes:
         """Return the current files of a container's ConfigMap, Secret, downward API and projected volumes."""
         files = mounted_files(pod, container, runtime, state, self._informers, self._engine)
         return with_data_links(container, files, runtime.started_at)
+
+    def _is_absent(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> bool:
+        """Return whether a real container certainly lacks *path* if the simulated one does."""
+        if comes_from_volume(container, [path]):
+            return self._knows_modes(pod, container, runtime, path) and not self._unknown_writer(
+                pod, container, runtime, path
+            )
+        return image_files.is_absent(self.image(container), pod, container, path)
+
+    def _lacks_document(self, pod: Object, container: Object, path: str) -> bool:
+        runtime = self.pods.get(key_of(pod))
+        return runtime is not None and self._is_absent(pod, container, runtime, path)
 
     def _knows_modes(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> bool:
         """Return whether *path* is in a volume with known modes, which no unknown program may have changed."""
@@ -266,7 +270,8 @@ class Processes:
         """Return the time and text of each line that a container logged between *start* and *end*."""
         process = self.history(pod, container, runtime, state, start, end)
         lines = [(start + at, line) for at, text in process.lines for line in text.splitlines(keepends=True)]
-        lines += [(at, line) for at, line in self.access_logs.lines(pod, container, runtime, state, end) if at >= start]
+        others = (*state.log_lines, *self.access_logs.lines(pod, container, runtime, state, end))
+        lines += [(at, line) for at, line in others if at >= start]
         for path, length in process.followed:
             text = self.files(pod, container, runtime, state).get(path, "")
             growth = self._growth(pod, container, runtime, path)
@@ -535,6 +540,8 @@ class Processes:
         runtime: PodRuntime,
         state: ContainerRuntime,
         command: Sequence[str],
+        *,
+        may_assume: bool = True,
     ) -> ExecResult | None:
         """Run *command* in the container without persisting writes. Return None if it is not simulated."""
         name = command[0].rpartition("/")[2]
@@ -543,6 +550,7 @@ class Processes:
             return None
         network = self._network_now(pod, runtime, state)
         machine = self.machine_now(pod, container, runtime, state, network)
+        machine.may_assume = may_assume
         found = exec_command(command, machine)
         return found and found._replace(uses_network=network.was_asked, assumed=tuple(machine.assumed))
 
@@ -569,6 +577,7 @@ class Processes:
             ends=False,
             sigterm_at=FOREVER,
             updates=tuple,
+            container_log=[],
             demands=[*state.demands],
         )
 
@@ -719,10 +728,17 @@ class Processes:
         return found
 
     def execute_and_persist(
-        self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, command: Sequence[str]
+        self,
+        pod: Object,
+        container: Object,
+        runtime: PodRuntime,
+        state: ContainerRuntime,
+        command: Sequence[str],
+        *,
+        may_assume: bool = True,
     ) -> ExecResult | None:
         """Run *command* like `execute`, and persist its writes."""
-        found = self.execute(pod, container, runtime, state, command)
+        found = self.execute(pod, container, runtime, state, command, may_assume=may_assume)
         if found is not None:
             # Replay the command to collect its file changes.
             network = self._network_now(pod, runtime, state)
@@ -747,6 +763,9 @@ class Processes:
         if changes or demands != state.demands:
             self._engine.call_soon("kubelet", "exec_changed", key_of(pod), runtime.uid, container["name"], state.serial)
         state.demands = demands
+        if after.container_log:
+            state.add_log_lines(self._engine.now, "".join(after.container_log).splitlines(keepends=True))
+            after.container_log.clear()
         mounts = (writable_layer(pod, container, state), *self._mounts(pod, container, runtime))
         write(self._disks, mounts, changes)
         if changes:
@@ -768,37 +787,6 @@ def runs_to_completion(pod: Object, container: Object, state: ContainerRuntime) 
         or "helm.sh/hook" in (pod["metadata"].get("annotations") or {})
     )
     return bool(is_task) and pod["spec"].get("restartPolicy", "Always") != "Always"
-
-
-def _is_partly_listed(image: Image, pod: Object, container: Object, folder: str) -> bool:
-    """Return whether a real container probably has more entries in *folder* than the simulator lists."""
-    if image.tree is not None and not host_mounts(pod, container):
-        return False
-    is_system_folder = image.tree is None and folder in ("/etc", "/usr", "/var", "/run", "/var/lib", "/var/log")
-    if is_system_folder and not comes_from_volume(container, [folder]):
-        return True
-    return _is_unlisted(image, pod, container, join(folder, "entry"))
-
-
-def _is_unlisted(image: Image, pod: Object, container: Object, path: str) -> bool:
-    """Return whether a real container probably has *path*, although the simulator does not list it."""
-    for mount_path, source in host_mounts(pod, container).items():
-        if is_within(path, mount_path) and "hostPath" in volume_at(pod, container, path):
-            return node_files.is_unlisted(source + path.removeprefix(mount_path))
-    if comes_from_volume(container, [path]) or re.match(r"/proc/1/root/|(/var)?/run/secrets\b", path):
-        return False
-    if re.match(r"/(proc|sys|dev(?!/shm))(/|$)", path):
-        return True
-    if image.root and is_within(path, image.root):
-        return False
-    if not image.may_hide(path):
-        return image.is_open and bool(re.match(_SYSTEM_FILES, path))
-    if image.tree is None and not (image.is_described or image.lacks):
-        # An unknown image may contain anything, and its own program may create any file.
-        is_replaced = container.get("command") or basename("".join(container.get("args", ())[:1])) in SHELLS
-        return not (is_replaced and is_within(path, "/tmp"))
-    configs = map(dirname, image.server.config if image.server else ())
-    return bool(re.match(_SYSTEM_FILES, path)) or any(is_within(path, one) for one in (*configs, *image.unknown_paths))
 
 
 def _load_error_in_shell(image: Image, container: Object, name: str, machine: Machine) -> LoadError | None:

@@ -5,7 +5,7 @@ The API status is derived from this state, so external status updates do not aff
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from typing import NamedTuple
@@ -19,6 +19,8 @@ from k8scourse.kube.storage.disks import Files
 
 SourceKey = tuple[str, str]
 """(resource, name) of a ConfigMap or Secret in the pod's namespace."""
+
+_MAX_LOG_LINES = 1000
 
 WAITING = "waiting"
 RUNNING = "running"
@@ -156,8 +158,8 @@ class ContainerRuntime:
     """The predicted resource usage of the process."""
     traffic: Mapping[str, int] | None = None
     """Caches `Processes.repeated_requests`."""
-    access_log: tuple[tuple[int, str], ...] = ()
-    """The most recent lines that its server logged for requests, with their times."""
+    log_lines: tuple[tuple[int, str], ...] = ()
+    """The most recent lines that exec commands, hooks and their requests have added to its log, with their times."""
     past_clients: tuple[tuple[Object, Object, PodRuntime, int], ...] = ()
     """The pod, container, frozen state and end time of each process that has sent requests to its server."""
     is_noted: bool = False
@@ -181,6 +183,10 @@ class ContainerRuntime:
     def reported_state(self) -> str:
         """The state in the pod's status, which the kubelet does not update while it waits for a postStart hook."""
         return WAITING if self.post_start is not None else self.state
+
+    def add_log_lines(self, time: int, lines: Iterable[str]) -> None:
+        """Add lines to the log that do not follow from the main process."""
+        self.log_lines = (*self.log_lines, *((time, line) for line in lines))[-_MAX_LOG_LINES:]
 
     def copy(self) -> ContainerRuntime:
         """Return an independent copy."""

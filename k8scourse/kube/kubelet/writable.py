@@ -62,14 +62,17 @@ def make_write_checker(pod: Object, container: Object, image: Image) -> Callable
 def write_obstacles(pod: Object, container: Object, image: Image) -> Callable[[str], tuple[str, str]]:
     """Return a function that maps a path to its write error and the cause, which are empty if it is writable."""
     who = identity_of(pod, container, image)
+    context = container.get("securityContext") or {}
     volumes = {volume["name"]: volume for volume in pod["spec"].get("volumes") or ()}
     mounts = {_resolve_run(mount["mountPath"]): mount for mount in container.get("volumeMounts") or ()}
 
     def write_error(path: str) -> tuple[str, str]:
         path = _resolve_run(path)
         over = max((at for at in (*mounts, *_ALWAYS_WRITABLE) if is_within(path, at)), key=len, default=None)
+        if over not in mounts and path.startswith(("/sys/", "/proc/sys/")) and not context.get("privileged"):
+            return READ_ONLY, "only a privileged container can change kernel settings"
         if over is None:
-            if (container.get("securityContext") or {}).get("readOnlyRootFilesystem"):
+            if context.get("readOnlyRootFilesystem"):
                 return READ_ONLY, "readOnlyRootFilesystem is set, and no volume is mounted there"
             if not _may_write(image, who, path):
                 return DENIED, f"it runs as UID {who.user}, and the image does not give that user write access"

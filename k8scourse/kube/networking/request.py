@@ -642,7 +642,7 @@ class Tracer:
         reason = f"container {container['name']} of pod {key_of(pod)} responds on port {port}"
         if not self._url.is_http:
             return _TraceResult(outcomes.REACHED, reason)
-        code = self._servers.status(container, self._path, pod)
+        code = self._servers.status(container, self._path, pod, self._url.method)
         return _TraceResult(
             outcomes.REACHED, reason if code == 200 else f"{reason} but does not serve {self._path}", code
         )

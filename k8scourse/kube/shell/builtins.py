@@ -16,7 +16,7 @@ from k8scourse.kube.shell.options import Options
 from k8scourse.kube.shell.programs import parse_sleep_duration
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.tree import locate
-from k8scourse.kube.shell.words import UnsupportedScriptError, unescape
+from k8scourse.kube.shell.words import ShellError, UnsupportedScriptError, unescape
 
 Builtin = Callable[[ShellState, list[str]], Iterable[Event] | None]
 """A builtin starts with `shell.code` set to 0."""
@@ -24,6 +24,8 @@ Builtin = Callable[[ShellState, list[str]], Iterable[Event] | None]
 SHELLS = ("sh", "bash", "ash", "dash")
 INIT_PROGRAMS = ("tini", "dumb-init")
 """Programs that run as process 1 and forward signals to their child."""
+WRAPPER_PROGRAMS = ("nohup", "nice", "sudo", "su-exec", "gosu", *INIT_PROGRAMS)
+"""Programs that are implemented as builtins, although an image can lack them."""
 DECLARATIONS = ("export", "readonly", "local", "declare", "typeset")
 _LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x", "noglob": "f", "allexport": "a", "pipefail": "pipefail"}
 _TERMINATED = 143
@@ -85,6 +87,8 @@ def _declare(shell: ShellState, argv: list[str]) -> Events:
             shell.assign(name, value)
         if argv[0] == "export" or "x" in options:
             shell.unexported.discard(name)
+        if argv[0] == "readonly" or "r" in options:
+            shell.read_only |= {name}
 
 
 def _unset(shell: ShellState, argv: list[str]) -> None:
@@ -115,7 +119,7 @@ def _cd(shell: ShellState, argv: list[str]) -> Events:
     path = machine.path(shell.lookup("OLDPWD") or "." if target == "-" else target or ".")
     node = machine.files.find(path)
     # A directory is assumed to exist if the image's contents are unknown.
-    if not machine.files.is_directory(path) and (node is not None or machine.listed):
+    if not machine.files.is_directory(path) and (node is not None or machine.listed or machine.is_missing(path)):
         reason = NOT_DIRECTORY if node else NOT_FOUND
         is_bash = shell.kernel.shell_name == "bash"
         yield shell.fail(f"cd: {target}: {reason}") if is_bash else shell.fail(f"cd: can't cd to {target}: {reason}", 2)
@@ -147,7 +151,10 @@ def _read(shell: ShellState, argv: list[str]) -> Events:
 
 
 def _source(shell: ShellState, argv: list[str]) -> Events:
-    if len(argv) < 2 or not (shell.machine.listed or shell.machine.files.find(shell.machine.path(argv[1]))):
+    machine = shell.machine
+    if argv[1:] and machine.is_missing(argv[1]):
+        raise ShellError(f"{argv[0]}: can't open '{argv[1]}': {NOT_FOUND}")
+    if len(argv) < 2 or not (machine.listed or machine.files.find(machine.path(argv[1]))):
         shell.code = yield from shell.kernel.execute(argv, shell.machine)
         return
     with suppress(Return):
@@ -181,7 +188,7 @@ def _which(shell: ShellState, argv: list[str]) -> Events:
         elif path := locate(machine.files.root, name, machine.variables.get("PATH", ""), machine.directory):
             short = long = path
         elif is_known:
-            short = long = f"/usr/bin/{name}"
+            short = long = f"/usr/bin/{name}" if machine.gnu or machine.has_dash or machine.musl else f"/bin/{name}"
         else:
             raise UnsupportedScriptError(" ".join(argv))
         yield Write(f"{name} is {long}\n" if argv[0] == "type" else f"{short}\n")
@@ -194,6 +201,8 @@ def _wrapper(shell: ShellState, argv: list[str]) -> Events:
     elif rest := argv[2 if argv[0] in ("gosu", "su-exec") or argv[1:2] == ["--"] else 1 :]:
         if rest[0].startswith("-"):
             raise UnsupportedScriptError(f"{argv[0]} {rest[0]}")
+        if argv[0] in ("gosu", "su-exec"):
+            shell.machine.assume(f"{argv[0]} {argv[1]}")
         if argv[0] == "exec" and shell.is_main:
             shell.replaces_main = True
         if argv[0] in INIT_PROGRAMS and shell.replaces_main:
@@ -203,6 +212,21 @@ def _wrapper(shell: ShellState, argv: list[str]) -> Events:
             yield from shell.call(["env", *rest] if "=" in rest[0] else rest)
         if argv[0] == "exec":
             raise Exit
+
+
+def _time(shell: ShellState, argv: list[str]) -> Events:
+    """Run a command and report its duration. Simulated programs use no CPU time."""
+    start = shell.kernel.elapsed
+    yield from _wrapper(shell, argv)
+    minutes, seconds = divmod((shell.kernel.elapsed - start) / SECOND, 60)
+    yield Write(f"\nreal\t{minutes:.0f}m{seconds:.3f}s\nuser\t0m0.000s\nsys\t0m0.000s\n", is_error=True)
+
+
+def _umask(shell: ShellState, argv: list[str]) -> Events:
+    if not argv[1:]:
+        yield Write("0022\n")
+    elif argv[1].lstrip("0") != "22":
+        shell.machine.assume(f"umask {argv[1]}")
 
 
 def _history(shell: ShellState, argv: list[str]) -> Events:
@@ -361,9 +385,12 @@ BUILTINS: dict[str, Builtin] = {
     **dict.fromkeys((".", "source"), _source),
     **dict.fromkeys(("which", "type"), _which),
     **dict.fromkeys(("wait", "fg"), _wait),
-    **dict.fromkeys(("exec", "nohup", "time", "command", "sudo", "su-exec", "gosu", "nice", *INIT_PROGRAMS), _wrapper),
-    # These have no simulated effect.
-    **dict.fromkeys(("umask", "shopt", "disown", "hash", "complete"), lambda shell, argv: None),
+    **dict.fromkeys(("exec", "command", *WRAPPER_PROGRAMS), _wrapper),
+    # These have no effect that could be seen here.
+    **dict.fromkeys(("disown", "hash", "complete"), lambda shell, argv: None),
+    "shopt": lambda shell, argv: shell.machine.assume(" ".join(argv)),
+    "time": _time,
+    "umask": _umask,
     "alias": _alias,
     "cd": _cd,
     "eval": lambda shell, argv: shell.evaluate(" ".join(argv[1:])),

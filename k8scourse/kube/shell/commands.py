@@ -19,7 +19,7 @@ from k8scourse.kube.shell.limits import MAX_STEPS, Budget, ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine
 from k8scourse.kube.shell.tree import Directory
 from k8scourse.kube.shell.updates import PendingUpdates
-from k8scourse.kube.shell.words import IncompleteScriptError, UnsupportedScriptError
+from k8scourse.kube.shell.words import ShellSyntaxError, UnsupportedScriptError
 
 _STEPS_PER_SECOND, _MAX_REPLAY_STEPS = 50, 1_000_000
 """A process gets more steps the longer it has been running, up to a maximum."""
@@ -207,9 +207,8 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
             code = 0 if machine.ends else None
     # After an unsupported command, assume that the process keeps running.
     except UnsupportedScriptError as error:
-        # Other syntax errors may be limits of this parser.
-        if isinstance(error, IncompleteScriptError) and error.is_in_quotes:
-            yield ProcessStep(kernel.elapsed, "sh: syntax error: unterminated quoted string\n", is_error=True)
+        if isinstance(error, ShellSyntaxError) and error.certain_message:
+            yield ProcessStep(kernel.elapsed, f"sh: {error.certain_message}\n", is_error=True)
             code = 2
         else:
             machine.assumed.append(str(error))

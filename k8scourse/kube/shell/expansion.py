@@ -124,6 +124,8 @@ class Expander(ABC):
     def _matches(self, parent: str, pattern: str) -> list[str]:
         if not _WILDCARD.search(pattern):
             return [pattern]
+        if self.machine.files.is_directory(self.machine.path(parent or ".")):
+            self.machine.require_listing(parent or ".")
         names = self.machine.listdir(parent or ".")
         return [name for name in names if fnmatchcase(name, pattern) and (name[0] != "." or pattern[0] == ".")]
 
@@ -157,6 +159,8 @@ class Expander(ABC):
         value = value or ""
         if not operator:
             return str(len(value)) if length else value
+        if operator in ("^^", ",,") and "posix" in self.options:
+            raise ShellError("syntax error: bad substitution")
         if operator in ("^^", ",,"):
             return value.upper() if operator == "^^" else value.lower()
         if operator == ":":

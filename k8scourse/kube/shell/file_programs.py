@@ -13,6 +13,7 @@ from posixpath import basename, dirname
 from posixpath import join as join_path
 
 from k8scourse.kube.shell.filesystem import IS_DIRECTORY, NOT_DIRECTORY, NOT_FOUND, file_error, with_permissions
+from k8scourse.kube.shell.formatting import human_size
 from k8scourse.kube.shell.limits import join
 from k8scourse.kube.shell.machine import Machine, Program, ProgramResult
 from k8scourse.kube.shell.modes import InvalidModeError, apply_chmod
@@ -33,6 +34,14 @@ def walk(machine: Machine, path: str, depth: int = -1) -> Iterator[tuple[str, No
     yield path, node
     for name in machine.listdir(path) if isinstance(node, Directory) and depth else ():
         yield from walk(machine, join_path(path, name), depth - 1)
+
+
+def search(machine: Machine, start: str, depth: int = -1) -> Iterator[tuple[str, Node]]:
+    """Like `walk`, but raise UnsupportedScriptError instead of omitting files that a real container has."""
+    for path, node in walk(machine, start, depth):
+        if isinstance(node, Directory) and depth:
+            machine.require_listing(path)
+        yield path, node
 
 
 def _for_each(
@@ -91,7 +100,8 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
         if "n" in options and files.find(machine.path(destination)):
             return
         if node is None:
-            is_unknown = machine.disks() and not (machine.listed or moves or machine.knows_modes(machine.path(source)))
+            is_known = machine.listed or machine.is_missing(source) or machine.knows_modes(machine.path(source))
+            is_unknown = machine.disks() and not (is_known or moves)
             if is_unknown and (is_recursive or "*" in source):
                 raise UnsupportedScriptError(" ".join(argv))
             # An unexpanded glob means that nothing matched.
@@ -100,7 +110,7 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
             if machine.disks():
                 if not machine.is_unlisted(machine.path(source)):
                     raise file_error(NOT_FOUND, source)
-                machine.assumed.append(f"{argv[0]} {source}")
+                machine.assume(f"{argv[0]} {source}")
             machine.create(destination, File("", owner=files.owner))
             return
         if isinstance(node, Directory) and not is_recursive:
@@ -173,6 +183,9 @@ def link(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     options, files = Options(argv, "s,symbolic f,force n v"), machine.files
     *sources, target = options.operands
 
+    if "s" not in options:
+        machine.assume("a hard link")
+
     def create(source: str) -> None:
         inside = isinstance(files.find(machine.path(target), follow="n" not in options), Directory)
         path = join_path(target, basename(source)) if inside else target
@@ -218,7 +231,7 @@ def change_permissions(argv: Sequence[str], machine: Machine, elapsed: int) -> P
 
     def change(path: str) -> None:
         start = resolve(files.root, machine.path(path))
-        if machine.listed or files.find(start):
+        if machine.listed or files.find(start) or machine.is_missing(start):
             for entry, node in walk(machine, start, -1 if "R" in options else 0):
                 new, refusal = changed(node), machine.refuses(entry) if machine.refuses else ""
                 if refusal != "Read-only file system" and not _may_change(machine, argv[0], entry, node, new):
@@ -240,12 +253,16 @@ def tar(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         raise UnsupportedScriptError(" ".join(argv))
     archive = argv[2] if "f" in flags and len(argv) > 2 else "-"
     if "c" in flags:
-        machine.assumed.append("tar")
+        machine.assume("tar")
         return ProgramResult(files=() if archive == "-" else ((archive, ""),))
-    if archive != "-" and machine.path(archive) not in machine.files and machine.listed:
+    if (
+        archive != "-"
+        and machine.path(archive) not in machine.files
+        and (machine.listed or machine.is_missing(archive))
+    ):
         return ProgramResult(1, errors=f"tar: can't open '{archive}': {NOT_FOUND}\n")
     machine.read()
-    machine.assumed.append("tar")
+    machine.assume("tar")
     return ProgramResult()
 
 
@@ -254,36 +271,43 @@ def _account(machine: Machine, database: str, number: int) -> str:
     return next((entry[0] for entry in entries if entry[2:3] == [str(number)]), str(number or "root"))
 
 
-def _long_entry(machine: Machine, name: str, node: Node) -> str:
+def _long_entry(machine: Machine, name: str, node: Node, options: Options) -> str:
     kind = stat.S_IFDIR if isinstance(node, Directory) else stat.S_IFLNK if isinstance(node, Link) else stat.S_IFREG
     user, group = _account(machine, "/etc/passwd", node.owner.user), _account(machine, "/etc/group", node.owner.group)
+    if "n" in options:
+        user, group = map(str, node.owner)
     size = 4096 if isinstance(node, Directory) else node.size
+    shown_size = human_size(size) if "h" in options else str(size)
     target = f" -> {node.target}" if isinstance(node, Link) else ""
     # Files have no timestamps.
-    return f"{stat.filemode(kind | node.mode)}    1 {user:8} {group:8} {size:9} Jan  1 00:00 {name}{target}\n"
+    return f"{stat.filemode(kind | node.mode)}    1 {user:8} {group:8} {shown_size:>9} Jan  1 00:00 {name}{target}\n"
 
 
 def list_files(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate ls, with one name per line."""
-    options, files = Options(argv, "a,all A l,n d h 1 r t R L color"), machine.files
+    options, files = Options(argv, "a,all A l n d h 1 r t R L color"), machine.files
     paths = sorted(options.operands or ["."], key=lambda path: (files.is_directory(machine.path(path)), path))
 
+    is_long = "l" in options or "n" in options
+    if "t" in options:
+        # Files have no timestamps. The names are still right, so the command does not fail.
+        machine.assumed.append("sorting files by time")
+
     def entry(name: str, path: str) -> str:
-        node = files.find(machine.path(path), follow="L" in options) if "l" in options else None
+        node = files.find(machine.path(path), follow="L" in options) if is_long else None
         machine.budget.spend(bool(node))
-        return _long_entry(machine, name, node) if node else f"{name}\n"
+        return _long_entry(machine, name, node, options) if node else f"{name}\n"
 
     def show(path: str) -> str:
         if machine.find(path, follow=False) is None:
             raise file_error(NOT_FOUND, path)
         if "d" in options or not files.is_directory(machine.path(path)):
             return entry(path, path)
-        if machine.is_partly_listed(machine.path(path)):
-            raise UnsupportedScriptError(f"listing {path}")
+        machine.require_listing(path)
         names = [name for name in machine.listdir(path) if name[0] != "." or "a" in options or "A" in options]
         shown = sorted([".", "..", *names] if "a" in options else names, reverse="r" in options)
         text = f"\n{path}:\n" if paths[1:] or "R" in options else ""
-        text += f"total {4 * len(shown)}\n" if "l" in options else ""
+        text += f"total {4 * len(shown)}\n" if is_long else ""
         text += "".join(entry(name, join_path(path, name)) for name in shown)
         below = [join_path(path, name) for name in names if "R" in options]
         return text + join(show(sub) for sub in below if isinstance(next(walk(machine, sub))[1], Directory))
@@ -300,10 +324,10 @@ def find(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if kind is None or {"!", "("} & set(options.operands):
         raise UnsupportedScriptError(" ".join(argv))
 
-    def search(start: str) -> str:
+    def matches(start: str) -> str:
         found = [
             path
-            for path, node in walk(machine, start, int(options.get("maxdepth", "-1")))
+            for path, node in search(machine, start, int(options.get("maxdepth", "-1")))
             if isinstance(node, kind)
             and all(fnmatchcase(basename(path), pattern) for pattern in options.all("name"))
             and all(fnmatchcase(path, pattern) for pattern in options.all("path"))
@@ -315,7 +339,7 @@ def find(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
                 machine.remove(path)
         return ""
 
-    return _for_each("find", "access", options.operands or ["."], machine, search)
+    return _for_each("find", "access", options.operands or ["."], machine, matches)
 
 
 PROGRAMS: dict[str, Program] = {

@@ -36,3 +36,9 @@ def _convert(directive: str, values: deque[str]) -> str:
     if kind in "feEgG":
         return directive % leading_number(value)
     raise UnsupportedScriptError(f"printf {directive}")
+
+
+def human_size(size: int) -> str:
+    """Format a number of bytes as BusyBox does for the option -h."""
+    power = min(max(size.bit_length() - 1, 0) // 10, 4)
+    return f"{size / 1024**power:.1f}{' KMGT'[power]}" if power else str(size)

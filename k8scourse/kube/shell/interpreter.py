@@ -13,7 +13,7 @@ from functools import partial
 from itertools import count
 from posixpath import basename
 
-from k8scourse.kube.shell.builtins import BUILTINS, COMMAND_RUNNERS, DECLARATIONS, SHELLS, set_options
+from k8scourse.kube.shell.builtins import BUILTINS, COMMAND_RUNNERS, DECLARATIONS, SHELLS, WRAPPER_PROGRAMS, set_options
 from k8scourse.kube.shell.completion import complete
 from k8scourse.kube.shell.events import (
     INTERRUPTED,
@@ -26,9 +26,10 @@ from k8scourse.kube.shell.events import (
     Wait,
     Write,
 )
+from k8scourse.kube.shell.filesystem import NOT_FOUND
 from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size, join
-from k8scourse.kube.shell.machine import FOREVER, Machine
+from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, Machine
 from k8scourse.kube.shell.network_programs import netcat
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.syntax import (
@@ -42,6 +43,7 @@ from k8scourse.kube.shell.syntax import (
     parse,
     parse_alias,
 )
+from k8scourse.kube.shell.tree import locate
 from k8scourse.kube.shell.words import (
     PLAIN,
     IncompleteScriptError,
@@ -97,7 +99,7 @@ class Shell(ShellState):
             with self.nested(), suppress(Exit, Return, LoopControl):
                 yield from events
         except ShellError as error:
-            yield self.fail(str(error))
+            yield self.fail(str(error), 2 if "posix" in self.options else 1)
         if self.exit_trap:
             code, trap, self.exit_trap = self.code, self.exit_trap, ""
             with self.nested():
@@ -304,7 +306,9 @@ class Shell(ShellState):
                 self.assign(item.variable, value)
                 if not (yield from self._iterate(item.body)):
                     break
-        elif item.keyword == "{":
+        elif item.keyword == "for ((" and "posix" in self.options:
+            raise ShellError("syntax error: bad for loop variable")
+        elif item.keyword in ("{", "for (("):
             yield from self.commands(item.body)
         elif item.keyword == "(":
             child = self.subshell()
@@ -449,6 +453,10 @@ class Shell(ShellState):
 
     def call(self, argv: list[str]) -> Events:
         name, machine = basename(argv[0]), self.machine
+        if argv[0] not in BUILTINS and self.kernel.lacks(argv[0], machine):
+            # The process may have created the program itself.
+            path = locate(machine.files.root, argv[0], machine.variables.get("PATH", ""), machine.directory)
+            argv = [path, *argv[1:]] if path and "/" not in argv[0] and self._shebang(path) else argv
         machine.budget.allocate(sum(map(len, argv)) + 100)
         self.code = 0
         if self.replaces_main:
@@ -458,8 +466,11 @@ class Shell(ShellState):
             if error := machine.load_error(argv[0], machine):
                 self.code = error[0]
                 yield Write(f"{error[1]}\n", is_error=True)
-            elif script := self._script_command(argv):
+            elif (script := self._script_command(argv)) and not self.kernel.lacks(script[0], machine):
                 yield from self._child_shell(script)
+            elif script or (name in WRAPPER_PROGRAMS and machine.lacks is not None and machine.lacks(argv[0])):
+                self.code = COMMAND_NOT_FOUND
+                yield Write(self.kernel.not_found(argv[0]), is_error=True)
             elif name in BUILTINS:
                 yield from BUILTINS[name](self, [name, *argv[1:]]) or ()
             elif self.kernel.lacks(argv[0], machine):
@@ -537,8 +548,10 @@ class Shell(ShellState):
         elif words[0] in machine.pipes or machine.path(words[0]) in machine.files:
             self.parameters = words
             yield from self.evaluate(machine.read_file(words[0]))
-        elif self.kernel.reports_unsupported:
-            yield self.fail(f"{words[0]}: No such file or directory", COMMAND_NOT_FOUND)
+        elif machine.is_missing(words[0]) and "posix" in self.options:
+            yield self.fail(f"can't open '{words[0]}': {NOT_FOUND}", 2)
+        elif machine.is_missing(words[0]) or (self.kernel.reports_unsupported and machine.find(words[0]) is None):
+            yield self.fail(f"{words[0]}: {NOT_FOUND}", COMMAND_NOT_FOUND)
         else:
             raise UnsupportedScriptError(" ".join(argv))
 
@@ -563,10 +576,13 @@ class Shell(ShellState):
                     yield self.fail(f"{text}: {why.rpartition(': ')[2].strip()}")
                     return
                 text = "/dev/null"
+            if sign == "<<<" and "posix" in self.options:
+                raise ShellError("syntax error: unexpected redirection")
             if sign[0] == "<":
                 stdin = self.machine.read_file(text) if sign == "<" else f"{text}\n" if sign == "<<<" else text
                 continue
-            if ">&" in sign or text in _STREAMS:
+            is_other_process = text in MAIN_STREAMS and self.machine.container_log is not None
+            if ">&" in sign or (text in _STREAMS and not is_other_process):
                 target = targets.get(_STREAMS.get(text, sign[-1]), "/dev/null")
             else:
                 try:
@@ -574,7 +590,8 @@ class Shell(ShellState):
                     self.machine.write_file(text, "", append=">>" in sign)
                 except OSError as error:
                     verb = "" if self.kernel.shell_name == "bash" else "can't create "
-                    yield self.fail(f"{verb}{text}: {error.strerror}")
+                    reason = "nonexistent directory" if verb and error.strerror == NOT_FOUND else error.strerror
+                    yield self.fail(f"{verb}{text}: {reason}")
                     return
                 target = self.machine.path(text)
             targets |= dict.fromkeys({"&": "12", ">": "1"}.get(sign[0], sign[0]), target)

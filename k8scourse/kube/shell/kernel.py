@@ -21,7 +21,7 @@ COMMAND_NOT_FOUND = 127
 MAX_JOBS = 64
 PACKAGE_LOG = "/var/log/packages.log"
 """A file whose presence shows later commands that the container may have more programs than its image."""
-BUILT_IN_PROGRAMS = ("echo", "printf", "test", "[", "[[", "true", "false", ":", "pwd")
+BUILT_IN_PROGRAMS = ("echo", "printf", "test", "[", "[[", "true", "false", ":", "pwd", "ulimit")
 _DECIDES_ON_TEXT = ("grep", "egrep", "jq", "diff", "cmp", "test", "[", "[[")
 
 

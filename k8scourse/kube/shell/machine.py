@@ -20,6 +20,7 @@ SECOND = 1_000_000_000
 # Longer than any scenario, but still an int for exact arithmetic.
 FOREVER = 2**62
 _MAX_PATH = 1024
+MAIN_STREAMS = ("/proc/1/fd/1", "/proc/1/fd/2")
 
 OPEN, REFUSED, TIMED_OUT, UNKNOWN, DNS_TIMEOUT = "open", "refused", "silent", "unknown", "unheard"
 """Connection outcomes: connected, refused, timed out, unknown host, and DNS timeout."""
@@ -41,6 +42,8 @@ class NetworkReply(NamedTuple):
     """The known response headers, each ending in CRLF."""
     is_placeholder: bool = False
     """Whether `page` stands for a body that is not simulated."""
+    needs_password: bool = False
+    """Whether the server is a Redis that requires a password, which is not checked."""
     has_cluster_certificate: bool = False
     """Whether the server's certificate is signed by the cluster's CA, which clients do not trust by default."""
     served_by: tuple[str, str, str] | None = None
@@ -114,6 +117,10 @@ class Machine:
     """The unread standard input."""
     assumed: list[str] = field(default_factory=list)
     """The unsimulated programs whose behavior was assumed. Shared between copies."""
+    may_assume: bool = True
+    """Whether a result that is not simulated may be assumed to be a success. A user's own command must fail instead."""
+    container_log: list[str] | None = None
+    """What an exec command or a hook has written to the streams of process 1. None for the main process itself."""
     unknown_output: list[str] = field(default_factory=list)
     """The programs whose output was piped or captured, although it is not simulated. Shared between subshells."""
     reads_clock: bool = False
@@ -122,6 +129,8 @@ class Machine:
     identity: Identity = field(default_factory=Identity)
     may_hide: Callable[[str], bool] = lambda _: False
     """Returns whether a path may exist even if `listed` is set and `files` lacks it."""
+    is_absent: Callable[[str], bool] = lambda _: False
+    """Returns whether a path that `files` lacks is certain not to exist in a real container."""
     is_unlisted: Callable[[str], bool] = lambda _: False
     """Returns whether a path that `files` lacks probably exists in a real container."""
     is_partly_listed: Callable[[str], bool] = lambda _: False
@@ -154,6 +163,13 @@ class Machine:
         """Whether Ctrl-C, `kill` or `timeout` can end a command that runs forever, without losing its output."""
         return self.deadline < FOREVER or (not self.is_piped and (self.has_terminal or self.is_background))
 
+    def assume(self, subject: str) -> None:
+        """Record that *subject* is assumed to succeed. Raises UnsupportedScriptError unless `may_assume` is set."""
+        if not self.may_assume:
+            raise UnsupportedScriptError(subject)
+        if subject not in self.assumed:
+            self.assumed.append(subject)
+
     # The file operations accept relative paths, charge the budget and raise OSError.
 
     def path(self, path: str) -> str:
@@ -168,6 +184,19 @@ class Machine:
         if node is None and self.is_unlisted(self.path(path)):
             raise UnsupportedScriptError(f"reading {path}")
         return node
+
+    def is_missing(self, path: str) -> bool:
+        """Return whether *path* is certain not to exist."""
+        if self.files.find(self.path(path)) is not None:
+            return False
+        # A package or a program that is not simulated may have created it.
+        is_complete = self.lacks is not None and not self.assumed
+        return is_complete and self.is_absent(self.path(path))
+
+    def require_listing(self, path: str) -> None:
+        """Raise UnsupportedScriptError if a real directory has entries that `listdir` omits."""
+        if self.is_partly_listed(self.path(path)):
+            raise UnsupportedScriptError(f"listing {path}")
 
     def listdir(self, path: str) -> list[str]:
         """Return the names in a directory."""
@@ -185,8 +214,10 @@ class Machine:
         else:
             with self._access(path) as full:
                 node = self.find(path)
-                if node is not None and self.identity.user and not self.identity.may(READ, node):
+                if node is not None and not self.identity.may(READ, node):
                     raise file_error("Permission denied", path)
+                if isinstance(node, File) and node.content is None and node.size and self.disks():
+                    raise UnsupportedScriptError(f"the content of {path}")
                 text = self.files.read(full)
         self.budget.allocate(len(text))
         return text
@@ -194,7 +225,9 @@ class Machine:
     def write_file(self, path: str, text: str, *, append: bool = False) -> None:
         """Write or append to a file."""
         self.budget.allocate(len(text))
-        if path != "/dev/null":
+        if path in MAIN_STREAMS and self.container_log is not None:
+            self.container_log.append(text)
+        elif path != "/dev/null":
             with self._access(path, writes=True) as full:
                 if self.files.find(full, follow=False) is None and self.knows_modes(full):
                     self.files.create(full, File("", 0, 0o644, self.files.owner))
@@ -218,6 +251,8 @@ class Machine:
         full = self.path(path)
         if writes and (reason := self.write_error(full, replaces=replaces)):
             raise file_error(reason, path)
+        if writes and self.is_missing(dirname(full)):
+            raise file_error(NOT_FOUND, path)
         try:
             yield full
         except OSError as error:

@@ -183,8 +183,12 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
     fragment = urlencode({key: value for key, value in {**details, "header": others}.items() if value}, doseq=True)
     reply = _send_request(machine, f"{target}#{fragment}", elapsed)
     code = reply.code or 0
-    if reply.is_placeholder:
+    is_discarded = "spider" in options or "/dev/null" in (options.get("o"), options.get("O"))
+    if reply.is_placeholder and is_discarded and "w" not in options:
+        # The command only tests the connection, which is simulated.
         machine.assumed.append(f"{RESPONSE}{url.partition('#')[0]}")
+    elif reply.is_placeholder:
+        _assume_response(url.partition("#")[0], machine)
     if reply.has_cluster_certificate:
         return reply
     if reply.is_placeholder and machine.is_piped:
@@ -197,6 +201,10 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
     if code // 100 == 3 and (program == "wget" or "location" in options):
         raise UnsupportedScriptError(f"{program} following a redirect (status {code})")
     return reply
+
+
+def _assume_response(server: str, machine: Machine) -> None:
+    machine.assume(f"{RESPONSE}{server} (the connection succeeded)")
 
 
 def _status_line(reply: NetworkReply) -> str:
@@ -402,6 +410,8 @@ def netcat(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
         return ProgramResult(1, duration=_wait_time(reply, None), errors=f"nc: bad address '{host}'\n")
     place = f"{host} ({reply.addresses[0] if reply.addresses else host}:{port})"
     if reply.outcome == OPEN:
+        if not options.has("z") and (machine.read().strip() or machine.has_terminal):
+            _assume_response(f"{host}:{port}", machine)
         return ProgramResult(errors=f"{place} open\n" if options.has("v") else "")
     why = _connect_error(reply, machine)
     # -z only checks the port and prints nothing without -v.
@@ -509,8 +519,10 @@ def _database_client(port: int, letter: str, code: int, success_output: str, fai
             if argv[0].endswith("redis-cli") and [word.lower() for word in options.words] not in ([], ["ping"]):
                 raise UnsupportedScriptError(" ".join(argv))
             # A client without a fixed output runs queries, which need credentials and data.
-            if not success_output and argv[0] not in machine.assumed:
-                machine.assumed.append(argv[0])
+            if not success_output:
+                machine.assume(argv[0])
+            elif reply.needs_password:
+                _assume_response(f"{host}:{number}", machine)
             return ProgramResult(output=success_output.format(**names))
         why, errno, symbol = _CLIENT_ERRORS.get(reply.outcome, _CLIENT_ERRORS[REFUSED])
         text = (unknown or failed) if reply.outcome in (UNKNOWN, DNS_TIMEOUT) else failed

@@ -6,9 +6,11 @@ import re
 from collections.abc import Sequence
 from getopt import GetoptError, getopt
 
+from k8scourse.kube.shell.formatting import human_size
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult, operands
 from k8scourse.kube.shell.paths import absolute, is_within
 from k8scourse.kube.shell.process import Demand, MountedDisk, file_sizes
+from k8scourse.kube.shell.tree import File
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
 _STANDARD_NAMES = {0: "root", 65534: "nobody"}
@@ -92,12 +94,14 @@ def _allocate(name: str, size: int, machine: Machine, elapsed: int, *, error: st
         raise UnsupportedScriptError(f"writing to {name}")
     disk = _disk_of(disks, path)
     free = (disk.size or FOREVER) - sum(used for one, used in _files_on(disk, machine, elapsed).items() if one != path)
+    machine.write_file(name, "")
+    machine.create(name, File(None, min(size, free), owner=machine.files.owner))
     # A file in a tmpfs counts toward the memory of the container that writes it.
     earlier = sum(one.memory for one in machine.demands if one.file and one.file[0] == path)
     memory = max(min(size, free) - earlier, 0) if disk.device in ("tmpfs", "shm") else 0
     machine.demands.append(Demand(machine.now + elapsed, FOREVER, memory=memory, file=(path, min(size, free))))
     errors = f"{error} '{name}': No space left on device\n" if size > free else report
-    return ProgramResult(int(size > free), files=((path, ""),), errors=errors)
+    return ProgramResult(int(size > free), errors=errors)
 
 
 def _dd(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
@@ -128,21 +132,18 @@ def _df(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if set(flags) - set("hk") or not disks:
         raise UnsupportedScriptError(" ".join(argv))
 
+    if missing := next(filter(machine.is_missing, operands(argv)), ""):
+        return ProgramResult(1, errors=f"df: {missing}: can't find mount point\n")
     text = f"Filesystem           {'Size' if 'h' in flags else '1K-blocks':>9}      Used Available Use% Mounted on\n"
     for disk in [_disk_of(disks, absolute(word, machine.directory)) for word in operands(argv)] or disks:
         used = sum(_files_on(disk, machine, elapsed).values())
         sizes = (
-            _human(size) if "h" in flags else str(-(-size // 1024))
+            human_size(size) if "h" in flags else str(-(-size // 1024))
             for size in (disk.size, used, max(disk.size - used, 0))
         )
         columns = " ".join(size.rjust(9) for size in sizes)
         text += f"{disk.device:20} {columns} {round(100 * used / (disk.size or 1)):3}% {disk.path}\n"
     return ProgramResult(output=text)
-
-
-def _human(size: int) -> str:
-    power = min(max(size.bit_length() - 1, 0) // 10, 4)
-    return f"{size / 1024**power:.1f}{' KMGT'[power]}" if power else str(size)
 
 
 def _stress(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:

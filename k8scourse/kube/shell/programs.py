@@ -75,7 +75,22 @@ def _printf(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResul
 def _test(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     # The closing bracket is an argument of its own.
     words = list(argv[1:-1] if argv[0] in ("[", "[[") else argv[1:])
-    return ProgramResult(0 if _evaluate_test(words, machine, globs=argv[0] == "[[") else 1)
+    if argv[0] == "[" and argv[-1] != "]":
+        errors = "missing `]'", "missing ]"
+    elif len(words) == 2 and words[0] in ("=", "==", "!=", *_INTEGER_COMPARISONS):
+        # An unquoted variable on the left was empty.
+        errors = f"{words[0]}: unary operator expected", f"{words[1]}: unknown operand"
+    elif argv[0] != "[[" and (text := _invalid_integer(words)) is not None:
+        errors = f"{text}: integer expression expected", f"{text}: bad number" if text else "out of range"
+    else:
+        return ProgramResult(0 if _evaluate_test(words, machine, globs=argv[0] == "[[") else 1)
+    return ProgramResult(2, errors=f"bash: {argv[0]}: {errors[0]}\n" if machine.gnu else f"sh: {errors[1]}\n")
+
+
+def _invalid_integer(words: Sequence[str]) -> str | None:
+    """Return the operand of a numeric comparison that is not an integer, or None."""
+    is_numeric = len(words) == 3 and words[1] in _INTEGER_COMPARISONS
+    return next((word for word in words[::2] if is_numeric and not re.fullmatch(r"\s*[-+]?\d+\s*", word)), None)
 
 
 def _evaluate_test(words: list[str], machine: Machine, *, globs: bool = False) -> bool:
@@ -104,11 +119,7 @@ def _evaluate_test(words: list[str], machine: Machine, *, globs: bool = False) -
     if len(words) == 3 and words[1] == "=~":
         return pattern(words[2], extended=True).search(words[0]) is not None
     # Numeric comparisons require integers.
-    if (
-        len(words) == 3
-        and words[1] in _INTEGER_COMPARISONS
-        and all(re.fullmatch(r"\s*-?\d+\s*", word) for word in words[::2])
-    ):
+    if len(words) == 3 and words[1] in _INTEGER_COMPARISONS and _invalid_integer(words) is None:
         return _INTEGER_COMPARISONS[words[1]](int(words[0]), int(words[2]))
     raise UnsupportedScriptError(" ".join(words))
 
@@ -133,6 +144,8 @@ _INTEGER_COMPARISONS: dict[str, Callable[[int, int], bool]] = {
 
 
 def _date(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
+    if machine.variables.get("TZ", "UTC") not in ("UTC", "Etc/UTC") and "-u" not in argv:
+        raise UnsupportedScriptError("date with the variable TZ")
     # The output depends on the time, so loop iterations cannot be skipped.
     machine.reads_clock = True
     words = [word for word in argv[1:] if word not in ("-u", "--utc")]
@@ -198,7 +211,7 @@ def _run_forever(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
     if {"-T", "-v", "-V", "--version", "--help"}.intersection(argv[1:2]):
         raise UnsupportedScriptError(" ".join(argv))
     if {"-t", "-s"}.intersection(argv[1:2]):
-        machine.assumed.append(" ".join(argv[:2]))
+        machine.assume(" ".join(argv[:2]))
         return ProgramResult()
     return ProgramResult(duration=FOREVER)
 
@@ -241,6 +254,8 @@ PACKAGE_MANAGERS = ("apk", "apt-get", "apt", "yum", "dnf", "microdnf", "pip", "p
 _SYSTEM_TOOLS = (*PACKAGE_MANAGERS, "mount", "umount", "sysctl")
 ASSUMED_TO_SUCCEED = (*_SYSTEM_TOOLS, "mongosh", "mysql", "psql", "tar", "nginx -t", "nginx -s")
 """Programs that end quickly, so that a script can continue on the assumption that they succeed."""
+_INSTALLING = frozenset({"add", "ci", "i", "install", "update", "upgrade"})
+"""Subcommands that may be assumed even in a terminal, because users run them for their effect and not their output."""
 _PACKAGE_DATABASES = {
     "apk": ("/lib/apk/db/lock", 99, "ERROR: Unable to lock database: {}"),
     **dict.fromkeys(
@@ -262,6 +277,8 @@ def _assume_success(argv: Sequence[str], machine: Machine, elapsed: int) -> Prog
             return ProgramResult(code, errors=f"{message.format(reason)}\n")
     if failure := network_programs.download_error(argv, machine, elapsed):
         return failure
+    if name == "sysctl" and not any("=" in word for word in words):
+        raise UnsupportedScriptError(" ".join(argv))
     if name == "sysctl" and "SYS_ADMIN" not in machine.identity.capabilities and words and "=" in words[0]:
         key = words[0].partition("=")[0]
         return ProgramResult(1, errors=f"sysctl: error setting key '{key}': Read-only file system\n")
@@ -269,7 +286,9 @@ def _assume_success(argv: Sequence[str], machine: Machine, elapsed: int) -> Prog
         if not words:
             raise UnsupportedScriptError(" ".join(argv))
         return ProgramResult(1, errors=f"{name}: permission denied (are you root?)\n")
-    if name not in machine.assumed:
+    if name not in PACKAGE_MANAGERS or not _INSTALLING.intersection(words[:1]):
+        machine.assume(name)
+    elif name not in machine.assumed:
         machine.assumed.append(name)
     return ProgramResult()
 

@@ -13,6 +13,7 @@ from k8scourse.kube.shell.expansion import Expander
 from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.limits import MAX_DEPTH, ScriptLimitError, join
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine
+from k8scourse.kube.shell.words import ShellError
 
 
 class Exit(Exception):
@@ -43,6 +44,7 @@ class ShellState(Expander):
         self.functions: dict[str, object] = {}
         self.aliases: dict[str, str] = {}
         self.unexported: set[str] = set()
+        self.read_only: frozenset[str] = frozenset()
         self.shadowed: dict[str, str | None] | None = None
         """The previous values of the current function's local variables, or None outside a function."""
         self.exit_trap = ""
@@ -131,6 +133,8 @@ class ShellState(Expander):
         return str(special[name]) if name in special else None
 
     def assign(self, name: str, value: str) -> None:
+        if name in self.read_only:
+            raise ShellError(f"{name}: {'is read only' if 'posix' in self.options else 'readonly variable'}")
         if name not in self.machine.variables and "a" not in self.options:
             self.unexported.add(name)
         self.machine.variables[name] = value

@@ -45,7 +45,7 @@ class Simple:
 
 @dataclass(slots=True)
 class Compound:
-    """A compound command: while, until, if, for, a group, or a subshell."""
+    """A compound command: while, until, if, for, an arithmetic for, a group, or a subshell."""
 
     keyword: str
     condition: list[object]
@@ -122,7 +122,11 @@ def parse_alias(words: list[Token], index: int, replacement: str) -> list[object
 def _unexpected(token: Token | None) -> ShellSyntaxError:
     if token is None:
         return IncompleteScriptError("a command")
-    return ShellSyntaxError(f"syntax error near unexpected token `{token.text.strip() or 'newline'}'")
+    is_certain = token.keyword in _CLOSING or token.operator in (";", "&&", "||", "|")
+    return ShellSyntaxError(
+        f"syntax error near unexpected token `{token.text.strip() or 'newline'}'",
+        f'syntax error: unexpected "{token.text}"' if is_certain else "",
+    )
 
 
 class _Parser:
@@ -264,7 +268,7 @@ class _Parser:
             raise _unexpected(head)
         start, condition, step = (text.strip() or "1" for text in head.parts[0].text.split(";"))
         loop = Compound("while", [Simple(["let", condition])], body, [Simple(["let", step])])
-        return Compound("{", [], [Simple(["let", start, "1"]), ";", loop])
+        return Compound("for ((", [], [Simple(["let", start, "1"]), ";", loop])
 
     def case_statement(self) -> Case:
         if self.position + 2 >= len(self.tokens) or self.tokens[self.position + 2].keyword != "in":

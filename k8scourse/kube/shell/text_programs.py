@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import groupby, zip_longest
 
-from k8scourse.kube.shell.file_programs import walk
+from k8scourse.kube.shell.file_programs import search
 from k8scourse.kube.shell.filesystem import decode, encode, printable
 from k8scourse.kube.shell.formatting import leading_number
 from k8scourse.kube.shell.limits import join
@@ -111,7 +111,7 @@ def _grep(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         source = rf"\b(?:{source})\b"
     regex = compile_re2(source, ignores_case="i" in options, longest="P" not in options)
     if "r" in options:
-        files = [path for start in paths or ["."] for path, node in walk(machine, start) if isinstance(node, File)]
+        files = [path for start in paths or ["."] for path, node in search(machine, start) if isinstance(node, File)]
         paths = files or ["/dev/null"]
     inputs, output, found = Inputs("grep", paths, machine), list[str](), False
     shows_names = (len(paths) > 1 or "r" in options or "H" in options) and "h" not in options
@@ -213,8 +213,10 @@ def _head_or_tail(argv: Sequence[str], machine: Machine, elapsed: int) -> Progra
     if not paths or not is_following:
         return inputs.result(output)
     if inputs.errors and "F" not in options and "retry" not in options:
+        if not machine.may_assume:
+            return inputs.result(output)
         # Whether the file exists in time is a race between containers.
-        machine.assumed.append(f"tail -f for a file that does not exist yet ({paths[0]})")
+        machine.assume(f"tail -f for a file that does not exist yet ({paths[0]})")
     lengths = {path: len(text) for path, text in inputs.files}
     followed = tuple((machine.path(path), lengths.get(path, 0)) for path in paths if path != "/dev/null")
     return ProgramResult(0, output, FOREVER, followed=followed)

@@ -29,13 +29,21 @@ class UnsupportedScriptError(K8sCourseError, ValueError):
 class ShellSyntaxError(UnsupportedScriptError):
     """Raised for a script that cannot be parsed."""
 
+    def __init__(self, message: str, certain_message: str = "") -> None:
+        super().__init__(message)
+        self.certain_message = certain_message
+        """What sh prints, if the error is certainly the script's and not a limit of this parser."""
+
 
 class IncompleteScriptError(ShellSyntaxError):
     """Raised for a script that more lines could complete."""
 
     def __init__(self, expected: str) -> None:
         super().__init__(f"syntax error: unexpected end of file (expecting {expected})")
-        self.is_in_quotes = expected in ('"', "'")
+        if expected in ('"', "'"):
+            self.certain_message = "syntax error: unterminated quoted string"
+        elif expected in ("do", "done", "then", "fi", "esac", "}"):
+            self.certain_message = f'syntax error: unexpected end of file (expecting "{expected}")'
 
 
 class ShellError(K8sCourseError):

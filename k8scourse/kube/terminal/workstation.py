@@ -97,6 +97,7 @@ class Workstation(Kernel):
         variables = {"HOME": "/", "PATH": "/usr/bin", "SHELL": "/bin/bash"}
         self.shell = Shell(Machine(variables, self._files, access.hostname, network=self, listed=True, gnu=True), self)
         self.shell.machine.is_unlisted = lambda path: path == _KUBECONFIG
+        self.shell.machine.may_assume = False
         self.shell.aliases["k"] = "kubectl"
 
     def connect(self, access: ClusterAccess) -> None:
