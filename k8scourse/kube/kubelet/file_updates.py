@@ -18,7 +18,7 @@ from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.runtime import RUNNING, Target, all_containers
 from k8scourse.kube.kubelet.written_files import Mount, container_files, disk_changes, disk_mounts, writable_layer
 from k8scourse.kube.machinery.objects import Object, key_of
-from k8scourse.kube.shell.commands import process_steps, replay_budget
+from k8scourse.kube.shell.commands import is_bare_shell, process_steps, replay_budget
 from k8scourse.kube.shell.filesystem import FileSystem
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.updates import FileUpdate, update_between
@@ -41,7 +41,7 @@ class FileUpdates:
         """Return whether a container's process may read a file after its start."""
         image = self._processes.image(container)
         argv = () if image.fixed else process_of(container, image)
-        return bool(argv) and basename(argv[0]) not in KNOWN_PROGRAMS
+        return bool(argv) and basename(argv[0]) not in KNOWN_PROGRAMS and not is_bare_shell(argv)
 
     def neighbors(self, target: Target) -> list[Target]:
         """Return the other started containers that run a script and share a disk with *target*."""

@@ -705,7 +705,7 @@ class Processes:
                     writers[id(state)] = (pod, container, runtime, state)
         histories = [(self.history(*one, one[3].started_at, self._engine.now), one) for one in writers.values()]
         # If several have written the same file, the last one has seen the writes of the others.
-        histories.sort(key=lambda entry: entry[1][3].started_at + entry[0].last_write)
+        histories.sort(key=lambda entry: (entry[1][3].started_at + entry[0].last_write, bool(entry[0].updated_paths)))
         for process, (pod, container, runtime, state) in histories:
             flush_changes(state, self._mounts(pod, container, runtime), self._disks, process.own_changes)
 

@@ -19,7 +19,6 @@ from k8scourse.kube.shell.interpreter import Shell
 from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, NetworkReply
-from k8scourse.kube.shell.network_programs import RESPONSE
 
 _KILLED = 137
 _MAX_COMMAND_LENGTH = 200
@@ -36,15 +35,12 @@ class ContainerConnection:
         self._target = (pod, container, runtime, state)
         self._kernel = Kernel(reports_unsupported=True)
         self._assumed: list[str] = []
-        self._notes: list[str] = []
         self._save_files: Callable[[], None] = lambda: None
 
     @property
     def notes(self) -> list[str]:
         """What the commands had to assume."""
-        # The error message alone is lost if the user discards it, as scripts that test a connection do.
-        response = [f"{self.missing} is not simulated, so the command fails."] * self.missing.startswith(RESPONSE)
-        return [*command_notes(self._assumed), *response, *self._notes]
+        return [*command_notes(self._assumed), *self._kernel.notes]
 
     @property
     def is_open(self) -> bool:
@@ -94,7 +90,7 @@ class ContainerConnection:
         except ScriptLimitError as error:
             yield shell.fail(str(error))
         save_files()
-        self._notes += (
+        kernel.notes += (
             f"`{job.command[:_MAX_COMMAND_LENGTH]} &` ends with this session; a real container keeps running it."
             for job in kernel.running_jobs()
         )

@@ -112,6 +112,7 @@ def history(argv: Sequence[str], machine: Machine, elapsed: int) -> ProcessHisto
     endless = False
     reached = 0
     kernel = Kernel()
+    kernel.horizon = elapsed
     for step in process_steps(argv, clone, kernel):
         reached = step.at
         # In an infinite loop, treat every future step as a potential change.

@@ -10,7 +10,6 @@ from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from fnmatch import fnmatchcase
 from functools import partial
-from itertools import count
 from posixpath import basename
 
 from k8scourse.kube.shell.builtins import BUILTINS, COMMAND_RUNNERS, DECLARATIONS, SHELLS, WRAPPER_PROGRAMS, set_options
@@ -339,7 +338,8 @@ class Shell(ShellState):
         kernel, machine, code = self.kernel, self.machine, 0
         if endless := _is_endless(item):
             yield InfiniteLoop()
-        for _ in count() if endless or kernel.reports_unsupported else range(_MAX_ITERATIONS):
+        iterations = 0
+        while endless or kernel.reports_unsupported or iterations < _MAX_ITERATIONS:
             start = kernel.elapsed
             before = (dict(machine.variables), machine.files.root.digest) if kernel.fast_forward else None
             yield from self.commands(item.condition, tested=True)
@@ -352,6 +352,7 @@ class Shell(ShellState):
             yield from self.commands(item.otherwise, tested=True)
             if endless and kernel.elapsed == start and not kernel.reports_unsupported:
                 raise UnsupportedScriptError("a loop that takes no time")
+            iterations += not start < kernel.elapsed <= kernel.horizon
             # If an iteration changes nothing, the following ones can be skipped.
             if before and before == (machine.variables, machine.files.root.digest) and self._is_isolated():
                 yield from self._skip_iterations(kernel.elapsed - start)
@@ -595,7 +596,7 @@ class Shell(ShellState):
                     return
                 target = self.machine.path(text)
             targets |= dict.fromkeys({"&": "12", ">": "1"}.get(sign[0], sign[0]), target)
-        with self._input(stdin), closing(events):
+        with self._input(stdin), self._noting_unsupported(is_hidden=targets["2"] != "2"), closing(events):
             for event in events:
                 if not isinstance(event, Write):
                     yield event
@@ -603,6 +604,14 @@ class Shell(ShellState):
                     yield Write(event.text, target == "2")
                 else:
                     self.machine.write_file(target, event.text, append=True)
+
+    @contextmanager
+    def _noting_unsupported(self, *, is_hidden: bool) -> Iterator[None]:
+        """Add a note if the user may not see the error message about something that is not simulated."""
+        kernel, earlier = self.kernel, self.kernel.missing
+        yield
+        if is_hidden and kernel.missing != earlier:
+            kernel.notes.append(f"{kernel.missing} is not simulated, so a command has failed.")
 
     @contextmanager
     def _input(self, text: str | None) -> Iterator[None]:

@@ -59,6 +59,10 @@ class Kernel:
         self.history: list[str] = []
         self.missing = ""
         """The last unsupported feature that was reported."""
+        self.notes: list[str] = []
+        """Simulator notes for the user, which are not part of any output stream."""
+        self.horizon = 0
+        """The elapsed time up to which a loop that waits is never taken for an infinite one."""
         self.decided_on = ""
         """A program that is not simulated, if the script has tested its output or files, or has failed on them."""
         self.skipped = ""

@@ -20,6 +20,8 @@ SECOND = 1_000_000_000
 # Longer than any scenario, but still an int for exact arithmetic.
 FOREVER = 2**62
 _MAX_PATH = 1024
+_MOUNTED_FILES = ("/etc/hostname", "/etc/hosts", "/etc/resolv.conf")
+"""The files that are mount points in every container."""
 MAIN_STREAMS = ("/proc/1/fd/1", "/proc/1/fd/2")
 
 OPEN, REFUSED, TIMED_OUT, UNKNOWN, DNS_TIMEOUT = "open", "refused", "silent", "unknown", "unheard"
@@ -242,6 +244,8 @@ class Machine:
     def remove(self, path: str) -> None:
         """Remove a file, link or empty directory."""
         with self._access(path, writes=True, replaces=True) as full:
+            if full in _MOUNTED_FILES and self.disks():
+                raise file_error("Device or resource busy", path)
             self.files.store(full, None)
 
     @contextmanager

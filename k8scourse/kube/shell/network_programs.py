@@ -204,7 +204,7 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
 
 
 def _assume_response(server: str, machine: Machine) -> None:
-    machine.assume(f"{RESPONSE}{server} (the connection succeeded)")
+    machine.assume(f"{RESPONSE}{server} (the request reached the host)")
 
 
 def _status_line(reply: NetworkReply) -> str:

@@ -91,7 +91,6 @@ class Workstation(Kernel):
         self.extra_programs: dict[str, Program] = {}
         self._unknown_commands: set[str] = set()
         self._api_result = Output()
-        self._notes: list[str] = []
         self._shown_notes: set[str] = set()
         self._files = WorkspaceFileSystem(access.workspace)
         variables = {"HOME": "/", "PATH": "/usr/bin", "SHELL": "/bin/bash"}
@@ -121,9 +120,9 @@ class Workstation(Kernel):
         assumed = self.shell.machine.assumed
         responses = [f"{name} is not simulated; it is assumed to succeed." for name in assumed]
         assumed.clear()
-        candidates = dict.fromkeys((*self.access.container_notes(), *self._notes, *responses))
+        candidates = dict.fromkeys((*self.access.container_notes(), *self.notes, *responses))
         notes = tuple(note for note in candidates if note not in self._shown_notes)
-        self._notes.clear()
+        self.notes.clear()
         self._shown_notes.update(notes)
         return notes
 
@@ -271,7 +270,7 @@ class Workstation(Kernel):
     def _kubectl(self, argv: list[str], machine: Machine, program: ClientProgram | None = None) -> Process:
         machine.budget.spend(_CLIENT_STEPS)
         client = self.access.kubectl(ProcessWorkspace(machine), _CommandClock(self, machine))
-        console = Console(True, machine.has_terminal, machine.can_be_stopped, self._ports, notes=self._notes)
+        console = Console(True, machine.has_terminal, machine.can_be_stopped, self._ports, notes=self.notes)
         # Other commands must leave the input to an enclosing `while read` loop.
         reads_input = not {"-", "-f-", "--filename=-", "-i", "-it", "-ti", "--stdin"}.isdisjoint(argv)
         stdin = printable(machine.read() if reads_input else machine.input)
@@ -327,7 +326,7 @@ class Workstation(Kernel):
             return reply
         # Cluster addresses and Service names must not be sent to the host's real network.
         if not is_public(parts.hostname or ""):
-            self._notes.append(_ADDRESS_NOTE)
+            self.notes.append(_ADDRESS_NOTE)
             raise UnsupportedScriptError(f"a request to {parts.hostname} from outside the cluster without port-forward")
         if parts.scheme == "tcp":
             raise UnsupportedScriptError(f"a TCP connection to {parts.hostname}")

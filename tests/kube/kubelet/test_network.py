@@ -14,12 +14,12 @@ NO_WAY_OUT = "out: {podSelector: {}, policyTypes: [Egress]}"
 @pytest.mark.parametrize(
     ("rules", "command", "said"),
     [
-        ([], "wget -qO- http://api", "container c of pod shop/api responds on port 8080"),
+        ([], "wget -qO- http://api", "is not simulated"),
         ([DENY], "wget -qO- -T 2 http://api", "wget: download timed out"),
         ([DENY], "wget -q http://api", "wget: can't connect to remote host (10.96."),
         ([NO_WAY_OUT], "wget -qO- http://api", "wget: bad address 'api'"),
         ([], "wget -qO- http://apo", "wget: bad address 'apo'"),
-        ([], "wget -qO- localhost:80", "container c of pod shop/web responds on port 80"),
+        ([], "wget --spider localhost:80", "remote file exists"),
         ([], "sh -c 'wget -q --spider http://api && echo there'", "there"),
         ([DENY], "sh -c 'wget -q --spider -T 1 http://api || echo gone'", "gone"),
     ],
@@ -33,7 +33,7 @@ def test_connections_are_reported_unless_wget_is_quiet() -> None:
     address = cluster.get("service", "api", namespace="shop")["spec"]["clusterIP"]
     said = str(cluster.kubectl("exec web -n shop -- wget -O /dev/null http://api"))
     assert said.startswith(f"Connecting to api ({address}:80)\n")
-    assert "saved" in str(cluster.kubectl("exec web -n shop -- wget --post-data=x http://api"))
+    assert "saved" in str(cluster.kubectl("exec web -n shop -- wget -O /dev/null --post-data=x http://api"))
 
 
 def test_pods_run_on_a_node_that_was_made_by_hand_and_has_no_address():

@@ -29,6 +29,33 @@ def test_no_program_succeeds_in_silence_with_an_unknown_option(toolbox: Cluster,
     assert output.exit_code != 0 or output.notes, output
 
 
+@pytest.mark.parametrize(
+    "command",
+    [
+        "curl -s app",
+        "curl -s -o /dev/null -w '%{http_code}' app",
+        "wget -qO- http://example.com",
+        "sh -c 'echo PING | nc app 80'",
+        "psql -h app -p 80 -c 'select 1'",
+        "tar czf /tmp/backup.tgz /etc",
+        "git status",
+        "nginx -t",
+        "sysctl net.ipv4.ip_forward",
+        "find /etc -name '*.conf'",
+    ],
+)
+def test_a_command_whose_result_is_not_simulated_fails_every_time(toolbox: Cluster, command: str):
+    cluster = toolbox.fork()
+    cluster.shell("kubectl run app --image=example.com/app:1 --port=80 --expose")
+    for output in (cluster.shell(f"kubectl exec box -- {command}"), cluster.kubectl(f"exec box -- {command}")):
+        assert (output.exit_code != 0, output.stdout, bool(output.missing)) == (True, "", True)
+
+
+def test_what_is_not_simulated_is_noted_if_the_error_message_is_discarded(toolbox: Cluster):
+    output = toolbox.fork().shell("kubectl exec box -- curl http://example.com 2>/dev/null || echo blocked")
+    assert any("reached the host" in note for note in output.notes)
+
+
 def test_an_assumption_is_noted_once_and_outside_the_streams():
     cluster = Cluster(nodes=1)
     output = cluster.shell(RUN_UNKNOWN)

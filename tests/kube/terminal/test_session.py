@@ -62,7 +62,7 @@ def test_transcript_has_one_entry_per_command_line(cluster):
             0,
         ),
         ("echo hostname | k exec -i web -- sh", "web\n", 0),
-        ("k exec web -- rm /etc/hosts; k exec web -- test -e /etc/hosts; echo $?", "1\n", 0),
+        ("F=/usr/share/nginx/html/index.html; k exec web -- rm $F; k exec web -- test -e $F; echo $?", "1\n", 0),
         ("timeout 5 k version; timeout 5 kubectl wait --for=delete pod/web; echo $?", "124\n", 5),
         ("timeout 7 kubectl get pods -w -o name", "pod/web\n", 7),
         ("(sleep 3; k create cm a) >/dev/null & k wait --for=create cm/a >/dev/null", "", 3),
