@@ -147,3 +147,16 @@ spec:
         args: [--cert-dir=/tmp, --secure-port=4443, --kubelet-insecure-tls, --metric-resolution=60s]
         ports: [{name: https, containerPort: 4443, protocol: TCP}]
         resources: {requests: {cpu: 100m, memory: 200Mi}}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: "system:coredns"}
+rules:
+- {apiGroups: [""], resources: [endpoints, services, pods, namespaces], verbs: [list, watch]}
+- {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: "system:coredns"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:coredns"}
+subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]

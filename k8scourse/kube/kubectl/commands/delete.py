@@ -34,6 +34,7 @@ class DeleteOptions:
     """How long to wait for removal, in nanoseconds. 0 means one week."""
     wait: bool = True
     name_only: bool = False
+    quiet: bool = False
     warn_cluster_scope: bool = False
 
 
@@ -126,7 +127,8 @@ def delete_all(session: Session, result: BuilderResult, options: DeleteOptions) 
             answer = _delete(session, info, options)
             # The uid distinguishes this object from a replacement with the same name.
             deleted.append((info, _uid(answer)))
-        session.terminal.line(_deleted_message(info, options, dry_run))
+        if not options.quiet:
+            session.terminal.line(_deleted_message(info, options, dry_run))
 
     result.visit(delete)
     if not found:

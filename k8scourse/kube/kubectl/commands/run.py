@@ -94,11 +94,7 @@ def _attach(session: Session, pod: Object) -> Events:
     finally:
         if session.flag("rm"):
             named = Builder(session, names_of=("pods", [pod["metadata"]["name"]]), flatten=True).do()
-            delete_all(session, named, _REMOVAL)
-
-
-_REMOVAL = DeleteOptions(wait=False)
-"""--rm does not wait for the deletion to finish."""
+            delete_all(session, named, DeleteOptions(wait=False, quiet=bool(session.flag("quiet"))))
 
 
 def _create(session: Session, obj: Object) -> Object:
