@@ -24,8 +24,8 @@ from k8scourse.kube.shell.tree import Directory, Link
 
 _SYSTEM_DIRECTORIES = ("bin", "boot", "dev", "etc", "lib", "lib64", "proc", "run", "sbin", "sys", "usr", "var")
 _EMPTY_DIRECTORIES = ("home", "media", "mnt", "opt", "root", "srv", "tmp")
-_BUSYBOX = "bin dev etc home lib lib64 proc sys usr/bin usr/sbin var/run var/spool/mail var/www"
-_DISTRIBUTION = "bin dev etc home lib media mnt opt proc run sbin srv sys usr var/cache var/lib var/log var/tmp"
+_BUSYBOX = "bin dev/shm etc home lib lib64 proc sys usr/bin usr/sbin var/run var/spool/mail var/www"
+_DISTRIBUTION = "bin dev/shm etc home lib media mnt opt proc run sbin srv sys usr var/cache var/lib var/log var/tmp"
 _SYSTEM_FILES = re.compile(
     r"((/usr(/local)?)?/(s?bin|lib|lib64)|/usr/share|/etc/(\w+-release|debian_version|group|issue|ssl)"
     r"|/etc/(localtime|mtab|network|nsswitch\.conf|passwd|shadow))(/|$)|(/var)?/run/.*\.pid$"
@@ -69,7 +69,7 @@ def _directories(names: str) -> Directory:
 
 def is_absent(image: Image, pod: Object, container: Object, path: str) -> bool:
     """Return whether the image certainly lacks *path*, which is outside of all volumes."""
-    if is_unlisted(image, pod, container, path):
+    if is_unlisted(image, pod, container, path) or path == "/dev/shm":
         return False
     if not image.may_hide(path) and not image.is_open:
         return True

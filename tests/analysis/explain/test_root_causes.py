@@ -120,7 +120,7 @@ def test_fs_group_makes_the_data_directory_writable() -> None:
     "container",
     [
         {"command": ["sh", "-c", "ping -c1 localhost; sleep 1d"], **USER},
-        {"image": "nginx", "volumeMounts": [{"name": "disk", "mountPath": "/usr/share/nginx/html"}]},
+        {"image": "nginx", "volumeMounts": [{"name": "disk", "mountPath": "/etc/nginx/conf.d"}]},
     ],
 )
 def test_unknown_result_is_not_reported_as_verified(container: dict[str, Any]) -> None:

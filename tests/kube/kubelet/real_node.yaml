@@ -641,3 +641,453 @@ probes:
   - 'Optional: +false'
   - 'QoS Class: +BestEffort'
   - Normal +Started .* kubelet
+- id: readiness-404
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: nginx:1.27
+        readinessProbe: {httpGet: {path: /healthz, port: 80}, periodSeconds: 5, timeoutSeconds: 20, initialDelaySeconds: 15}
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Running --timeout=400s >/dev/null
+    sleep 35
+    kubectl get pod w --no-headers
+    kubectl get events --field-selector involvedObject.name=w,type=Warning -o custom-columns=R:.reason,M:.message --no-headers | sort -u
+  real: |
+    w     0/1   Running   0     80s
+    Unhealthy   Readiness probe failed: HTTP probe failed with statuscode: 404
+  expect:
+  - ^w +0/1 +Running +0 +\S+\s*$
+  - '^Unhealthy +Readiness +probe +failed: +HTTP +probe +failed +with +statuscode: +404\s*$'
+- id: liveness-exec
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+        livenessProbe: {exec: {command: [cat, /tmp/healthy]}, periodSeconds: 15, timeoutSeconds: 30, failureThreshold: 1, initialDelaySeconds: 5}
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.containerStatuses[0].restartCount}'=1 --timeout=400s >/dev/null
+    kubectl get events --field-selector involvedObject.name=w,type=Warning -o custom-columns=R:.reason,M:.message --no-headers | sort -u
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode} {.status.containerStatuses[0].lastState.terminated.reason}'
+  real: |2
+
+    Unhealthy   Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory
+    137 Error
+  expect:
+  - '^Unhealthy +Liveness +probe +failed: +cat: +can''t +open +''/tmp/healthy'': +No +such +file +or +directory\s*$'
+  - ^137 +Error\s*$
+- id: fallback-to-logs
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'echo one; echo two; exit 3']
+        terminationMessagePolicy: FallbackToLogsOnError
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Failed --timeout=400s >/dev/null
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].state.terminated.message}'
+    kubectl get pod w --no-headers
+  real: |
+    one
+    two
+    w     0/1   Error   0     57s
+  expect:
+  - ^one\s*$
+  - ^two\s*$
+  - ^w +0/1 +Error +0 +\S+\s*$
+- id: active-deadline
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      activeDeadlineSeconds: 50
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Failed --timeout=400s >/dev/null
+    sleep 15
+    kubectl get pod w --no-headers
+    kubectl get pod w -o jsonpath='{.status.reason}: {.status.message}'
+  real: |
+    w     0/1   Error   0     78s
+    DeadlineExceeded: Pod was active on the node longer than the specified deadline
+  expect:
+  - ^w +0/1 +Error +0 +\S+\s*$
+  - '^DeadlineExceeded: +Pod +was +active +on +the +node +longer +than +the +specified +deadline\s*$'
+- id: secret-modes
+  script: |
+    kubectl create secret generic s --from-literal=a=1 --from-literal=b=22 >/dev/null
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      securityContext: {runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000}
+      volumes:
+      - name: s
+        secret: {secretName: s, defaultMode: 0400}
+      - name: e
+        emptyDir: {}
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'id; cat /s/a; echo; echo x > /s/a; echo hi > /e/f; ls -lnL /s/a /e/f | cut -c1-40; ls -ldn /e | cut -c1-10; whoami; touch /f; echo $HOME']
+        volumeMounts: [{name: s, mountPath: /s}, {name: e, mountPath: /e}]
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Succeeded --timeout=400s >/dev/null
+    kubectl logs w
+  real: |
+    uid=1000 gid=3000 groups=2000,3000
+    1
+    sh: can't create /s/a: Read-only file system
+    -rw-r--r--    1 1000     2000
+    -r--r-----    1 0        2000
+    drwxrwsrwx
+    whoami: unknown uid 1000
+    touch: /f: Permission denied
+    /
+  expect:
+  - ^uid=1000 +gid=3000 +groups=2000,3000\s*$
+  - ^1\s*$
+  - '^sh: +can''t +create +/s/a: +Read-only +file +system\s*$'
+  - ^-rw-r--r-- +1 +1000 +2000\s*$
+  - ^-r--r----- +1 +0 +2000\s*$
+  - ^drwxrwsrwx\s*$
+  - '^whoami: +unknown +uid +1000\s*$'
+  - '^touch: +/f: +Permission +denied\s*$'
+  - ^/\s*$
+- id: dns-config
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      hostname: h
+      subdomain: sub
+      dnsConfig: {searches: [corp.example], options: [{name: ndots, value: '2'}]}
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'hostname; hostname -f; cat /etc/resolv.conf']
+    END
+    sleep 60
+    kubectl logs w
+    kubectl get pod w --no-headers
+  real: |
+    h
+    h.sub.default.svc.cluster.local
+    search default.svc.cluster.local svc.cluster.local cluster.local corp.example
+    nameserver 10.96.0.10
+    options ndots:2
+    w     0/1   Completed   0     62s
+  expect:
+  - ^h\s*$
+  - ^h\.sub\.default\.svc\.cluster\.local\s*$
+  - ^search +default\.svc\.cluster\.local +svc\.cluster\.local +cluster\.local +corp\.example\s*$
+  - ^nameserver +\S+\s*$
+  - ^options +ndots:2\s*$
+  - ^w +0/1 +Completed +0 +\S+\s*$
+- id: nginx-empty-root
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: e, emptyDir: {}}]
+      containers:
+      - name: c
+        image: nginx:1.27
+        volumeMounts: [{name: e, mountPath: /usr/share/nginx/html}]
+    END
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    sleep 10; kubectl exec w -- curl -s -o /dev/null -w '%{http_code}\n' localhost
+    kubectl exec w -- sh -c 'echo hi > /usr/share/nginx/html/index.html'
+    kubectl exec w -- curl -s localhost
+    kubectl exec w -- curl -s localhost/x
+    kubectl exec w -- curl -s -X POST -o /dev/null -w '%{http_code}\n' localhost
+    kubectl exec w -- rm /usr/share/nginx/html/index.html
+    kubectl exec w -- curl -s -o /dev/null -w '%{http_code}\n' localhost
+  real: |
+    403
+    hi
+    <html>
+    <head><title>404 Not Found</title></head>
+    <body>
+    <center><h1>404 Not Found</h1></center>
+    <hr><center>nginx/1.26.3</center>
+    </body>
+    </html>
+    405
+    403
+  expect:
+  - ^403\s*$
+  - ^hi\s*$
+  - ^<html>\s*$
+  - ^<head><title>404 +Not +Found</title></head>\s*$
+  - ^<body>\s*$
+  - ^<center><h1>404 +Not +Found</h1></center>\s*$
+  - ^</body>\s*$
+  - ^</html>\s*$
+  - ^405\s*$
+- id: prestop-file
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 40
+      volumes: [{name: e, emptyDir: {}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; while true; do sleep 5; done']
+        lifecycle: {preStop: {exec: {command: [sh, -c, 'echo bad; exit 7']}}}
+    END
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    kubectl delete pod w
+    kubectl get events --field-selector involvedObject.name=w,type=Warning -o custom-columns=R:.reason,M:.message --no-headers | sort -u
+  real: |
+    pod "w" deleted from default namespace
+    FailedPreStopHook   PreStopHook failed
+  expect:
+  - ^pod +"w" +deleted +from +default +namespace\s*$
+  - ^FailedPreStopHook +PreStopHook +failed\s*$
+- id: wait-for-file
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      volumes: [{name: e, emptyDir: {}}]
+      containers:
+      - name: a
+        image: busybox:1.37
+        command: [sh, -c, 'until [ -f /e/go ]; do sleep 3; done; cat /e/go']
+        volumeMounts: [{name: e, mountPath: /e}]
+      - name: b
+        image: busybox:1.37
+        command: [sh, -c, 'sleep 20; echo done > /e/go']
+        volumeMounts: [{name: e, mountPath: /e}]
+    END
+    sleep 120
+    kubectl get pod w --no-headers
+    kubectl logs w -c a
+  real: |
+    w     0/2   Completed   0     2m2s
+    done
+  expect:
+  - ^w +0/2 +Completed +0 +\S+\s*$
+  - ^done\s*$
+- id: reread-config
+  script: |
+    kubectl create configmap m --from-literal=a=old >/dev/null
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: m, configMap: {name: m}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'while true; do cat /m/a; echo; sleep 10; done']
+        volumeMounts: [{name: m, mountPath: /m}]
+    END
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    sleep 5; kubectl patch cm m -p '{"data":{"a":"new"}}'; sleep 130; kubectl logs w | uniq
+  real: |
+    configmap/m patched
+    old
+    new
+  expect:
+  - ^configmap/m +patched\s*$
+  - ^old\s*$
+  - ^new\s*$
+- id: loop-until-touch
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'while [ ! -f /tmp/stop ]; do sleep 3; done; echo bye']
+    END
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    kubectl exec w -- touch /tmp/stop; sleep 30
+    kubectl get pod w --no-headers
+    kubectl logs w
+  real: |
+    w     0/1   Completed   0     52s
+    bye
+  expect:
+  - ^w +0/1 +Completed +0 +\S+\s*$
+  - ^bye\s*$
+- id: set-image
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+    END
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    kubectl set image pod/w c=busybox:1.36
+    kubectl wait pod/w --for=jsonpath='{.status.containerStatuses[0].restartCount}'=1 --timeout=400s >/dev/null
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    kubectl get pod w --no-headers
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'
+  real: |
+    pod/w image updated
+    w     1/1   Running   1 (11s ago)   32s
+    137
+  expect:
+  - ^pod/w +image +updated\s*$
+  - ^w +1/1 +Running +1 +\S+ +ago\) +\S+\s*$
+  - ^137\s*$
+- id: job-indexed
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: j}
+    spec:
+      completions: 2
+      completionMode: Indexed
+      backoffLimit: 0
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - {name: c, image: 'busybox:1.37', command: [sh, -c, 'hostname; exit $JOB_COMPLETION_INDEX']}
+    END
+    kubectl wait job/j --for=condition=Failed --timeout=400s; kubectl get job j --no-headers; kubectl logs -l job-name=j | sort
+  real: |
+    job.batch/j condition met
+    j     Failed   1/2   21s   21s
+    j-0
+    j-1
+  expect:
+  - ^job\.batch/j +condition +met\s*$
+  - ^j +Failed +1/2 +\S+ +\S+\s*$
+  - ^j-0\s*$
+  - ^j-1\s*$
+- id: bad-script
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      containers:
+      - name: a
+        image: busybox:1.37
+        command: [sh, -c, 'while true do echo hi; done']
+      - name: b
+        image: busybox:1.37
+        command: [sh, -c, 'if [ 1 -eq 1]; then echo y; else echo n; fi']
+      - name: c
+        image: busybox:1.37
+        command: [sh, /app/run.sh]
+      - name: d
+        image: busybox:1.37
+        command: [sh, 'echo hi']
+    END
+    sleep 100
+    for c in a b c d; do kubectl logs w -c $c; done; kubectl get pod w -o jsonpath='{.status.containerStatuses[*].state.terminated.exitCode}'
+  real: |
+    sh: syntax error: unexpected "done" (expecting "do")
+    sh: missing ]
+    n
+    sh: can't open '/app/run.sh': No such file or directory
+    sh: can't open 'echo hi': No such file or directory
+    2 0 2 2
+  expect:
+  - '^sh: +missing +\]\s*$'
+  - ^n\s*$
+  - '^sh: +can''t +open +''/app/run\.sh'': +No +such +file +or +directory\s*$'
+  - '^sh: +can''t +open +''echo +hi'': +No +such +file +or +directory\s*$'
+  - ^2 +0 +2 +2\s*$
+- id: init-waits
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      initContainers:
+      - name: i
+        image: busybox:1.37
+        command: [sh, -c, 'until nslookup db.default.svc.cluster.local >/dev/null; do echo waiting; sleep 10; done']
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+    END
+    sleep 60
+    kubectl get pod w --no-headers
+    kubectl logs w; kubectl exec w -- true; kubectl create service clusterip db --tcp=80
+    kubectl wait --for=condition=Ready pod/w --timeout=400s >/dev/null
+    kubectl logs w -c i | uniq
+  real: |
+    w     0/1   Init:0/1   0     60s
+    Defaulted container "c" out of: c, i (init)
+    Error from server (BadRequest): container "c" in pod "w" is waiting to start: PodInitializing
+    Defaulted container "c" out of: c, i (init)
+    error: Internal error occurred: unable to upgrade connection: container not found ("c")
+    service/db created
+    waiting
+  expect:
+  - ^w +0/1 +Init:0/1 +0 +\S+\s*$
+  - '^Defaulted +container +"c" +out +of: +c, +i +\(init\)\s*$'
+  - '^Error +from +server +\(BadRequest\): +container +"c" +in +pod +"w" +is +waiting +to +start: +PodInitializing\s*$'
+  - ^service/db +created\s*$
+  - ^waiting\s*$

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 from pathlib import Path
 from typing import Any
 
@@ -22,3 +23,21 @@ def test_a_script_prints_what_it_printed_on_a_real_node(probe: dict[str, Any], s
     for pattern in probe["expect"]:
         assert re.search(pattern, probe["real"], re.MULTILINE)
         assert re.search(pattern, simulated, re.MULTILINE), simulated
+
+
+def test_commands_in_a_container_have_their_real_output_and_exit_code():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run b --image=busybox:1.37 -- sleep 1d")
+    recorded = yaml.safe_load(Path(__file__).with_name("real_commands.yaml").read_text(encoding="utf-8"))
+    for command, code, text in recorded:
+        output = cluster.shell(f"kubectl exec b -- sh -c {shlex.quote(command)}")
+        printed = output.terminal.removesuffix(f"command terminated with exit code {code}\n")
+        assert (output.exit_code, printed.split()) == (code, text.split()), command
+
+
+def test_a_service_that_is_created_after_a_container_has_started_is_not_in_its_environment():
+    cluster = Cluster.from_config({"nodes": 1, "start_delays": True})
+    cluster.shell("kubectl run web --image=nginx:1.27; kubectl wait --for=condition=Ready pod/web")
+    output = cluster.shell("kubectl expose pod web --port=80; kubectl exec web -- env")
+    assert "KUBERNETES_SERVICE_HOST=" in output.stdout
+    assert "WEB_SERVICE_HOST=" not in output.stdout
