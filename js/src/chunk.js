@@ -1,5 +1,10 @@
 import { Channel } from "./channel.js";
 
+/** Milliseconds for which a widget waits for another widget's request before it sends its own. */
+const SHARED_REQUEST_MS = 1000;
+
+/** @type {Map<string, Promise<any>>} */
+const requests = new Map();
 /** @type {Map<string, Promise<any>>} */
 const chunks = new Map();
 
@@ -9,15 +14,18 @@ const chunks = new Map();
  * @param {string} name
  * @returns {Promise<any>} the module; rejected if the kernel does not respond
  */
-export function loadChunk(model, name) {
+export async function loadChunk(model, name) {
+  if (chunks.has(name)) return chunks.get(name);
+  // An earlier request is lost without notice if its view is removed.
+  if (requests.has(name))
+    await Promise.race([requests.get(name), new Promise((resolve) => setTimeout(resolve, SHARED_REQUEST_MS))]);
   if (!chunks.has(name)) {
-    const loading = fetchChunk(model, name);
-    chunks.set(name, loading);
-    loading.catch(() => chunks.delete(name));
-    return loading;
+    requests.set(name, fetchChunk(model, name));
+    const buffers = await requests.get(name);
+    if (buffers && !chunks.has(name)) chunks.set(name, install(buffers));
   }
-  // The widget that asked first may be closed before it gets a response.
-  return chunks.get(name).catch(() => loadChunk(model, name));
+  if (!chunks.has(name)) throw new Error(`cannot load ${name}`);
+  return chunks.get(name);
 }
 
 async function fetchChunk(model, name) {
@@ -26,8 +34,10 @@ async function fetchChunk(model, name) {
   // The request waits behind all queued cells, such as those of Run All.
   const response = await channel.ask("chunk", { name }, 120000);
   channel.close();
-  if (!response?.buffers) throw new Error(`cannot load ${name}`);
-  const [script, sheet] = response.buffers;
+  return response?.buffers;
+}
+
+function install([script, sheet]) {
   if (sheet)
     document.head.append(
       Object.assign(document.createElement("style"), { textContent: new TextDecoder().decode(sheet) }),

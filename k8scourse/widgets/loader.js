@@ -1,41 +1,39 @@
 // Fetches the bundle from the kernel once per page; where there is none, shows a plain form instead.
 const bundles = (globalThis.k8scourseBundles ??= {});
+const requests = (globalThis.k8scourseRequests ??= {});
 
-function ask(model, id) {
-  return new Promise((resolve, reject) => {
-    const fail = () => finish(() => reject(new Error("no response")));
-    const timer = setTimeout(fail, 120000); // Run All can keep the kernel busy
-    model.on("comm:close", fail);
-    const finish = (then) => {
-      clearTimeout(timer);
-      model.off("msg:custom", receive);
-      then();
-    };
+function ask(model) {
+  return new Promise((resolve) => {
     const receive = (message, buffers) => {
       if (message?.kind !== "bundle") return;
-      finish(() => {
-        const style = document.createElement("style");
-        style.textContent = new TextDecoder().decode(buffers[1]);
-        style.dataset.k8scourse = id;
-        document.head.append(style);
-        const url = URL.createObjectURL(new Blob([buffers[0]], { type: "text/javascript" }));
-        import(url).then(resolve, reject).finally(() => URL.revokeObjectURL(url));
-      });
+      model.off("msg:custom", receive);
+      resolve(buffers);
     };
+    setTimeout(resolve, 120000); // Run All can keep the kernel busy
     model.on("msg:custom", receive);
     model.send({ kind: "bundle" });
   });
 }
 
-function load(model) {
+function install(id, [script, sheet]) {
+  const style = document.createElement("style");
+  style.textContent = new TextDecoder().decode(sheet);
+  style.dataset.k8scourse = id;
+  document.head.append(style);
+  const url = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
+  return import(url).finally(() => URL.revokeObjectURL(url));
+}
+
+async function load(model) {
   const id = model.get("_bundle");
-  if (!id) return Promise.reject(new Error("no bundle"));
-  const forget = (error) => {
-    delete bundles[id]; // the next widget asks its own kernel
-    throw error;
-  };
-  // The widget that asked first may be closed before it gets a response.
-  return bundles[id]?.catch(() => load(model)) ?? (bundles[id] = ask(model, id).catch(forget));
+  if (!id) throw new Error("no bundle");
+  // An earlier request is lost without notice if its view is removed or its kernel stops.
+  if (requests[id]) await Promise.race([requests[id], new Promise((resolve) => setTimeout(resolve, 1000))]);
+  if (!bundles[id]) {
+    const buffers = await (requests[id] = ask(model));
+    if (buffers) bundles[id] ??= install(id, buffers);
+  }
+  return bundles[id] ?? Promise.reject(new Error("no response"));
 }
 
 function plain(model, el) {

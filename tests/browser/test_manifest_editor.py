@@ -28,6 +28,18 @@ spec:
 cluster = Cluster(nodes=[{"name": "n1", "taints": ["gpu=true:NoSchedule"]}])
 """
 SHOW = "editor = ManifestEditor(TEXT, cluster=cluster, path='gpu-pod.yaml')\neditor"
+LOSING = """
+from k8scourse.widgets import Terminal
+
+class Losing(Terminal):
+    def __init__(self, kind):
+        self.lost = kind
+        super().__init__(cluster)
+
+    def _receive(self, widget, message, buffers):
+        if message.get("kind") != self.lost:
+            super()._receive(widget, message, buffers)
+"""
 EFFECT_LINE = 9
 
 
@@ -156,6 +168,13 @@ def test_the_bundle_travels_once_for_all_widgets_of_a_page(run_notebook: Callabl
     expect(page.locator(".k8s-editor .cm-content")).to_have_count(3)
     assert page.evaluate("() => Object.keys(globalThis.k8scourseBundles).length") == 1
     assert page.locator("style[data-k8scourse]").count() == 1
+
+
+def test_a_widget_loads_although_earlier_requests_for_its_scripts_were_lost(lab: Lab, page: Page) -> None:
+    lab.write_notebook("lost.ipynb", [MAKE, LOSING, "Losing('bundle')", "Losing('chunk')", "Terminal(cluster)"])
+    lab.open(page, "lost.ipynb")
+    lab.run_all(page)
+    expect(page.locator(".jp-CodeCell").last.locator(".xterm-rows")).to_contain_text("$")
 
 
 def test_without_the_bundle_a_labelled_form_returns_the_same_verdict(lab: Lab, page: Page) -> None:
