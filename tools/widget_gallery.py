@@ -60,7 +60,9 @@ def set_theme(page: Page, theme: str) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--review", type=Path, metavar="FOLDER")
-    review = parser.parse_args().review
+    parser.add_argument("names", nargs="*", default=WIDGETS, metavar="WIDGET", help="take only these pictures")
+    options = parser.parse_args()
+    review = options.review
     with (
         tempfile.TemporaryDirectory() as folder,
         running_lab(Path(folder)) as lab,
@@ -73,7 +75,7 @@ def main() -> None:
         page.add_style_tag(content=".jp-Cell-inputWrapper { display: none !important }")
         for theme in ("Light", "Dark") if review else ("Light",):
             set_theme(page, theme)
-            for name in WIDGETS:
+            for name in options.names:
                 lab.replace(page, notebook_of([example(name)]))
                 lab.run_all(page)
                 for width in (1440, PAGE_WIDTH) if review else (PAGE_WIDTH,):

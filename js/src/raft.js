@@ -31,9 +31,8 @@ export function renderRaft({ model, el }) {
     channel.ask("preset", { name: presets.value });
   };
   const command = element("input", {
-    className: "k8s-field",
-    size: 28,
-    placeholder: "Command, such as campaign 1",
+    className: "k8s-field k8s-raft-command",
+    placeholder: "Try: campaign 1",
     "aria-label": "Command",
     spellcheck: false,
   });

@@ -20,11 +20,7 @@ export function timeSeries(canvas, spec, state) {
   const cursor = element("div", { className: "k8s-cursor", hidden: true });
   const tooltip = element("div", { className: "k8s-tooltip", hidden: true });
   const area = element("div", { className: "k8s-plot-area" }, panels, cursor, tooltip);
-  const detail = element(
-    "div",
-    { className: "k8s-detail", role: "status", hidden: !events.length },
-    "Select a dot to see how the replica count was calculated.",
-  );
+  const detail = element("div", { className: "k8s-detail", role: "status" });
   let width = 0;
   let selected = -1;
   let dragStart = null;
@@ -107,7 +103,7 @@ export function timeSeries(canvas, spec, state) {
       button("Previous step", () => move(-1)),
       button("Next step", () => move(1)),
     );
-  toolbar.append(element("span", { className: "k8s-hint" }, "Drag to zoom"));
+  toolbar.append(element("span", { className: "k8s-hint" }, events.length ? "or click a dot" : "Drag to zoom"));
   canvas.setAttribute("aria-live", "off"); // An enclosing status region must not announce the tooltip.
   canvas.append(area, toolbar, detail);
   return (available) => {
@@ -141,7 +137,7 @@ function drawPanel(spec, panel, [start, end], width, selected) {
   for (let time = Math.ceil(start / step) * step; time <= end; time += step) ticks.push(time);
   const bands = spec.bands.filter((band) => band.end > start && band.start < end);
   const marks = [Plot.gridX(ticks, { strokeOpacity: 0.07 }), Plot.ruleY([0], { strokeOpacity: 0.35 })];
-  const height = (panel.main ? 110 : 56) + (last ? 20 : 0);
+  const height = (panel.main ? 100 : 50) + (last ? 20 : 0);
   // Bands can overlap, so each kind also has its own ribbon above the curves.
   const kinds = panel.main ? [...new Set(bands.map((band) => band.name))] : [];
   const [marginTop, marginBottom] = [8 + 7 * kinds.length, last ? 26 : 6];

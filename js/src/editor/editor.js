@@ -56,17 +56,17 @@ export function renderEditor({ model, el }) {
   const applyButton = button("Apply", apply);
   applyButton.classList.add("k8s-primary");
   const find = button("Find", () => openSearchPanel(view));
+  const helpBox = element("details", { className: "k8s-help" }, element("summary", { textContent: kind.help }), help);
   // The same frame as the workbench's editor.
   const code = element(
     "div",
     { className: "k8s-code" },
     element("div", { className: "k8s-wb-bar" }, element("b", {}, name), find, undo, applyButton),
     view.dom,
-    element("div", { className: "k8s-wb-status" }, KEYBOARD_HINT),
+    element("div", { className: "k8s-code-footer" }, helpBox, element("span", {}, KEYBOARD_HINT)),
   );
-  const helpBox = element("details", { className: "k8s-help" }, element("summary", { textContent: kind.help }), help);
   root.classList.toggle("k8s-beside", Boolean(model.get("beside")));
-  root.append(code, verdict, helpBox);
+  root.append(code, verdict);
   // Above a figure, only some lines fit. The fields to experiment with follow the metadata, so start at the end.
   const firstLayout = new ResizeObserver(() => {
     if (!view.scrollDOM.clientHeight) return;

@@ -1,4 +1,4 @@
-"""Plots a day of replicas, queue length and load on one time axis."""
+"""Plots a day of replicas and queue length on one time axis."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from itertools import groupby, pairwise
 
 from k8scourse.analysis.autoscaling.forecast import CPUScaling, Observation, QueueScaling, Strategy, Worker, observe
 from k8scourse.kube.autoscaling.load.arrivals import DAY, Arrivals
-from k8scourse.views.drawing.figures import ChartEvent, Panel, Series, bands, time_chart
+from k8scourse.views.drawing.figures import Band, ChartEvent, Panel, Series, bands, time_chart
 from k8scourse.views.drawing.markup import Html
 
 
@@ -27,14 +27,15 @@ def forecast_chart(arrivals: Arrivals, strategy: Strategy, worker: Worker) -> Ht
             main=True,
         ),
         Panel("Queue length (requests)", [Series("Queue length", curve(lambda one: one.waiting), "atom")]),
-        Panel("Load (requests/s)", [Series("Requests/s", load, "muted")]),
     ]
+    peak, rate = max(load, key=lambda point: point[1])
+    peak_end = min(DAY, arrivals.next_change(peak))
     shaded = [
+        Band(f"Peak load, {rate:g}/s", "muted", peak, peak_end),
         *bands("Stabilization window", "warn", ((one.second, one.stabilizing) for one in trace), DAY),
         *bands("Cooldown", "atom", ((one.second, one.cooling) for one in trace), DAY),
     ]
-    peak = max(load, key=lambda point: point[1])[0]
-    focus = max(0, peak - 600), min(DAY, arrivals.next_change(peak) + 1200)
+    focus = max(0, peak - 600), min(DAY, peak_end + 1200)
     return time_chart(panels, (0, DAY), None, shaded=shaded, events=list(_steps(trace, strategy)), focus=focus)
 
 

@@ -70,7 +70,7 @@ class ForecastComparison:
         chart = None if plotted is None else forecast_chart(self.arrivals, plotted, self.worker)
         rows = [(row[0], row[1], row[2], row[4].removesuffix(" s"), row[5]) for row in self.rows()]
         totals = table(
-            ("Strategy", "Pod-hours", "Cost ($)", "Mean wait (s)", "Peak queue"),
+            ("Whole day", "Pod-hours", "Cost ($)", "Mean wait (s)", "Peak queue"),
             rows,
             caption=f"Totals for the day's {self.arrivals.daily_total:,.0f} requests",
         )
@@ -79,7 +79,7 @@ class ForecastComparison:
             f"Each Pod requests {self.worker.cpu:g} CPUs at {DEFAULT_PRICES.cpu:.2f} dollars per CPU-hour."
         )
         curves = " ".join(f"{name}: {describe_curve(days[0].samples)}." for name, days in self.days.items())
-        summary = element("summary", "Replica counts and assumptions")
+        summary = element("summary", "Details")
         return view("days", "A day of load", totals, chart, element("details", summary, curves, note, data_key="notes"))
 
 

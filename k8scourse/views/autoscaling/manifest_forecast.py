@@ -40,15 +40,15 @@ def forecast_manifest(
     arrivals = _arrivals(text, problems)
     found: dict[str, Strategy] = {f"{count} Pods": FixedReplicas(count) for count in baselines}
     edited, edited_name = None, ""
-    for ref in trial.written:
-        if ref[0] in KINDS:
-            now, then = (_scaling_strategy(one, ref, text, problems) for one in (cluster, trial.fork))
-            name = f"{ref[0]} {ref[2]}"
-            if now is not None and now != then:
-                found[f"{name} (current)"] = now
-            if then is not None:
-                edited_name = f"{name} (this manifest)"
-                found[edited_name] = edited = then
+    scalers = [ref for ref in trial.written if ref[0] in KINDS]
+    for ref in scalers:
+        now, then = (_scaling_strategy(one, ref, text, problems) for one in (cluster, trial.fork))
+        name = f"{ref[0]} {ref[2]}" if len(scalers) > 1 else ref[2]
+        if now is not None and now != then:
+            found[f"{name} (current)"] = now
+        if then is not None:
+            edited_name = f"{name} (this manifest)"
+            found[edited_name] = edited = then
     unique = {problem["message"]: problem for problem in problems}
     data = {**data, "diagnostics": [*data["diagnostics"], *unique.values()]}
     days = forecast_strategies(found, arrivals, worker) if found else None

@@ -117,20 +117,24 @@ def to_html(data: Data, *, controls: bool = False) -> Html:
     ]
     legend.append(element("span", "Hollow: response. Arc: election timer.", class_="k8s-soft"))
     partitions = " | ".join(", ".join(map(str, side)) for side in data["groups"])
-    details = [
-        logs,
+    notes = [
+        element("div", legend, class_="k8s-legend"),
         muted_paragraph("Click a node to crash it, a message to drop it, or a link to cut it.") if controls else None,
         element("p", f"Network partitions: {partitions}") if partitions else None,
-        _message_list(data, controls),
-        element("div", paragraphs(data["reasons"]), class_="k8s-detail"),
+        _reasons(data) if data["reasons"] else None,
     ]
-    picture = element("div", ring(data, controls), element("div", legend, class_="k8s-legend"))
-    return view(
-        "consensus",
-        "Raft group",
-        element("div", picture, element("div", details), class_="k8s-raft-layout"),
-        style="raft",
-    )
+    parts = [
+        ring(data, controls),
+        element("div", notes, class_="k8s-raft-notes"),
+        element("div", logs, _message_list(data, controls), class_="k8s-raft-logs"),
+    ]
+    return view("consensus", "Raft group", element("div", parts, class_="k8s-raft-layout"), style="raft")
+
+
+def _reasons(data: Data) -> Html:
+    """Render the explanation of the last step. It can scroll, so it takes the keyboard focus."""
+    attributes = {"role": "group", "aria_label": "What happened", "tabindex": 0, "data_key": "reasons"}
+    return element("div", paragraphs(data["reasons"]), class_="k8s-detail", **attributes)
 
 
 def _message_list(data: Data, controls: bool) -> Html:

@@ -79,8 +79,8 @@ def test_the_editor_shows_the_day_as_it_is_and_as_it_would_be() -> None:
     [outcome] = editor.verdict["outcome"]
     assert "from 0 to 30" in outcome
     editor.set_state({"text": SCALED.replace('"10"', '"30"'), "asked": "v1:2"})
-    assert "ScaledObject shop (current)" in editor.html
-    assert "ScaledObject shop (this manifest)" in editor.html
+    assert "shop (current)" in editor.html
+    assert "shop (this manifest)" in editor.html
     editor.set_state({"text": f"# orders: often\n{SCALED}", "asked": "v1:3"})
     assert (
         "line 1, column 1: invalid step 'often'; expected a time and a request rate, such as 07:00 2/s."
