@@ -99,7 +99,7 @@ binder-check: dev
 
 docs:
 	@$(START) --install test,docs
-	@$(BIN)/python -m mkdocs build --quiet && echo "The documentation is in dist/docs."
+	@NO_MKDOCS_2_WARNING=1 $(BIN)/python -m mkdocs build --strict && echo "The documentation is in dist/docs."
 
 fuzz: dev
 	@$(BIN)/python -m pytest -n auto --hypothesis-profile=fuzz --timeout=0 tests/properties $$(grep -rl 'tests.effort import examples' tests --include='*.py') $(PYTEST)

@@ -21,10 +21,10 @@ plugins:
 - mkdocstrings:
     handlers:
       python:
-        options: {show_source: false, show_root_heading: true, heading_level: 2, members_order: source, inherited_members: true, filters: ["!^_", "^__init__$"]}
+        options: {extensions: [tools/docs_examples.py], show_source: false, show_root_heading: true, heading_level: 2, members_order: source, inherited_members: true, filters: ["!^_", "^__init__$"]}
 markdown_extensions: [tables, md_in_html, toc, pymdownx.highlight, pymdownx.superfences]
 validation:
-  links: {not_found: info} # links to files of the repository, which GitHub shows
+  links: {anchors: warn}
 nav:
 - Home: index.md
 - Learners:
@@ -44,6 +44,7 @@ nav:
   - LMS integration: learning-systems.md
   - Large classes: very-large-classes.md
   - Hosting: hosting.md
+  - Security: security.md
 - Testing manifests:
   - Cookbook: cookbook.md
   - Storage: storage.md

@@ -70,8 +70,15 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
     files.append(File.generated(config, "commands.md", content=commands_page()))
     files.append(File.generated(config, "api.md", content=api_page()))
+    security = (ROOT / "SECURITY.md").read_text(encoding="utf-8").replace("](docs/", "](")
+    files.append(File.generated(config, "security.md", content=security))
     for notebook in NOTEBOOKS:
         files.append(File.generated(config, _page_of(notebook), content=chapter_page(notebook)))
     for figure in (ROOT / "notebooks" / "figures").glob("*.svg"):
         files.append(File.generated(config, f"course/figures/{figure.name}", abs_src_path=str(figure)))
     return files
+
+
+def on_page_markdown(markdown: str, **_: object) -> str:
+    """Lead links to SECURITY.md, which is outside docs/, to its generated page."""
+    return markdown.replace("](../SECURITY.md", "](security.md")
