@@ -32,8 +32,8 @@ FLAGS = (
     "--disable-component-update",
     "--disable-sync",
 )
-_STARTUP_TIMEOUT = 60
-"""The server startup timeout, in seconds."""
+TIMEOUT_MS = 180_000
+"""How long to wait for any condition. On a busy machine, JupyterLab alone can need over a minute to start."""
 
 
 @dataclass(frozen=True)
@@ -51,8 +51,8 @@ class Lab:
         """Open a notebook of the folder in *page*, with its kernel running."""
         workspace = name.removesuffix(".ipynb")
         page.goto(f"{self.url}/lab/workspaces/{workspace}/tree/{name}?token={TOKEN}&reset")
-        page.wait_for_selector(".jp-Notebook .jp-Cell", timeout=60_000)
-        page.wait_for_function(_KERNEL_IS_IDLE, timeout=60_000)
+        page.wait_for_selector(".jp-Notebook .jp-Cell")
+        page.wait_for_function(_KERNEL_IS_IDLE)
 
     def replace(self, page: Page, notebook: Mapping[str, Any]) -> None:
         """Replace the open notebook and clear the kernel's variables and widgets.
@@ -65,7 +65,7 @@ class Lab:
     def run_all(self, page: Page) -> None:
         """Run every cell of the open notebook and wait until the kernel is idle."""
         page.evaluate("() => window.jupyterapp.commands.execute('notebook:run-all-cells')")
-        page.wait_for_function(_KERNEL_IS_IDLE, timeout=120_000)
+        page.wait_for_function(_KERNEL_IS_IDLE)
 
 
 _SETTINGS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
@@ -161,7 +161,7 @@ def _free_port() -> int:
 
 
 def _wait_until_up(server: subprocess.Popen[bytes], url: str, log: Path) -> None:
-    give_up = time.monotonic() + _STARTUP_TIMEOUT
+    give_up = time.monotonic() + TIMEOUT_MS / 1000
     while time.monotonic() < give_up and server.poll() is None:
         try:
             with urllib.request.urlopen(f"{url}/api?token={TOKEN}", timeout=2):
@@ -186,6 +186,7 @@ def running_browser(folder: Path, scale: int = 1) -> Iterator[BrowserContext]:
             device_scale_factor=scale,
             viewport={"width": 1280, "height": 1000},
         )
+        context.set_default_timeout(TIMEOUT_MS)
         try:
             yield context
         finally:

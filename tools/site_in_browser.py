@@ -57,14 +57,14 @@ class Site:
             self.watch(page)
             page.goto(f"{self.url}lab/index.html?path={path}")
         # JupyterLab first restores the previous workspace.
-        page.wait_for_function(_IS_CURRENT, arg=path, timeout=180_000)
-        page.wait_for_selector(".jp-Notebook .jp-Cell:visible", timeout=180_000)
-        page.wait_for_function(_IDLE, timeout=180_000)
+        page.wait_for_function(_IS_CURRENT, arg=path)
+        page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
+        page.wait_for_function(_IDLE)
 
     def run_all(self, page: Page) -> None:
         """Run every cell of the open notebook and wait until the kernel is idle."""
         page.evaluate("() => window.jupyterapp.commands.execute('notebook:run-all-cells')")
-        page.wait_for_function(_IDLE, timeout=180_000)
+        page.wait_for_function(_IDLE)
 
     def outputs(self, page: Page) -> dict[str, list[dict[str, Any]]]:
         """Return the outputs of the open notebook by cell ID."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from lab_in_browser import TIMEOUT_MS
 from playwright.sync_api import Page, expect
 
 
@@ -24,7 +25,7 @@ class WorkbenchPage:
         """Paste *command* into the terminal, press Enter, and wait for *output*."""
         self.paste(command)
         self.input.press("Enter")
-        expect(self.log).to_contain_text(output, timeout=120_000)
+        expect(self.log).to_contain_text(output, timeout=TIMEOUT_MS)
 
     def write(self, text: str) -> None:
         """Replace the editor's text."""

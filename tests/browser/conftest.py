@@ -10,11 +10,17 @@ from typing import Any
 import pytest
 from build_site import build
 from find_browser import BrowserNotFoundError, find_browser
-from lab_in_browser import Lab, notebook_of, running_browser, running_lab
+from lab_in_browser import TIMEOUT_MS, Lab, notebook_of, running_browser, running_lab
 from playwright.sync_api import BrowserContext, Page, expect
 from site_in_browser import Site, served_site
 
-expect.set_options(timeout=30_000)  # allows for a busy machine
+expect.set_options(timeout=TIMEOUT_MS)
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Allow time for fixtures that start JupyterLab or build the site, whichever test comes first."""
+    if not item.get_closest_marker("timeout"):
+        item.add_marker(pytest.mark.timeout(900))
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -53,7 +59,6 @@ def browser(tmp_path_factory: pytest.TempPathFactory) -> Iterator[BrowserContext
 @pytest.fixture
 def page(browser: BrowserContext) -> Iterator[Page]:
     page = browser.new_page()
-    page.set_default_timeout(20_000)
     yield page
     page.close()
 
@@ -77,7 +82,6 @@ def run_notebook(
     def run(cells: Sequence[str] | Mapping[str, Any]) -> Page:
         if not desk:
             desk.append(browser.new_page())
-            desk[0].set_default_timeout(20_000)
             name = f"desk-{failed}.ipynb"  # after a failure, the kernel is a new one as well
             lab.write_notebook(name, [])
             lab.open(desk[0], name)

@@ -47,7 +47,7 @@ def every_cell_drawn(page: Page) -> Iterator[None]:
     # It draws the rest while nothing else is to do, which on a busy machine takes a while.
     all_are_there = """() => document.querySelectorAll('.jp-Notebook .jp-Cell').length
                              >= window.jupyterapp.shell.currentWidget.content.widgets.length"""
-    page.wait_for_function(all_are_there, timeout=60_000)
+    page.wait_for_function(all_are_there)
     style = page.add_style_tag(content=".jp-Notebook * { content-visibility: visible !important }")
     yield
     style.evaluate("(node) => node.remove()")

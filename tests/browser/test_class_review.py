@@ -42,7 +42,7 @@ def test_the_queue_and_the_replay_work_by_keyboard(page: Page, tmp_path: Path, m
         expect(page.locator("h1")).to_contain_text("Bob Kahn")
         page.emulate_media(color_scheme="light")
         page.keyboard.press("r")
-        expect(page.locator(".cluster")).to_contain_text("1 pod", timeout=60_000)
+        expect(page.locator(".cluster")).to_contain_text("1 pod")
         assert axe_findings(page, page.locator("html")) == []
         page.keyboard.press("h")
         expect(page.locator(".cluster")).to_contain_text("0 pods")

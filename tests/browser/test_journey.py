@@ -23,8 +23,6 @@ from k8scourse.course.learner import lab as lab_module
 from k8scourse.course.loader import find_exercise, load_solution
 from k8scourse.course.outline import course_outline
 
-pytestmark = pytest.mark.timeout(600)
-
 TASK = find_exercise("concepts/fix-image-and-port")
 EXERCISE = find_exercise("concepts/zero-downtime-update")
 APP = TASK.variant(SELF_STUDY).values["app"]
@@ -74,7 +72,6 @@ class Learner:
         self.dock = page.locator(".k8s-dock:visible")
         self.notebook = page.locator(".jp-NotebookPanel:visible")
         page.set_viewport_size({"width": 1366, "height": 768})
-        page.set_default_timeout(30_000)
         theme = {"theme": f"JupyterLab {os.environ.get('K8SCOURSE_THEME', 'Light')}"}
         self.api("PUT", "lab/api/settings/@jupyterlab/apputils-extension:themes", {"raw": json.dumps(theme)})
         page.goto(f"{lab.url}/?token={TOKEN}")

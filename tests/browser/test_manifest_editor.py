@@ -219,7 +219,7 @@ def test_after_a_reload_of_the_page_the_verdict_stands_there_again(editor: Edito
     expect(editor.answer).to_contain_text("Unsupported value")
     editor.page.evaluate("() => window.jupyterapp.commands.execute('docmanager:save')")
     editor.page.reload()
-    expect(editor.answer).to_contain_text("Unsupported value", timeout=60_000)
+    expect(editor.answer).to_contain_text("Unsupported value")
     expect(editor.root.locator(".cm-lintRange-error")).to_have_text("NoSched")
 
 

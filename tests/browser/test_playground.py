@@ -18,10 +18,7 @@ from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenario
 from tests.effort import sampled
 
-pytestmark = [
-    pytest.mark.timeout(600),  # the first test builds the site
-    pytest.mark.xdist_group("site"),  # in one process, so that it is built once
-]
+pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: NAME}\nspec: {containers: [{name: main, image: nginx}]}\n"
 PHONE = 360
 DROP = """(text) => {
@@ -36,7 +33,6 @@ def visited(site: Site, browser: BrowserContext) -> Iterator[Page]:
     """The playground, just opened."""
     browser.grant_permissions(["clipboard-read", "clipboard-write"])
     page = browser.new_page()
-    page.set_default_timeout(60_000)
     site.watch(page)
     page.goto(f"{site.url}playground/")
     yield page
@@ -47,7 +43,7 @@ def visited(site: Site, browser: BrowserContext) -> Iterator[Page]:
 @pytest.fixture
 def page(visited: Page) -> Page:
     """The page with its Python started."""
-    expect(visited.locator("body[data-python]")).to_be_attached(timeout=120_000)
+    expect(visited.locator("body[data-python]")).to_be_attached()
     return visited
 
 
@@ -74,11 +70,11 @@ def test_work_typed_during_the_download_is_run_and_stored_in_the_url(site: Site,
         bench.click("+5 min")
         expect(page.get_by_role("progressbar")).to_have_attribute("value", re.compile(r"0\.\d+"))
         held[0].continue_()
-        expect(bench.clock).to_contain_text("00:05:", timeout=120_000)
+        expect(bench.clock).to_contain_text("00:05:")
         page.get_by_role("button", name="Copy link").click()
         expect(page.locator("#status")).to_contain_text("link")
         page.reload()
-        expect(bench.clock).to_contain_text("00:05:", timeout=120_000)
+        expect(bench.clock).to_contain_text("00:05:")
         expect(why(page)).to_contain_text("Deployment default/train is healthy")
 
 

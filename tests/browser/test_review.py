@@ -5,11 +5,8 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-import pytest
 from lab_in_browser import TOKEN, running_course
 from playwright.sync_api import Page, expect
-
-pytestmark = pytest.mark.timeout(300)
 
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
 
@@ -17,7 +14,6 @@ LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
 def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Page, tmp_path: Path) -> None:
     with running_course(tmp_path) as lab:
         page.set_viewport_size({"width": 1366, "height": 768})
-        page.set_default_timeout(60_000)
         page.goto(f"{lab.url}/lab/tree/{LESSON}?token={TOKEN}")
         notebook = page.locator(".jp-NotebookPanel:visible")
         notebook.locator("details", has_text="Incorrect.").first.locator("summary").click()

@@ -27,10 +27,7 @@ from k8scourse.course.loader import find_exercise, load_solution
 from k8scourse.course.outline import course_notebooks
 from k8scourse.playground.action_log import ActionLog
 
-pytestmark = [
-    pytest.mark.timeout(1800 if os.environ.get("K8SCOURSE_CHAPTERS") else 600),  # the first one builds the site
-    pytest.mark.xdist_group("site"),  # in one process, so that it is built once
-]
+pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
 ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
@@ -105,7 +102,6 @@ def exercise_solution() -> str:
 def learner(browser: BrowserContext) -> Iterator[Page]:
     """A page that stays open from test to test, as Python needs many seconds to start."""
     page = browser.new_page()
-    page.set_default_timeout(60_000)
     yield page
     page.close()
 
@@ -163,11 +159,11 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     page.keyboard.insert_text(exercise_solution())
     dock.locator(".xterm-screen").click()
     page.keyboard.type("kubectl replace --force -f answer.yaml\n")
-    expect(dock.get_by_role("button", name="Next")).to_be_visible(timeout=120_000)
+    expect(dock.get_by_role("button", name="Next")).to_be_visible()
     page.get_by_role("tab", name="Course").click()
     panel = page.get_by_role("navigation", name="Course")
     expect(panel).to_contain_text(re.compile(r"Course\s*1 of"))
-    with page.expect_download(timeout=120_000) as download:
+    with page.expect_download() as download:
         panel.get_by_role("button", name="Download my work").click()
     file = tmp_path / "my-work.zip"
     download.value.save_as(file)
@@ -177,10 +173,10 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     with page.expect_file_chooser() as chooser:
         panel.get_by_role("button", name="Restore my work").click()
     chooser.value.set_files(file)
-    expect(page.get_by_role("dialog")).to_contain_text("Files added or updated: 1.", timeout=120_000)
+    expect(page.get_by_role("dialog")).to_contain_text("Files added or updated: 1.")
     page.get_by_role("dialog").get_by_role("button", name="Ok").click()
     page.goto(f"{site.url}lab/index.html?path={EXERCISE}")
-    expect(dock.get_by_role("button", name="Next")).to_be_visible(timeout=180_000)
+    expect(dock.get_by_role("button", name="Next")).to_be_visible()
 
 
 @pytest.fixture(scope="module")
@@ -200,7 +196,7 @@ def attacked(site: Site, browser: BrowserContext) -> Iterator[Page]:
     page.route("**/pyodide.mjs", lambda route: route.fulfill(body=EXPOSE_PYTHON, content_type="text/javascript"))
     # Under the other host name, JupyterLite's service worker would bypass the route.
     page.goto(f"{site.url.replace('127.0.0.1', 'localhost')}playground/#{ActionLog({'nodes': 1}, actions).to_link()}")
-    expect(page.locator("body[data-python]")).to_be_attached(timeout=120_000)
+    expect(page.locator("body[data-python]")).to_be_attached()
     yield page
     page.close()
 
@@ -237,11 +233,12 @@ def test_a_notebook_compiles_go_regular_expressions(site: Site, learner: Page) -
 
 
 @whole_site
+@pytest.mark.timeout(1800)
 def test_every_solution_earns_full_points_in_a_page(site: Site, page: Page) -> None:
     site.open_notebook(page, "notebooks/00-start.ipynb")
     run_cell(page, SOLUTIONS)
     said = page.locator(".jp-OutputArea-output").last
-    expect(said).to_have_text("all solutions were checked", timeout=600_000)
+    expect(said).to_have_text("all solutions were checked", timeout=1_500_000)
 
 
 def test_cells_work_in_jupyterlite(site: Site, learner: Page) -> None:
