@@ -46,3 +46,18 @@ def test_the_language_follows_the_first_line(run_notebook: Run) -> None:
         page.keyboard.type(source)
         expect(page.locator("[data-k8s-language=shell]")).to_have_count(count)
         expect(page.locator(".cm-lintRange-error")).to_have_count(0)
+
+
+def test_saves_of_a_lesson_do_not_overlap(run_notebook: Run) -> None:
+    page = run_notebook(["%reload_ext k8scourse\n%lesson saves"])
+    expect(page.locator(".k8s-lesson")).to_be_visible()
+    states = page.evaluate(
+        """async () => {
+            const { context } = jupyterapp.shell.currentWidget;
+            const states = [];
+            context.saveState.connect((_, state) => states.push(state));
+            await Promise.all([context.save(), jupyterapp.commands.execute('docmanager:save')]);
+            return states.join(' ');
+        }"""
+    )
+    assert "started completed started completed" in states

@@ -16,6 +16,19 @@ const runSilently = (kernel, code) => kernel.requestExecute({ code, silent: true
 const runMagic = (kernel, name, line) =>
   runSilently(kernel, `get_ipython().run_line_magic("${name}", ${JSON.stringify(line)});`);
 
+/**
+ * Makes each save of a document wait for the previous one. If Ctrl+S overlaps with an automatic save, JupyterLab takes the
+ * other save for a change on disk, and asks whether to overwrite it.
+ */
+function queueSaves(context) {
+  const save = context.save.bind(context);
+  let previous = Promise.resolve();
+  context.save = () => {
+    previous = previous.then(save, save);
+    return previous;
+  };
+}
+
 /** An open lesson or exercise: prepares its kernel, owns its docks and saves it. */
 export class Lesson {
   panel;
@@ -45,6 +58,7 @@ export class Lesson {
     sessionContext.kernelChanged.connect(this.#followKernel, this);
     sessionContext.statusChanged.connect(this.#followKernel, this);
     sessionContext.connectionStatusChanged.connect(this.#followKernel, this);
+    queueSaves(context);
     context.model.contentChanged.connect(() => this.#saveSoon());
     panel.content.activeCellChanged.connect(() => this.#skipSetup());
     course.changed.connect(this.#markSolvedCards, this);
