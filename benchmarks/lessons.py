@@ -1,10 +1,12 @@
 """What a learner waits for when opening a lesson, and the memory of a long sitting: python -m benchmarks.lessons
 
-The reference is a notebook with the cell `1 + 1`, opened in the same JupyterLab.
+The reference is a notebook with the cell `1 + 1`, opened in the same JupyterLab or on the same static site.
+The argument `lab` or `site` selects one of them. K8SCOURSE_SITE names a site that is already built.
 """
 
 from __future__ import annotations
 
+import os
 import sys
 import tempfile
 import time
@@ -14,11 +16,13 @@ from statistics import median
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
 
 import psutil
+from build_site import build
 from lab_in_browser import TOKEN, notebook_of, running_browser, running_course
 from playwright.sync_api import Page
+from site_in_browser import served_site
 
 from benchmarks.measure import Measurement, report
-from k8scourse.course.outline import course_outline
+from k8scourse.course.outline import START_PAGE, course_outline
 
 LESSON = ("notebooks/01-core-concepts/01-first-application.ipynb", "kubectl get nodes", "Ready")
 REFERENCE = ("reference.ipynb", "1 + 1", "2")
@@ -26,6 +30,12 @@ REFERENCE = ("reference.ipynb", "1 + 1", "2")
 VISITED_LESSONS = 20
 REPEATS = 3
 
+_SAVE = """async ([path, content]) => {
+    const { contents, kernelspecs } = jupyterapp.serviceManager;
+    await kernelspecs.ready;
+    content.metadata.kernelspec.name = kernelspecs.specs.default;  // JupyterLite has no kernel named python3.
+    await contents.save(path, { type: 'notebook', format: 'json', content });
+}"""
 _OPEN = """async (path) => {
     for (const widget of [...jupyterapp.shell.widgets('main')].filter(({ context }) => context)) {
         await widget.context.sessionContext.shutdown();
@@ -63,16 +73,15 @@ def waiting_time(page: Page, notebook: tuple[str, str, str], *, reads_first: boo
     return opening + page.evaluate(_RUN, [command, output])
 
 
-def compare_waiting(page: Page) -> list[Measurement]:
+def compare_waiting(page: Page, place: str) -> list[Measurement]:
     """Open the lesson and the reference in turn, after one visit to each that fills the caches."""
     page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
-    saved = {"type": "notebook", "format": "json", "content": notebook_of([REFERENCE[1]])}
-    page.evaluate("([path, model]) => jupyterapp.serviceManager.contents.save(path, model)", [REFERENCE[0], saved])
+    page.evaluate(_SAVE, [REFERENCE[0], notebook_of([REFERENCE[1]])])
     results: list[Measurement] = []
     for reads_first, name, goal, limit in ((True, "after reading", 1.5, 1.5), (False, "at once", None, None)):
         times = [waiting_time(page, one, reads_first=reads_first) for one in (LESSON, REFERENCE) * (REPEATS + 1)]
         lesson, reference = median(times[2::2]), median(times[3::2])
-        results.append(Measurement(f"first output, {name}", lesson, goal, "1 + 1", reference, limit=limit))
+        results.append(Measurement(f"first output {place}, {name}", lesson, goal, "1 + 1", reference, limit=limit))
     return results
 
 
@@ -95,16 +104,33 @@ def memory_growth(page: Page) -> tuple[float, float]:
     return sizes[0], sizes[-1]
 
 
+def measure_lab(page: Page, folder: Path) -> list[Measurement]:
+    """Measure the waiting times and the memory in JupyterLab."""
+    with running_course(folder) as lab:
+        page.goto(f"{lab.url}/?token={TOKEN}")
+        waiting = compare_waiting(page, "in JupyterLab")
+        first, last = memory_growth(page)
+    name = f"memory after {VISITED_LESSONS} lessons"
+    return [*waiting, Measurement(name, last, 1.5, "after one", first, limit=1.5, unit="MB")]
+
+
+def measure_site(page: Page, folder: Path) -> list[Measurement]:
+    """Measure the waiting times on the static site."""
+    built = Path(os.environ.get("K8SCOURSE_SITE") or folder / "lite")
+    if not built.is_dir():
+        build(built)
+    with served_site(built) as site:
+        site.open_notebook(page, f"notebooks/{START_PAGE}")
+        return compare_waiting(page, "on the static site")
+
+
 def main() -> int:
+    parts = {"lab": measure_lab, "site": measure_site}
+    results: list[Measurement] = []
     with tempfile.TemporaryDirectory() as name, running_browser(Path(name)) as browser:
-        folder, page = Path(name), browser.new_page()
-        page.set_default_timeout(180_000)
-        with running_course(folder) as lab:
-            page.goto(f"{lab.url}/?token={TOKEN}")
-            results = compare_waiting(page)
-            first, last = memory_growth(page)
-            name = f"memory after {VISITED_LESSONS} lessons"
-            results.append(Measurement(name, last, 1.5, "after one", first, limit=1.5, unit="MB"))
+        for part in sys.argv[1:] or parts:
+            with browser.new_page() as page:
+                results += parts[part](page, Path(name))
     return report(results)
 
 
