@@ -15,8 +15,8 @@ from k8scourse.kube.client.informers import Key
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies
 from k8scourse.kube.kubelet.probing import ProbeManager
-from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, SourceKey, all_containers
-from k8scourse.kube.kubelet.sources import used_by_environment, volumes_with
+from k8scourse.kube.kubelet.runtime import PodRuntime, SourceKey, all_containers
+from k8scourse.kube.kubelet.sources import volumes_with
 from k8scourse.kube.machinery.objects import Object
 
 SYNC_PERIOD = 60
@@ -34,33 +34,20 @@ class SourceChanges:
         """Handle a change to *source*, whose previous version was *old*."""
         namespace = old["metadata"]["namespace"]
         for key, runtime in pods.items():
-            pod = self._tools.informers.get("pods", key[1], key[0]) if key[0] == namespace else None
-            # Finished pods are unaffected.
-            if pod is not None and not runtime.finished and runtime.rejection is None:
-                self._pin(key, pod, runtime, source, old)
-
-    def _pin(self, key: Key, pod: Object, runtime: PodRuntime, source: SourceKey, old: Object) -> None:
-        volumes = volumes_with(pod, source)
-        for container in all_containers(pod):
-            state = runtime.containers.get(container["name"])
-            # Only running containers keep the old version. Those that start later read the current one.
-            if state is not None and state.state == RUNNING and _needs_restart_to_update(container, source, volumes):
-                self._pin_for_container(state, source, old)
-        # After several changes between syncs, the volumes still show the version before the first.
-        if volumes and any(state.serial for state in runtime.containers.values()):
-            runtime.pinned.setdefault(source, old)
-            self.sync_later(key, runtime, source)
+            if key[0] != namespace:
+                continue
+            pod = self._tools.informers.get("pods", key[1], key[0])
+            has_started = any(state.serial for state in runtime.containers.values())
+            if pod is not None and has_started and volumes_with(pod, source):
+                # After several changes between syncs, the volumes still show the version before the first.
+                runtime.pinned.setdefault(source, old)
+                if not runtime.finished:
+                    self.sync_later(key, runtime, source)
 
     def sync_later(self, key: Key, runtime: PodRuntime, source: SourceKey) -> None:
         """Schedule the pod's volumes to be updated from *source* at its next sync."""
         time = self.next_sync(runtime)
         self._tools.engine.call_at(time, KUBELET, "volumes_synced", key, runtime.uid, source)
-
-    def _pin_for_container(self, state: ContainerRuntime, source: SourceKey, old: Object) -> None:
-        if state.pinned is None:
-            state.pinned = {}
-        # Keep the version from when the container started.
-        state.pinned.setdefault(source, old)
 
     def next_sync(self, runtime: PodRuntime) -> int:
         """Return the time of the pod's next periodic sync in nanoseconds. Each pod has a fixed period of 60 to 90 s."""
@@ -93,12 +80,3 @@ class SourceChanges:
                     processes.updates.projected((pod, container, runtime, state), before, after)
         # An exec probe may read one of these files.
         self._probing.wake(pod, runtime)
-
-
-def _needs_restart_to_update(container: Object, source: SourceKey, volumes: list[str]) -> bool:
-    """Return whether *container* must restart to see changes to *source*."""
-    if any(used == source for used in used_by_environment(container)):
-        return True
-    mounts = container.get("volumeMounts") or ()
-    # subPath mounts are never updated.
-    return any(mount.get("subPath") and mount["name"] in volumes for mount in mounts)

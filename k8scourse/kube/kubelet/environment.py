@@ -24,7 +24,6 @@ from k8scourse.kube.kubelet.sources import (
 from k8scourse.kube.machinery.fieldpath import get_path, parse_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
-from k8scourse.kube.machinery.timestamps import parse_time
 
 # $$ is an escape and $(NAME) is a reference. Everything else is literal.
 _REFERENCE = re.compile(r"\$(?:\$|\(([^)]*)\))")
@@ -91,7 +90,7 @@ def variables_of(
                 prefix = source.get("prefix", "")
                 own.update({f"{prefix}{key}": value for key, value in decoded_data(resource, found).items()})
     # Service links are set when the container starts, so they omit Services created later.
-    links = service_links(pod, informers, state.links_until if state.serial else None)
+    links = service_links(pod, informers, state)
     for variable in container.get("env") or ():
         # Variables may refer to those before them, not to those after.
         value: str | None = variable.get("value") or ""
@@ -179,27 +178,24 @@ def host_name(pod: Object) -> str:
     return (spec.get("hostnameOverride") or spec.get("hostname") or pod["metadata"]["name"])[:63].rstrip("-.")
 
 
-def service_links(pod: Object, informers: Informers, before: int | None) -> dict[str, str]:
-    """Return the link variables for Services created by the time *before* (nanoseconds; None for all).
+def linked_services(pod: Object, informers: Informers) -> list[Object]:
+    """Return the existing Services for which the pod's containers get link variables."""
+    # Included even without enableServiceLinks, because in-cluster clients use it to find the API server.
+    services = list(filter(None, [informers.get("services", _API_SERVER_SERVICE, "default")]))
+    if pod["spec"].get("enableServiceLinks", True):
+        services += informers.list("services", pod["metadata"]["namespace"])
+    return services
 
-    The API server's Service is always included.
+
+def service_links(pod: Object, informers: Informers, state: ContainerRuntime) -> dict[str, str]:
+    """Return the link variables of a container, which do not change while it runs.
 
     Source: pkg/kubelet/envvars/envvars.go
     """
     found: dict[str, str] = {}
-    namespace = pod["metadata"]["namespace"]
-    # Included even without enableServiceLinks, because in-cluster clients use it to find the API server.
-    services = [
-        service for service in (informers.get("services", _API_SERVER_SERVICE, "default"),) if service is not None
-    ]
-    if pod["spec"].get("enableServiceLinks", True):
-        services.extend(service for service in informers.list("services", namespace) if service not in services)
-    for service in services:
-        made = service["metadata"].get("creationTimestamp")
-        # The environment of a process does not change while it runs.
-        late = before is not None and made is not None and parse_time(made) > before
-        addressed = service["spec"].get("clusterIP") not in (None, "", HEADLESS)
-        if addressed and not late and service["spec"].get("ports"):
+    for service in linked_services(pod, informers) if state.services is None else state.services:
+        has_address = service["spec"].get("clusterIP") not in (None, "", HEADLESS)
+        if has_address and service["spec"].get("ports"):
             found.update(_links_of(service))
     return found
 

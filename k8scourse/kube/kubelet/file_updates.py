@@ -90,7 +90,10 @@ class FileUpdates:
         """Record that the kubelet has replaced the files of a ConfigMap, Secret or downward API volume."""
         paths = [path for path in {**before, **after} if before.get(path) != after.get(path)]
         state = reader[3]
-        state.replaced_files = {**{path: before.get(path) for path in paths}, **(state.replaced_files or {})}
+        replaced = {path: before.get(path) for path in paths}
+        state.replaced_files = {**replaced, **(state.replaced_files or {})}
+        if previous := state.previous:
+            state.previous = replace(previous, replaced_files={**replaced, **(previous.replaced_files or {})})
         self._record(reader, [FileUpdate(self._context.engine.now, {path: after.get(path) for path in paths})])
 
     def _record(self, reader: Target, updates: Iterable[FileUpdate]) -> None:

@@ -268,6 +268,8 @@ class Processes:
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, start: int, end: int
     ) -> list[tuple[int, str]]:
         """Return the time and text of each line that a container logged between *start* and *end*."""
+        if start != state.started_at and state.previous is not None:
+            state = state.previous
         process = self.history(pod, container, runtime, state, start, end)
         lines = [(start + at, line) for at, text in process.lines for line in text.splitlines(keepends=True)]
         others = (*state.log_lines, *self.access_logs.lines(pod, container, runtime, state, end))
@@ -724,7 +726,13 @@ class Processes:
             for path in (*at_start, *(state.written or ()), *process.updated_paths):
                 if any(path.rstrip("/").startswith(f"{mount.mount_path}/") for mount in mounts[1:]):
                     found.store(path, None)
-        found.overlay(container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts}))
+        stored = container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts})
+        # A script that has received the write of an exec command may have changed that file again.
+        seen_until = state.started_at + process.versions[-1][0] if process.versions else 0
+        for path, time in {path: update.at for update in state.updates for path in update.changes}.items():
+            if time < seen_until and not comes_from_volume(container, [path]):
+                stored.pop(path, None)
+        found.overlay(stored)
         return found
 
     def execute_and_persist(

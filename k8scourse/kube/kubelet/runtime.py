@@ -5,7 +5,7 @@ The API status is derived from this state, so external status updates do not aff
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from typing import NamedTuple
@@ -134,8 +134,12 @@ class ContainerRuntime:
     # Kept by reference: stored objects never change.
     metadata: Object | None = None
     """The pod's metadata at the last start, used for downward API environment variables."""
-    pinned: dict[SourceKey, Object] | None = None
-    """The versions at start time of ConfigMaps and Secrets that have since changed."""
+    pinned: Mapping[SourceKey, Object] | None = None
+    """The versions at start time of the ConfigMaps and Secrets in its environment and its subPath mounts."""
+    services: Sequence[Object] | None = None
+    """The Services that have link variables in its environment, or None before its first start."""
+    previous: ContainerRuntime | None = None
+    """The state at the end of its previous run, from which the log of that run is computed."""
     found: dict[str, Files] | None = None
     """The contents of the container's volumes at start time, by disk."""
     written: dict[str, str | None] | None = None
@@ -146,8 +150,6 @@ class ContainerRuntime:
     """The recorded changes that others have made to its files since it started."""
     replaced_files: Mapping[str, str | None] | None = None
     """The content at start time of the files that the kubelet has updated since. None means that one was missing."""
-    links_until: int = 0
-    """The time up to which Services have link variables in its environment."""
     responses: tuple[ObservedResponse, ...] = ()
     """The network responses from the current and previous runs."""
     exec_requests: Mapping[str, int] | None = None
@@ -193,7 +195,6 @@ class ContainerRuntime:
         # `replace` is shallow, so copy the fields that are mutated in place.
         clone = replace(self)
         clone.probes = self.probes.copy() if self.probes is not None else None
-        clone.pinned = self.pinned.copy() if self.pinned is not None else None
         return clone
 
 

@@ -26,8 +26,16 @@ def source_for_container(
 ) -> Object | None:
     """Return the ConfigMap or Secret as of container start, or the current one if it has not started."""
     pinned = state.pinned.get((resource, name)) if state.pinned else None
-    # Without a pin, nothing has changed since.
     return pinned if pinned is not None else informers.get(resource, name, namespace)
+
+
+def sources_at_start(pod: Object, container: Object, informers: Informers) -> dict[SourceKey, Object]:
+    """Return the ConfigMaps and Secrets that a container reads only when it starts. A missing one is empty."""
+    # subPath mounts are never updated.
+    names = {mount["name"] for mount in container.get("volumeMounts") or () if mount.get("subPath")}
+    volumes = [volume for volume in pod["spec"].get("volumes") or () if volume["name"] in names]
+    keys = (*used_by_environment(container), *(key for volume in volumes for key, _ in used_by_volume(volume)))
+    return {key: informers.get(*key, pod["metadata"]["namespace"]) or {} for key in keys}
 
 
 def source_for_volumes(

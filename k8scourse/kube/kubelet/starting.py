@@ -13,7 +13,7 @@ from k8scourse.kube.images.behavior import ContainerBehavior, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet import messages, restarts
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
-from k8scourse.kube.kubelet.environment import missing_source
+from k8scourse.kube.kubelet.environment import linked_services, missing_source
 from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.pulling import ImagePuller
@@ -28,6 +28,7 @@ from k8scourse.kube.kubelet.runtime import (
     container_id,
 )
 from k8scourse.kube.kubelet.security import verify_run_as_non_root
+from k8scourse.kube.kubelet.sources import sources_at_start
 from k8scourse.kube.kubelet.stopping import ContainerStopper
 from k8scourse.kube.kubelet.usage import limited_exit
 from k8scourse.kube.kubelet.users import unknown_user_error
@@ -156,7 +157,8 @@ class ContainerStarter:
         return None
 
     def _begin(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
-        now = self._tools.now
+        now, informers = self._tools.now, self._tools.informers
+        state.previous = replace(state, previous=None) if state.serial else None
         if state.termination is not None:
             # The backoff increases on restart, not on the crash.
             restarts.increase_back_off(state, now)
@@ -165,13 +167,11 @@ class ContainerStarter:
         # Increment first, because the container ID depends on it.
         state.serial += 1
         state.started_at = now
-        # An instant start would miss a Service from the same manifest, which a real container finds.
-        state.links_until = now - 1 if self._tools.start_delays else now
+        state.services = linked_services(pod, informers)
         state.image = container["image"]
         state.responses = retained_responses(state)
         state.metadata = pod["metadata"]
-        # The new process reads the current ConfigMaps and Secrets.
-        state.pinned = None
+        state.pinned = sources_at_start(pod, container, informers)
         state.stopping, state.hook_until, state.kill_at = False, 0, None
         state.ending = None
         self._tools.event(pod, container, state, "Normal", "Created", messages.CREATED)

@@ -26,7 +26,7 @@ from k8scourse.kube.shell.events import (
     Write,
 )
 from k8scourse.kube.shell.filesystem import NOT_FOUND
-from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, Kernel
+from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, FailureNote, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size, join
 from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, Machine
 from k8scourse.kube.shell.network_programs import netcat
@@ -609,9 +609,13 @@ class Shell(ShellState):
     def _noting_unsupported(self, *, is_hidden: bool) -> Iterator[None]:
         """Add a note if the user may not see the error message about something that is not simulated."""
         kernel, earlier = self.kernel, self.kernel.missing
-        yield
-        if is_hidden and kernel.missing != earlier:
-            kernel.notes.append(f"{kernel.missing} is not simulated, so a command has failed.")
+        kernel.missing = ""
+        try:
+            yield
+        finally:
+            if is_hidden and kernel.missing:
+                kernel.notes.append(FailureNote(f"{kernel.missing} is not simulated, so a command has failed."))
+            kernel.missing = kernel.missing or earlier
 
     @contextmanager
     def _input(self, text: str | None) -> Iterator[None]:

@@ -29,6 +29,10 @@ class DeadlineExceeded(Exception):
     """Unwinds a command when its `timeout` expires."""
 
 
+class FailureNote(str):
+    """A simulator note that explains a failure. Unlike an assumption, it is shown every time."""
+
+
 @dataclass
 class Job:
     """A background job."""

@@ -22,7 +22,7 @@ from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
 from k8scourse.kube.shell.events import INTERRUPTED, Completion, EditRequest, Events, Interrupted, Process, Wait, Write
 from k8scourse.kube.shell.filesystem import decode, printable
 from k8scourse.kube.shell.interpreter import Shell
-from k8scourse.kube.shell.kernel import DeadlineExceeded, Kernel
+from k8scourse.kube.shell.kernel import DeadlineExceeded, FailureNote, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size
 from k8scourse.kube.shell.machine import CLOSED, FOREVER, OPEN, REFUSED, UNKNOWN, Machine, NetworkReply, ProgramResult
 from k8scourse.kube.shell.options import Options
@@ -123,7 +123,7 @@ class Workstation(Kernel):
         candidates = dict.fromkeys((*self.access.container_notes(), *self.notes, *responses))
         notes = tuple(note for note in candidates if note not in self._shown_notes)
         self.notes.clear()
-        self._shown_notes.update(notes)
+        self._shown_notes.update(note for note in notes if not isinstance(note, FailureNote))
         return notes
 
     def take_missing(self) -> tuple[str, bool]:

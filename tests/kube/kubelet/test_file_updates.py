@@ -84,3 +84,35 @@ def test_a_new_label_does_not_change_earlier_output():
     cluster = start("while true; do cat /v/labels; echo; sleep 10; done", volume={"downwardAPI": {"items": items}})
     cluster.shell("sleep 5; kubectl label pod app v=2 --overwrite; sleep 10")
     assert log(cluster) == ['v="1"', 'v="2"']
+
+
+def test_a_script_overwrites_the_file_of_an_earlier_exec_command():
+    cluster = start("while true; do echo main > /tmp/f; sleep 5; done")
+    cluster.shell("sleep 7; kubectl exec app -- sh -c 'echo exec > /tmp/f'")
+    assert (
+        cluster.shell("kubectl exec app -- cat /tmp/f; sleep 5; kubectl exec app -- cat /tmp/f").stdout
+        == "exec\nmain\n"
+    )
+
+
+@pytest.mark.parametrize("policy", ["Always", "Never"])
+def test_the_log_of_a_finished_run_keeps_the_inputs_that_it_had(policy: str):
+    cluster = Cluster.from_config({"nodes": 1, "start_delays": True})
+    script = "echo x >> /e/runs; echo $color $(cat /m/color) $(wc -l < /e/runs) $DB_SERVICE_PORT; sleep 150; exit 1"
+    container = {
+        "name": "c0",
+        "image": "busybox:1.37",
+        "command": ["sh", "-c", script],
+        "envFrom": [{"configMapRef": {"name": "settings"}}],
+        "volumeMounts": [{"name": "e", "mountPath": "/e"}, {"name": "m", "mountPath": "/m"}],
+    }
+    volumes = [{"name": "e", "emptyDir": {}}, {"name": "m", "configMap": {"name": "settings"}}]
+    spec = {"restartPolicy": policy, "containers": [container], "volumes": volumes}
+    cluster.shell(
+        "kubectl create configmap settings --from-literal=color=red; kubectl create svc clusterip db --tcp=80"
+    )
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "app"}, "spec": spec}
+    cluster.shell("kubectl apply -f -; sleep 160", stdin=json.dumps(pod))
+    cluster.shell("""kubectl patch cm settings -p '{"data":{"color":"blue"}}'; kubectl delete svc db; sleep 100""")
+    output = cluster.shell(f"kubectl logs app --previous={policy == 'Always'}")
+    assert output.stdout == "red red 1 80\n"

@@ -52,8 +52,10 @@ def test_a_command_whose_result_is_not_simulated_fails_every_time(toolbox: Clust
 
 
 def test_what_is_not_simulated_is_noted_if_the_error_message_is_discarded(toolbox: Cluster):
-    output = toolbox.fork().shell("kubectl exec box -- curl http://example.com 2>/dev/null || echo blocked")
-    assert any("reached the host" in note for note in output.notes)
+    cluster = toolbox.fork()
+    for _ in range(2):
+        output = cluster.shell("kubectl exec box -- curl http://example.com 2>/dev/null || echo blocked")
+        assert any("reached the host" in note for note in output.notes)
 
 
 def test_an_assumption_is_noted_once_and_outside_the_streams():

@@ -36,7 +36,7 @@ def test_commands_in_a_container_have_their_real_output_and_exit_code():
 
 
 def test_a_service_that_is_created_after_a_container_has_started_is_not_in_its_environment():
-    cluster = Cluster.from_config({"nodes": 1, "start_delays": True})
+    cluster = Cluster(nodes=1)
     cluster.shell("kubectl run web --image=nginx:1.27; kubectl wait --for=condition=Ready pod/web")
     output = cluster.shell("kubectl expose pod web --port=80; kubectl exec web -- env")
     assert "KUBERNETES_SERVICE_HOST=" in output.stdout
