@@ -226,6 +226,7 @@ def test_the_playground_and_its_worker_cannot_reach_other_origins(site: Site, at
         assert not context.evaluate(can_fetch, site.url)
 
 
+@pytest.mark.long
 def test_a_notebook_compiles_go_regular_expressions(site: Site, learner: Page) -> None:
     site.open_notebook(learner, "notebooks/glossary.ipynb")
     run_cell(learner, "import re2\nprint('Found', re2.compile('[[:digit:]]+').search('a42').group())")
@@ -241,6 +242,7 @@ def test_every_solution_earns_full_points_in_a_page(site: Site, page: Page) -> N
     expect(said).to_have_text("all solutions were checked", timeout=1_500_000)
 
 
+@pytest.mark.long
 def test_cells_work_in_jupyterlite(site: Site, learner: Page) -> None:
     page = learner
     site.open_notebook(page, "notebooks/glossary.ipynb")

@@ -14,7 +14,6 @@ from k8scourse.course.loader import exercise_ids, load_solution
 from k8scourse.widgets import TaskWorkbench, Workbench
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.workbench import BaseWorkbench
-from tests.effort import sampled
 
 
 class View:
@@ -132,7 +131,7 @@ def test_an_exam_shows_no_result_until_it_is_finished_and_keeps_its_flags(tmp_pa
     assert f"{points} of {points} points" in view.send("finish_exam")["task"]["exam"]["review"]
 
 
-@pytest.mark.parametrize("name", sampled(exercise_ids(), every=8))
+@pytest.mark.parametrize("name", exercise_ids())
 def test_an_exercise_opens_with_its_pictures_and_without_warnings(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)
     for title in view.state["panels"]["titles"]:
