@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import os
+import resource
 import subprocess
 import sys
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from statistics import median
 
 
 @dataclass(frozen=True)
@@ -66,18 +67,21 @@ def best_of(times: int, work: Callable[[], object]) -> float:
 
 def child_cpu_seconds() -> float:
     """Return the CPU seconds of all child processes that have ended."""
-    used = os.times()
-    return used.children_user + used.children_system
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
 
 
-def time_program(code: str, times: int = 20) -> float:
-    """Return the minimum wall-clock seconds to run *code* in a new interpreter."""
-    found: list[float] = []
-    for _ in range(times):
-        start = time.perf_counter()
-        subprocess.run([sys.executable, "-c", code], check=True)
-        found.append(time.perf_counter() - start)
-    return min(found)
+def time_program(code: str) -> float:
+    """Return the CPU seconds to run *code* in a new interpreter."""
+    before = child_cpu_seconds()
+    subprocess.run([sys.executable, "-c", code], check=True)
+    return child_cpu_seconds() - before
+
+
+def alternately(times: int, measure: Callable[[], float], reference: Callable[[], float]) -> tuple[float, float]:
+    """Return the medians of two measurements that alternate, so that other work on the machine slows both alike."""
+    values, references = zip(*((measure(), reference()) for _ in range(times)), strict=True)
+    return median(values), median(references)
 
 
 def report(figures: list[Measurement]) -> int:

@@ -13,7 +13,7 @@ import timeit
 from pathlib import Path
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.measure import Measurement, report, time_program
+from benchmarks.measure import Measurement, alternately, report, time_program
 from k8scourse import Cluster
 
 DEPLOY = "create deployment web --image=nginx:1.27"
@@ -73,16 +73,8 @@ def real_fixture() -> None:
 
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
-    results = [
-        Measurement(
-            "new process, cluster and first command",
-            time_program(STARTUP),
-            25,
-            "a bare Python",
-            time_program("pass"),
-            limit=42,
-        )
-    ]
+    startup, bare = alternately(20, lambda: time_program(STARTUP), lambda: time_program("pass"))
+    results = [Measurement("new process, cluster and first command", startup, 25, "a bare Python", bare, limit=36)]
     with baseline_checkout() as baseline:
         results += [compare_pods(baseline, workload) for workload in WORKLOADS]
     if "REAL_UP" in os.environ:

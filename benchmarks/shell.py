@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import sys
 
-from benchmarks.measure import Measurement, best_of, report
+from benchmarks.measure import Measurement, alternately, best_of, report
 from k8scourse import Cluster
 
 
 def compare(cluster: Cluster, command: str) -> Measurement:
     """Time one command with and without the shell."""
-    direct, shell = best_of(200, lambda: cluster.kubectl(command)), best_of(200, lambda: cluster.shell(command))
+    shell, direct = alternately(
+        200, lambda: best_of(1, lambda: cluster.shell(command)), lambda: best_of(1, lambda: cluster.kubectl(command))
+    )
     return Measurement(command, shell, 1.3, "cluster.kubectl", direct, limit=1.8)
 
 
