@@ -72,7 +72,7 @@ def answer_page(
     panes = (
         element("section", element("h2", "Task"), task_text(answer.item, answer.grade.variant), tabindex="0"),
         _work(site, answer),
-        element("section", element("h2", "Grade"), list(_status(review, answer)), problem, form, attempts),
+        element("section", element("h2", "Grade"), list(_status(review, answer)), attempts, problem, form),
     )
     return site.page(
         f"{answer.person.name or answer.person.id}: {answer.item.title}",

@@ -45,7 +45,7 @@ def overview_page(site: Site, review: AssignmentReview, *, saved: bool = False) 
     bar = element(
         "div", element("h1", review.name), element("span", counts, class_="facts"), search, start, class_="bar"
     )
-    sections = _files(site, review), _release(site, review), _attention(site, review)
+    sections = _files(site, review), _attention(site, review), _release(site, review)
     side = element("aside", *sections, aria_label="Files and ATTENTION")
     panes = element("div", element("div", _table(site, review), class_="grid"), side, class_="overview")
     return site.page(review.name, bar, saved_notice(site, review) if saved else None, panes, keys=_KEYS)
