@@ -69,7 +69,7 @@ def open_in_hub(folder: Path = Path(FOLDER)) -> int:
         print(line, flush=True)
     defaults = {"JUPYTERHUB_DEFAULT_URL": f"/{_first_page(folder)}"}
     command = [sys.executable, "-m", "jupyterhub.singleuser", f"--ServerApp.root_dir={folder.resolve()}"]
-    command += _encryption_options()
+    command += [*_encryption_options(), *_root_options()]
     # The hub watches and signals the process that it started.
     os.execve(sys.executable, command, {**defaults, **os.environ, **lab_environment()})
 
@@ -93,9 +93,12 @@ def lab_command(folder: Path, options: Sequence[str] = ()) -> list[str]:
     """Return the command that starts JupyterLab on the first chapter in *folder*."""
     command = [sys.executable, "-m", "jupyterlab", *SETTINGS, *options, *_encryption_options()]
     command.append(f"--LabApp.default_url=/{_first_page(folder)}")
-    if hasattr(os, "geteuid") and os.geteuid() == 0:
-        command.append("--allow-root")
-    return command
+    return [*command, *_root_options()]
+
+
+def _root_options() -> list[str]:
+    """Return the option without which Jupyter refuses to start as root, which is the usual user in a container."""
+    return ["--allow-root"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
 
 
 def _encryption_options() -> list[str]:
