@@ -11,6 +11,7 @@ from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.gateway.attachment import address_of, parent_of
 from k8scourse.kube.networking.objects import GATEWAYS, HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
+from k8scourse.kube.networking.url import DEFAULT_PORTS
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -81,8 +82,8 @@ def probes_of(cluster: BaseCluster, route: Object) -> list[Probe]:
         listeners = gateway["spec"]["listeners"]
         listener = next((one for one in listeners if one["name"] == reference.get("sectionName")), listeners[0])
         host = (route["spec"].get("hostnames") or [listener.get("hostname", "example.com")])[0].replace("*", "www")
-        scheme, default_port = ("https", 443) if listener["protocol"] == "HTTPS" else ("http", 80)
-        origin = f"{scheme}://{host}" + ("" if listener["port"] == default_port else f":{listener['port']}")
+        scheme = "https" if listener["protocol"] == "HTTPS" else "http"
+        origin = f"{scheme}://{host}" + ("" if listener["port"] == DEFAULT_PORTS[scheme] else f":{listener['port']}")
         return [
             Probe(
                 f"{origin}{match['path']['value']}",

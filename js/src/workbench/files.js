@@ -10,6 +10,7 @@ import { markSelected, maximizeButton, tabButton } from "./layout.js";
 const SAVE_DELAY_MS = 250;
 /** More files than this do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
+const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
 const MODAL_HINT = "This is an ordinary editor, not vi or nano. Ctrl+S saves and returns to the terminal.";
 
 /** A tabbed editor for the workbench's files. Changes are saved automatically. */
@@ -205,7 +206,8 @@ export class FileEditor {
     forEachDiagnostic(state, ({ message }, from) =>
       problems.push(`Line ${state.doc.lineAt(from).number}: ${message.replaceAll("\n", "; ")}`),
     );
-    const text = problems[0] ?? (this.#active === this.#modal ? MODAL_HINT : KEYBOARD_HINT);
+    const keys = this.#active.command ? KEYBOARD_HINT : PLAIN_FILE_HINT;
+    const text = problems[0] ?? (this.#active === this.#modal ? MODAL_HINT : keys);
     if (this.status.textContent !== text) this.status.textContent = text;
     this.status.classList.toggle("k8s-wb-problem", problems.length > 0);
   }

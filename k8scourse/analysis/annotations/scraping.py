@@ -17,6 +17,7 @@ from typing import Any
 from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_read, read_annotation
 from k8scourse.kube.networking.addresses import Servers, key_of, running_containers
 from k8scourse.kube.networking.objects import Object, Objects, slices_of
+from k8scourse.kube.networking.url import DEFAULT_PORTS
 
 PREFIX = "prometheus.io/"
 SCRAPE, SLOW, PORT, PATH, SCHEME = (f"{PREFIX}{name}" for name in ("scrape", "scrape-slow", "port", "path", "scheme"))
@@ -25,7 +26,6 @@ METRICS = "/metrics"
 READER = "Prometheus"
 _DROPPED = ("Pending", "Succeeded", "Failed")
 """Phases of pods that the configuration leaves out."""
-_DEFAULT_PORTS = {"http": 80, "https": 443}
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,13 +104,13 @@ def _targets(
 ) -> dict[str, tuple[str, int]]:
     """Map each distinct target URL to its (address, port)."""
     # An unknown scheme doesn't match the chart's expression and leaves http.
-    scheme = settings[SCHEME] if settings[SCHEME] in _DEFAULT_PORTS else "http"
+    scheme = settings[SCHEME] if settings[SCHEME] in DEFAULT_PORTS else "http"
     path = settings[PATH] or METRICS
     wanted = settings[PORT] or ""
     found: dict[str, tuple[str, int]] = {}
     for address, declared in _addresses(objects, kind, obj):
         # The annotation replaces the port of whatever address was found, so that several ports end up as one target.
-        port = int(wanted) if re.fullmatch("[0-9]+", wanted) else declared or _DEFAULT_PORTS[scheme or "http"]
+        port = int(wanted) if re.fullmatch("[0-9]+", wanted) else declared or DEFAULT_PORTS[scheme or "http"]
         found[f"{scheme}://{address}:{port}/{path.removeprefix('/')}"] = (address, port)
     return found
 

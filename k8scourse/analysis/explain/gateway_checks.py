@@ -61,7 +61,7 @@ def _check_parents(cluster: BaseCluster, route: Object) -> Iterator[ObjectProble
     for reference in references or ():
         gateway = attachment.parent_of(objects, route, reference)
         if (reference["group"], reference["kind"]) != (attachment.GROUP, "Gateway"):
-            kind = f"{reference['kind']}.{reference['group']}".rstrip(".")
+            kind = attachment.kind_name(reference)
             yield ObjectProblem(f"its parent is a {kind}, and only Gateways are simulated as parents", gateways)
         elif gateway is None:
             place = f"namespace {attachment.namespace_of(reference, route)}"

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+from typing import Any
 
 import pytest
 
 from k8scourse import Cluster
 
 
-def start(*scripts: str, volume: dict[str, object] | None = None, pods: tuple[str, ...] = ("app",)) -> Cluster:
+def start(*scripts: str, volume: dict[str, Any] | None = None, pods: tuple[str, ...] = ("app",)) -> Cluster:
     """Run each script in a container c0, c1 and so on, with a shared volume at /v."""
     cluster = Cluster(nodes=1)
     mounts = [{"name": "v", "mountPath": "/v"}]

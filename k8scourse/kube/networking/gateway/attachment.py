@@ -84,7 +84,7 @@ def certificate_problem(objects: Objects, gateway: Object, listener: Object) -> 
         return Problem("InvalidCertificateRef", "an HTTPS listener needs tls.certificateRefs")
     for reference in references or ():
         if (reference["group"], reference["kind"]) != ("", "Secret"):
-            return Problem("InvalidCertificateRef", f"a certificate must be a Secret, not a {_kind_name(reference)}")
+            return Problem("InvalidCertificateRef", f"a certificate must be a Secret, not a {kind_name(reference)}")
         if problem := _grant_problem(objects, gateway, reference):
             return problem
         namespace = namespace_of(reference, gateway)
@@ -214,7 +214,7 @@ def namespace_of(reference: Object, owner: Object) -> str:
 def resolve_backend(objects: Objects, route: Object, backend: Object) -> Object | Problem:
     """Return the Service that one of a route's backendRefs names, or why the reference is invalid."""
     if (backend["group"], backend["kind"]) != ("", "Service"):
-        return Problem("InvalidKind", f"a backend must be a Service, not a {_kind_name(backend)}")
+        return Problem("InvalidKind", f"a backend must be a Service, not a {kind_name(backend)}")
     if problem := _grant_problem(objects, route, backend):
         return problem
     namespace = namespace_of(backend, route)
@@ -248,5 +248,6 @@ def _grant_problem(objects: Objects, owner: Object, reference: Object) -> Proble
     )
 
 
-def _kind_name(reference: Object) -> str:
+def kind_name(reference: Object) -> str:
+    """Return the kind of a reference with its API group, such as `Gateway.gateway.networking.k8s.io`."""
     return ".".join(filter(None, (reference["kind"], reference["group"])))
