@@ -7,12 +7,13 @@ from collections.abc import Iterator
 from posixpath import basename
 
 from k8scourse.api import Cluster
+from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.kubelet.kubelet import Kubelet
-from k8scourse.kube.kubelet.runtime import RUNNING
-from k8scourse.kube.kubelet.written_files import disk_mounts, pod_disk_prefix, writable_layer
+from k8scourse.kube.kubelet.written_files import writable_layer
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.shell.filesystem import StoredFile
 from k8scourse.kube.shell.tree import File
-from k8scourse.kube.storage.disks import Files
+from k8scourse.kube.storage.disks import Files, disk_of
 
 _PLACEHOLDER = {"data.db": "This file stands for the data that the application has stored.\n"}
 _REPLACEABLE = re.compile(r"tmp/|etc/kubernetes/manifests/|var/lib/etcd")
@@ -20,24 +21,26 @@ _REPLACEABLE = re.compile(r"tmp/|etc/kubernetes/manifests/|var/lib/etcd")
 
 
 def add_application_data(cluster: Cluster) -> None:
-    """Put a file on each empty persistent volume of a running application, so that erasing the volume loses something.
-
-    A container with a command is left out, because the simulator runs the command and stores what it writes.
-    """
+    """Put a file on each empty persistent volume that is released or in use, so that erasing it loses something."""
     kubelet, informers = cluster.view.find_component(Kubelet), cluster.view.informers
-    if kubelet is None or not informers.list("persistentvolumes"):
+    volumes = informers.list("persistentvolumes")
+    if kubelet is None or not volumes:
         return
     processes = kubelet.tools.processes
-    for (namespace, name), runtime in processes.pods.items():
-        pod = informers.get("pods", name, namespace)
-        for container in pod["spec"]["containers"] if pod and runtime.mounted else ():
-            state = runtime.containers.get(container["name"])
-            if pod is None or state is None or state.state != RUNNING or container.get("command"):
-                continue
-            for mount in disk_mounts(pod, container, runtime, informers):
-                is_persistent = not mount.disk.startswith(pod_disk_prefix(runtime.uid))
-                if is_persistent and not mount.sub_path and not any(processes.disks.read(mount.disk)):
-                    processes.disks.write(mount.disk, _PLACEHOLDER)
+    claims = {
+        (pod["metadata"]["namespace"], claim_name(pod, volume))
+        for pod in informers.list("pods")
+        # The simulator stores what a command or a database writes.
+        if not any(one.get("command") or processes.image(one).server for one in pod["spec"]["containers"])
+        for volume in pod["spec"].get("volumes") or ()
+    }
+    for volume in volumes:
+        claim = get_path(volume, "spec.claimRef.namespace"), get_path(volume, "spec.claimRef.name")
+        is_used = claim in claims or get_path(volume, "status.phase") == "Released"
+        for node in informers.list("nodes") if is_used else ():
+            disk = disk_of(volume["spec"], node["metadata"]["name"])
+            if disk is not None and not any(processes.disks.read(disk)):
+                processes.disks.write(disk, _PLACEHOLDER)
 
 
 def lost_files(before: Cluster, after: Cluster) -> Iterator[tuple[str, str]]:
