@@ -21,22 +21,22 @@ _REPLACEABLE = re.compile(r"tmp/|etc/kubernetes/manifests/|var/lib/etcd")
 
 
 def add_application_data(cluster: Cluster) -> None:
-    """Put a file on each empty persistent volume that is released or in use, so that erasing it loses something."""
+    """Put a file on each empty persistent volume that is bound or released, so that erasing it loses something."""
     kubelet, informers = cluster.view.find_component(Kubelet), cluster.view.informers
     volumes = informers.list("persistentvolumes")
     if kubelet is None or not volumes:
         return
     processes = kubelet.tools.processes
-    claims = {
+    # The simulator stores what a command or a database writes.
+    simulated = {
         (pod["metadata"]["namespace"], claim_name(pod, volume))
         for pod in informers.list("pods")
-        # The simulator stores what a command or a database writes.
-        if not any(one.get("command") or processes.image(one).server for one in pod["spec"]["containers"])
+        if any(one.get("command") or not processes.image(one).http for one in pod["spec"]["containers"])
         for volume in pod["spec"].get("volumes") or ()
     }
     for volume in volumes:
         claim = get_path(volume, "spec.claimRef.namespace"), get_path(volume, "spec.claimRef.name")
-        is_used = claim in claims or get_path(volume, "status.phase") == "Released"
+        is_used = claim not in simulated and get_path(volume, "status.phase") in ("Bound", "Released")
         for node in informers.list("nodes") if is_used else ():
             disk = disk_of(volume["spec"], node["metadata"]["name"])
             if disk is not None and not any(processes.disks.read(disk)):
