@@ -75,15 +75,18 @@ def main() -> int:
     """Measure and print."""
     plain = best_of(3, lambda: Cluster().run("1m"))
     figures = [
-        Measurement("24-hour retail load in a cluster", best_of(1, retail_day), None, "a new cluster", plain),
-        Measurement("100 autoscalers over an idle day", idle_day(), None, "a new cluster", plain),
-        Measurement("one edit in the load editor", time_load_edit(), None, "a new cluster", plain),
+        Measurement(
+            "24-hour retail load in a cluster", best_of(1, retail_day), None, "a new cluster", plain, limit=260
+        ),
+        Measurement("100 autoscalers over an idle day", idle_day(), None, "a new cluster", plain, limit=7),
+        Measurement("one edit in the load editor", time_load_edit(), None, "a new cluster", plain, limit=8),
         Measurement(
             "forecast of the 24-hour retail load",
             best_of(5, lambda: forecast(RETAIL_DAY, QueueScaling(10, 0, 60))),
             None,
             "a new cluster",
             plain,
+            limit=1.5,
         ),
     ]
     return report(figures)

@@ -38,7 +38,7 @@ def main() -> int:
     cascade = best_of(3, lambda: twins.pop().delete("configmap", "root"))
     return report(
         [
-            Measurement("cascading deletion of 10,000 objects", cascade, None, "deletion of one", one),
+            Measurement("cascading deletion of 10,000 objects", cascade, None, "deletion of one", one, limit=250),
         ]
     )
 

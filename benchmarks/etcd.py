@@ -63,8 +63,8 @@ def main() -> int:
     single, three = time_pod_startup(1), time_pod_startup(3)
     return report(
         [
-            Measurement("one message between members", time_message(), None, "a million squares", loop),
-            Measurement("1,000 pods Running, one member", single, None, "a million squares", loop),
+            Measurement("one message between members", time_message(), None, "a million squares", loop, limit=0.0006),
+            Measurement("1,000 pods Running, one member", single, None, "a million squares", loop, limit=80),
             Measurement("1,000 pods Running, three members", three, 3, "one member", single, limit=4),
         ]
     )

@@ -88,9 +88,11 @@ def main() -> int:
     verdict = min(time_keystrokes() for _ in range(3))
     return report(
         [
-            Measurement("build with a context of 2,000 files", best_of(7, cold_build), None, "a cluster", start),
-            Measurement("build again with one changed file", time_rebuild(), None, "a cluster", start),
-            Measurement("editor: keystroke to pod result, p95", verdict, None, "a cluster", start),
+            Measurement(
+                "build with a context of 2,000 files", best_of(7, cold_build), None, "a cluster", start, limit=4
+            ),
+            Measurement("build again with one changed file", time_rebuild(), None, "a cluster", start, limit=0.25),
+            Measurement("editor: keystroke to pod result, p95", verdict, None, "a cluster", start, limit=15),
         ]
     )
 

@@ -105,13 +105,25 @@ def run_benchmarks(*, alike: bool) -> list[Measurement]:
     changed = [*rules[1:], {**rules[1], "spec": {**rules[1]["spec"], "podSelector": {}}}]
     policy = best_of(5, lambda: reach(ends, index_policies(changed, book), 80, before=found))
     return [
-        Measurement(f"{name}: full reachability", seconds, None, "itself", seconds),
-        Measurement("  after one pod's labels changed", label, None, "the first time", seconds),
-        Measurement("  after one policy changed", policy, None, "the first time", seconds),
         Measurement(
-            "  one decision with its explanation", time_decision(ends, book), None, "full reachability", seconds
+            f"{name}: full reachability", seconds, None, "a cluster", time_cluster(), limit=45 if alike else 120
+        ),
+        Measurement("  after one pod's labels changed", label, None, "the first time", seconds, limit=0.3),
+        Measurement("  after one policy changed", policy, None, "the first time", seconds, limit=0.2),
+        Measurement(
+            "  one decision with its explanation",
+            time_decision(ends, book),
+            None,
+            "full reachability",
+            seconds,
+            limit=0.0005,
         ),
     ]
+
+
+def time_cluster() -> float:
+    """Return the CPU seconds to create a cluster without nodes."""
+    return best_of(5, lambda: Cluster(nodes=0))
 
 
 def time_decision(ends: list[Endpoint], book: PolicyIndex) -> float:
@@ -136,7 +148,9 @@ def measure_keystroke() -> Measurement:
             to_html(connection_graph(cluster, check_policy(cluster, text, "p.yaml").after, text, "p.yaml"))
 
     seconds = best_of(3, type_all) / len(texts)
-    return Measurement("9 pods: one keystroke in the policy editor", seconds, None, "itself", seconds)
+    return Measurement(
+        "9 pods: one keystroke in the policy editor", seconds, None, "a cluster", time_cluster(), limit=5
+    )
 
 
 def main() -> int:

@@ -87,11 +87,18 @@ def main() -> int:
     start = best_of(5, lambda: Cluster(nodes=0))
     return report(
         [
-            Measurement("a decision with 1,000 bindings", decision(cluster, 1000), None, "a cluster", start),
             Measurement(
-                "matrix: 200 subjects x 80 resources x 8 verbs", matrix(cluster, 200, 80), None, "a cluster", start
+                "a decision with 1,000 bindings", decision(cluster, 1000), None, "a cluster", start, limit=0.006
             ),
-            Measurement('"who can" over 5,000 bindings', who_can(cluster, 5000), None, "a cluster", start),
+            Measurement(
+                "matrix: 200 subjects x 80 resources x 8 verbs",
+                matrix(cluster, 200, 80),
+                None,
+                "a cluster",
+                start,
+                limit=30,
+            ),
+            Measurement('"who can" over 5,000 bindings', who_can(cluster, 5000), None, "a cluster", start, limit=15),
         ]
     )
 

@@ -69,9 +69,9 @@ def run_benchmarks() -> list[Measurement]:
     limited = best_of(1, lambda: start_cluster(PODS, claims=True, machines=48, limit=25))
     reference = f"{PODS} pods without claims"
     return [
-        Measurement(f"match table, {VOLUMES} claims x {VOLUMES} volumes", table, None, reference, plain),
-        Measurement(f"{PODS} pods with a new volume each, until they run", stored, None, reference, plain),
-        Measurement("the same on 48 nodes that take 25 volumes each", limited, None, reference, plain),
+        Measurement(f"match table, {VOLUMES} claims x {VOLUMES} volumes", table, None, reference, plain, limit=0.008),
+        Measurement(f"{PODS} pods with a new volume each, until they run", stored, None, reference, plain, limit=3),
+        Measurement("the same on 48 nodes that take 25 volumes each", limited, None, reference, plain, limit=3),
     ]
 
 
