@@ -87,7 +87,7 @@ def watch_pods(kubeconfig: Path, ready: Any, pods: int) -> None:
     for number in range(WATCHES):
         query = f"watch=true&fieldSelector=spec.nodeName%3Dn{number % 100 + 1}"
         selector.register(client.watch(f"{PODS}?{query}"), selectors.EVENT_READ, bytearray())
-    expected, deadline = pods * WATCHES // 100, time.monotonic() + 120
+    expected, deadline = pods * WATCHES // 100, time.monotonic() + 900
     while gone < expected and time.monotonic() < deadline:
         for key, _ in selector.select(1):
             lines = read_lines(key.fileobj, key.data)

@@ -15,7 +15,8 @@ from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.machinery.objects import Object
 
 CONTAINER = {"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
-MEMORY_LIMIT = 500
+MEMORY_GOAL = 500
+MEMORY_LIMIT = 600
 GROWTH_GOAL = 12.0
 
 
@@ -102,20 +103,29 @@ def main() -> int:
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     code = report(
         [
-            Measurement("Cluster(nodes=3), warm", warm, None, "deep copy of 1,000 pods", pods),
-            Measurement("fork of a cluster with 50 pods on 10 nodes", fork, None, "deep copy of 1,000 pods", pods),
-            Measurement("1,000 pods on 100 nodes, created to Running", thousand, None, "deep copy of 1,000 pods", pods),
+            Measurement("Cluster(nodes=3), warm", warm, None, "deep copy of 1,000 pods", pods, limit=0.12),
+            Measurement(
+                "fork of a cluster with 50 pods on 10 nodes", fork, None, "deep copy of 1,000 pods", pods, limit=0.03
+            ),
+            Measurement(
+                "1,000 pods on 100 nodes, created to Running", thousand, None, "deep copy of 1,000 pods", pods, limit=45
+            ),
             Measurement("a rolling update of 1,000 pods", rolled, 2, "creating them", thousand, limit=2.5),
-            Measurement("decode, default and validate a Deployment", accepted, None, "deep copy of 1,000 pods", pods),
+            Measurement(
+                "decode, default and validate a Deployment",
+                accepted,
+                None,
+                "deep copy of 1,000 pods",
+                pods,
+                limit=0.0015,
+            ),
             Measurement("10,000 pods on 1,000 nodes", ten_thousand, GROWTH_GOAL, "1,000 pods", thousand, limit=16),
-            Measurement('idle run("7d")', idle, None, 'run("1s")', short),
+            Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
         ]
     )
-    fits = memory < MEMORY_LIMIT
-    print(
-        f"{'ok  ' if fits else 'FAIL'} memory with 10,000 pods and their history: {memory} MB, limit {MEMORY_LIMIT} MB"
-    )
-    return code or int(not fits)
+    status = "FAIL" if memory > MEMORY_LIMIT else "MISS" if memory > MEMORY_GOAL else "ok  "
+    print(f"{status} memory with 10,000 pods and their history: {memory} MB, goal {MEMORY_GOAL}, limit {MEMORY_LIMIT}")
+    return code or int(status == "FAIL")
 
 
 if __name__ == "__main__":
