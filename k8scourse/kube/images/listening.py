@@ -14,7 +14,10 @@ from typing import Any
 from k8scourse.kube.images.behavior import Images, image_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.shell.commands import is_bare_shell, predict_exit
+from k8scourse.kube.shell.filesystem import FileSystem
 from k8scourse.kube.shell.paths import is_within
+from k8scourse.kube.shell.process import READ, Identity
+from k8scourse.kube.shell.tree import Node
 
 Container = Mapping[str, Any]
 
@@ -28,6 +31,8 @@ _LOOPBACK_OPTION = re.compile(
     r"(?<!\S)--?(?:bind|bind_ip|bind-address|listen)[= ](?:127\.0\.0\.1|localhost)(?::(\d+))?(?= -|$)"
 )
 _EXAMPLE_REGISTRY = "registry.example/"
+_NGINX_WORKER = Identity(101, 101, (101,), frozenset())
+"""The user to which nginx switches if it starts as root."""
 API_BACKED_VOLUMES = ("configMap", "secret", "downwardAPI", "projected")
 """Volume types whose content comes entirely from API objects."""
 
@@ -114,6 +119,14 @@ def _is_reconfigured(container: Container, image: Image) -> bool:
     return any(is_within(mount["mountPath"], one) for mount in container.get("volumeMounts") or () for one in folders)
 
 
+def _is_forbidden(pod: Container, container: Container, image: Image, document: Node | None) -> bool:
+    """Return whether the workers of an nginx that was started as root cannot read *document*."""
+    has_user = image.user or any(
+        (one.get("securityContext") or {}).get("runAsUser") for one in (pod["spec"], container)
+    )
+    return image.has_access_log and not has_user and document is not None and not _NGINX_WORKER.may(READ, document)
+
+
 def default_files(container: Container, image: Image) -> dict[str, str]:
     """Return the index.html of a catalog web server, unless a volume may replace it."""
     index = _document(image.root, "/")
@@ -145,7 +158,7 @@ class ContainerServers:
     def __init__(
         self,
         images: Images,
-        files: Callable[[Any, Any], Mapping[str, str]] | None = None,
+        files: Callable[[Any, Any], FileSystem] | None = None,
         is_absent: Callable[[Any, Any, str], bool] = lambda pod, container, path: False,
     ) -> None:
         """*files* returns the current files of a pod's container, and *is_absent* whether it has no other at a path."""
@@ -180,6 +193,8 @@ class ContainerServers:
         if is_known and (not has_file_list or _is_reconfigured(container, image)):
             return 200
         files = self._files(pod, container)
+        if _is_forbidden(pod, container, image, files.find(document)):
+            return 403
         # nginx serves static files only.
         if image.has_access_log and method not in ("GET", "HEAD") and (document in files or method != "POST"):
             return 405

@@ -228,8 +228,8 @@ class Builder:
             raise KubectlError("name cannot be provided when a path is specified")
         if pairs:
             raise KubectlError("resource/name arguments cannot be provided when a path is specified")
-        # Standard input and kustomizations may hold any number of documents, and so count as several.
-        single = len(sources) == 1 and sources[0].name != manifests.STDIN and not sources[0].generated_by
+        # Standard input may hold any number of documents, and so counts as several.
+        single = len(sources) == 1 and sources[0].name != manifests.STDIN
         return BuilderResult(self, [], single=single, sources=sources)
 
 

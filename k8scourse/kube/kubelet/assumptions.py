@@ -68,6 +68,8 @@ def unchecked(
         return
     if image.listens and not image.listed:
         yield from _unchecked_settings(pod, container, image, processes.variables(pod, container, runtime, state))
+    if processes.updates.is_crowded((pod, container, runtime, state)):
+        yield f"container {name} shares a volume with many scripts, whose writes it is assumed not to need"
     if state.data_user:
         yield f"pod {state.data_user} uses the same data directory; the effect on the data is not simulated"
     is_replaced = (

@@ -22,6 +22,7 @@ from k8scourse.kube.kubelet.sources import (
     source_for_container,
 )
 from k8scourse.kube.machinery.fieldpath import get_path, parse_path
+from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
 
@@ -139,7 +140,7 @@ def field_value(path: str, pod: Object, runtime: PodRuntime, informers: Informer
     if path in ("metadata.labels", "metadata.annotations"):
         values = pod["metadata"].get(path.partition(".")[2]) or {}
         # One line for each, with the value in quotes: the format of downward API files.
-        return "\n".join(f'{key}="{value}"' for key, value in sorted(values.items()))
+        return "\n".join(f"{key}={go_quote(value)}" for key, value in sorted(values.items()))
     value = get_path(pod, parse_path(path))
     return value if isinstance(value, str) else ""
 

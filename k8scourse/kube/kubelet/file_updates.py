@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from heapq import merge
-from itertools import takewhile
+from itertools import takewhile, tee
 from posixpath import basename
 from typing import TYPE_CHECKING
 
@@ -20,6 +20,7 @@ from k8scourse.kube.kubelet.written_files import Mount, container_files, disk_ch
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.shell.commands import is_bare_shell, process_steps, replay_budget
 from k8scourse.kube.shell.filesystem import FileSystem
+from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.updates import FileUpdate, update_between
 
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
 
 MAX_WRITERS = 4
-"""How many running scripts a reader follows. Each of them is replayed whenever the reader is."""
+"""How many running scripts a reader can follow. Each of them is replayed whenever the reader is."""
 
 
 class FileUpdates:
@@ -36,6 +37,8 @@ class FileUpdates:
     def __init__(self, processes: Processes, context: ComponentContext) -> None:
         self._processes = processes
         self._context = context
+        self._replays: dict[object, Iterator[FileUpdate]] = {}
+        self._replays_at = 0
 
     def is_script(self, container: Object) -> bool:
         """Return whether a container's process may read a file after its start."""
@@ -56,23 +59,33 @@ class FileUpdates:
             and self.is_script(container)
         ]
 
+    def is_crowded(self, target: Target) -> bool:
+        """Return whether too many scripts use a container's disks for them to see each other's writes."""
+        return self.is_script(target[1]) and len(self._running_neighbors(target)) > MAX_WRITERS
+
+    def _running_neighbors(self, target: Target) -> list[Target]:
+        return [neighbor for neighbor in self.neighbors(target) if neighbor[3].state == RUNNING]
+
+    def _followed(self, target: Target) -> list[Target]:
+        running = self._running_neighbors(target)
+        return running if len(running) <= MAX_WRITERS else []
+
     def of(self, reader: Target) -> Iterator[FileUpdate]:
         """Yield the updates for a container in order of time, including future ones."""
         start = reader[3].started_at
         recorded = [update for update in reader[3].updates if update.at >= start]
-        running = [writer for writer in self.neighbors(reader) if writer[3].state == RUNNING]
-        live = (self._as_seen_by(reader, writer, self._writes(writer)) for writer in running[:MAX_WRITERS])
+        live = (self._as_seen_by(reader, writer, self._writes(writer)) for writer in self._followed(reader))
         yield from merge(sorted(recorded, key=_time), *live, key=_time)
 
     def starts(self, writer: Target) -> None:
         """Let the readers of a starting container's disks take its future writes into account."""
         if self.is_script(writer[1]):
-            for reader in self.neighbors(writer):
+            for reader in self._followed(writer):
                 self._recompute(reader)
 
     def exits(self, writer: Target) -> None:
         """Record the writes of a container that is about to exit, after which they can no longer be computed."""
-        readers = self.neighbors(writer) if self.is_script(writer[1]) else ()
+        readers = self.neighbors(writer) if self.is_script(writer[1]) and not self.is_crowded(writer) else ()
         if readers:
             now = self._context.engine.now
             writes = [update for update in takewhile(lambda one: one.at <= now, self._writes(writer)) if update.changes]
@@ -110,13 +123,22 @@ class FileUpdates:
             self._context.engine.call_soon("kubelet", "files_changed", *arguments)
 
     def _writes(self, writer: Target) -> Iterator[FileUpdate]:
+        """Return a script's own writes. Readers that ask at the same time share one replay."""
+        _, container, runtime, state = writer
+        if self._replays_at != self._context.engine.now:
+            self._replays, self._replays_at = {}, self._context.engine.now
+        key = (runtime.uid, container["name"], state.serial, len(state.updates), len(state.responses), state.sigterm)
+        self._replays[key], writes = tee(self._replays.get(key) or self._replay(writer))
+        return writes
+
+    def _replay(self, writer: Target) -> Iterator[FileUpdate]:
         """Yield a script's own writes, and an empty update whenever it waits so that the reader can stop asking."""
         pod, container, runtime, state = writer
         machine = self._processes.machine(pod, container, runtime, replace(state), state.started_at)
         # Following the writer's own neighbors would lead back to the reader.
         machine.updates = lambda: sorted(state.updates, key=_time)
         machine.budget = replay_budget(self._context.engine.now - state.started_at)
-        for step in process_steps(self._processes.argv(*writer), machine):
+        for step in process_steps(self._processes.argv(*writer), machine, Kernel(fast_forward=True)):
             at = state.started_at + step.at
             if step.root is not None and step.previous is not None:
                 yield update_between(at, FileSystem(root=step.previous), FileSystem(root=step.root))

@@ -104,8 +104,8 @@ def is_unlisted(image: Image, pod: Object, container: Object, path: str) -> bool
         return False
     if not image.may_hide(path):
         return image.is_open and bool(_SYSTEM_FILES.match(path))
-    if image.tree is None and not (image.is_described or image.lacks):
-        # An unknown image may contain anything, and its own program may create any file.
+    if image.tree is None and not (image.listed or image.lacks or image.programs or image.server):
+        # An application's image may contain anything, and its own program may create any file.
         is_replaced = container.get("command") or basename("".join(container.get("args", ())[:1])) in SHELLS
         return not (is_replaced and is_within(path, "/tmp"))
     if _SYSTEM_FILES.match(path) or (not _is_busybox(image) and _DISTRIBUTION_FILES.match(path)):

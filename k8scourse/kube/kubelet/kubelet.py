@@ -568,7 +568,10 @@ class Kubelet(Component):
 
     def log(self, pod: Object, container: str, query: Mapping[str, str]) -> str:
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
-        return self.queries.log(pod, container, query)
+        text = self.queries.log(pod, container, query)
+        if not text:
+            self.notes.note_empty_log(next(one for one in all_containers(pod) if one["name"] == container))
+        return text
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:
         """Open a connection to a running container that can start *command*. Raises ApiError."""

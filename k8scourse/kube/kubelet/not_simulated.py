@@ -23,7 +23,7 @@ NOT_SIMULATED: Mapping[str, str] = {
         "chmod and chown affect writing and executing only in an emptyDir, a cloud disk or a new host directory; "
         "umask and the sticky bit have no effect"
     ),
-    "shared files": "a running script sees the writes of at most four other running scripts to its volumes",
+    "shared files": "if more than five running scripts share a volume, they do not see each other's writes",
     "signals": "`kill` works only for the background jobs of the same shell",
     "document roots": "a probe succeeds instead of getting 403 if a volume with unknown content has no index.html",
     "usage": (

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
@@ -42,6 +43,15 @@ class ContainerNotes:
             if key not in self._by_container:
                 notes = self._by_container[key] = self._notes(pod, container)
                 self.history = tuple(dict.fromkeys((*self.history, *notes)))
+
+    def note_empty_log(self, container: Object) -> None:
+        """Record that a log is empty only because the output of the container's program is not simulated."""
+        processes = self._tools.processes
+        image, argv = processes.image(container), process_of(container, processes.image(container))
+        is_server = image.server.is_started_by(argv) if image.server is not None else not argv
+        if is_server and not (image.has_access_log or image.reads_commands or processes.servers.is_declared(container)):
+            note = f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real container writes its own."
+            self.history = tuple(dict.fromkeys((*self.history, note)))
 
     def of(self, pod: Object) -> list[str]:
         """Return the notes about a pod's containers."""

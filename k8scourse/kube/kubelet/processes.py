@@ -47,7 +47,7 @@ from k8scourse.kube.kubelet.runtime import (
     Target,
     all_containers,
 )
-from k8scourse.kube.kubelet.users import identity_of, owner_of_process, security_context
+from k8scourse.kube.kubelet.users import identity_of, owner_of_process, security_context, with_volume_groups
 from k8scourse.kube.kubelet.volumes import mounted_files, with_data_links
 from k8scourse.kube.kubelet.writable import (
     is_read_only,
@@ -126,7 +126,7 @@ class Processes:
         """Build the execution environment of a container that starts at *start* (ns)."""
         image = self.image(container)
         files = image_files.initial_files(image, container)
-        identity = identity_of(pod, container, image)
+        identity = with_volume_groups(identity_of(pod, container, image), runtime.mounted.values())
         files.owner = identity.owner
         files.overlay(default_files(container, image))
         overlay_mounts(pod, container, files, self._images)
@@ -309,7 +309,7 @@ class Processes:
         home = "/" if security_context(pod, container).get("runAsUser") else "/root"
         return {"PATH": DEFAULT_PATH, **found, **({} if "HOME" in found else {"HOME": home})}
 
-    def _served_files(self, pod: Object, container: Object) -> Mapping[str, str]:
+    def _served_files(self, pod: Object, container: Object) -> FileSystem:
         """Return the files that a container can serve: those from its image, its volumes and exec commands."""
         runtime = self.pods.get(key_of(pod))
         state = runtime.containers.get(container["name"]) if runtime is not None else None
@@ -507,7 +507,15 @@ class Processes:
         return None if PACKAGE_LOG in files or any(place in files for place in places) else missing_program(name)
 
     def history(
-        self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, start: int, until: int
+        self,
+        pod: Object,
+        container: Object,
+        runtime: PodRuntime,
+        state: ContainerRuntime,
+        start: int,
+        until: int,
+        *,
+        looks_ahead: bool = False,
     ) -> ProcessHistory:
         """Return the process's output and files between *start* and *until* (ns since the Unix epoch)."""
         # Use a copy of the state so that the replay does not change the recorded responses.
@@ -519,7 +527,7 @@ class Processes:
             found.lines.append((0, f"{error.message}\n"))
             return found
         if argv and not image.fixed:
-            found = history(argv, machine, until - start)
+            found = history(argv, machine, until - start, looks_ahead=looks_ahead)
         if image.log and not container.get("command"):
             found.lines.insert(0, (0, image.log))
         return found
@@ -532,7 +540,7 @@ class Processes:
         if not process_of(container, self.image(container)):
             return None
         now = self._engine.now
-        change = self.history(pod, container, runtime, state, state.started_at, now).next_change
+        change = self.history(pod, container, runtime, state, state.started_at, now, looks_ahead=True).next_change
         return state.started_at + change if change is not None else None
 
     def execute(
@@ -590,7 +598,8 @@ class Processes:
 
     def begin(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Record the contents of a container's volumes when it starts."""
-        state.found, state.updates, state.replaced_files = None, (), None
+        state.found = state.replaced_files = state.flushed_at = None
+        state.updates = ()
         neighbors = [(pod, runtime)]
         if pod["spec"].get("hostNetwork") and self.image(container).server is not None:
             others = self._with_runtime(key for key, one in self.pods.items() if one.node == runtime.node)
@@ -703,13 +712,16 @@ class Processes:
             for container in all_containers(pod):
                 state = runtime.containers.get(container["name"])
                 # Terminated containers have already flushed their writes.
-                if state is not None and state.state == RUNNING and any(disk in disks for disk in state.found or ()):
+                if state is None or state.state != RUNNING or state.flushed_at == self._engine.now:
+                    continue
+                if any(disk in disks for disk in state.found or ()):
                     writers[id(state)] = (pod, container, runtime, state)
         histories = [(self.history(*one, one[3].started_at, self._engine.now), one) for one in writers.values()]
         # If several have written the same file, the last one has seen the writes of the others.
         histories.sort(key=lambda entry: (entry[1][3].started_at + entry[0].last_write, bool(entry[0].updated_paths)))
         for process, (pod, container, runtime, state) in histories:
             flush_changes(state, self._mounts(pod, container, runtime), self._disks, process.own_changes)
+            state.flushed_at = self._engine.now
 
     def files(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> FileSystem:
         """Return a container's current files, including other containers' writes to its volumes."""

@@ -197,7 +197,7 @@ class Queries:
         sentences: list[str] = []
         for program in self._tools.processes.assumptions(pod, spec, runtime, state):
             ends = (
-                runs_to_completion(pod, spec, state)
+                (runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING))
                 or program in ASSUMED_TO_SUCCEED
                 or program.startswith(("cp ", "mv "))
             )

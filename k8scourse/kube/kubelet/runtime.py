@@ -144,6 +144,8 @@ class ContainerRuntime:
     """The contents of the container's volumes at start time, by disk."""
     written: dict[str, str | None] | None = None
     """The file changes that have already been flushed to disk."""
+    flushed_at: int | None = None
+    """The time of the last flush."""
     start_order: int = 0
     """Higher than that of every container that was using one of its disks when it started."""
     updates: tuple[FileUpdate, ...] = ()

@@ -5,6 +5,9 @@ Source: containerd internal/cri/server/container_create.go, pkg/oci/spec_opts.go
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterable
+
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.users import UnknownUserError, user_of
 from k8scourse.kube.machinery.objects import Object
@@ -81,3 +84,10 @@ def identity_of(pod: Object, container: Object, image: Image) -> Identity:
     else:
         granted = frozenset(add if "ALL" in drop else granted | add) - drop
     return Identity(user["uid"], user["gid"], tuple(user["supplementalGroups"]), granted)
+
+
+def with_volume_groups(identity: Identity, volumes: Iterable[Object]) -> Identity:
+    """Add the groups that PersistentVolumes name in an annotation (pkg/volume/util VolumeGidAnnotationKey)."""
+    values = ((volume["metadata"].get("annotations") or {}).get("pv.beta.kubernetes.io/gid", "") for volume in volumes)
+    groups = {int(value) for value in values if re.fullmatch("[0-9]{1,10}", value)}
+    return identity._replace(groups=tuple(sorted({*identity.groups, *groups}))) if groups else identity

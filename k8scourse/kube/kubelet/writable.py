@@ -121,7 +121,7 @@ def _may_write(image: Image, who: Identity, path: str) -> bool:
             path = dirname(path)
         return who.may(WRITE, node)
     is_standard = image.server is not None or (not image.listed and bool(image.lacks))
-    # A catalog image with its own user has prepared its directories for that user.
-    if not is_standard or not who.user or (image.user and not image.listed):
+    # A server with its own user has prepared its directories for that user.
+    if not is_standard or not who.user or (image.user and image.server is not None and not image.listed):
         return True
     return dirname(path) not in _ROOT_OWNED_PARENTS and not any(is_within(path, one) for one in _ROOT_OWNED)

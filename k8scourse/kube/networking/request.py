@@ -547,6 +547,9 @@ class Tracer:
     def _to_node(self, node: Object, number: int) -> _TraceResult:
         name = node["metadata"]["name"]
         for service in self._objects.list("services"):
+            if service["spec"].get("healthCheckNodePort") == number:
+                reason = f"kube-proxy answers the health checks for Service {key_of(service)}, which are not simulated"
+                return self._check_policies(address_of(node), number) or _TraceResult(outcomes.REACHED, reason)
             port = service_routing.find_port(service, number, self._url.protocol, node_port=True)
             if port is not None:
                 address = f"{address_of(node)}:{number}"

@@ -278,6 +278,8 @@ def _wait(shell: ShellState, argv: list[str]) -> Events:
             yield shell.fail(f"{argv[0]}: no such job", 127)
             continue
         try:
+            # The job may have ended while the previous command was running.
+            yield from shell.kernel.run_jobs()
             while job.code is None and not job.is_active:
                 shell.machine.budget.spend()
                 # Unlike other commands, wait returns as soon as a trapped signal arrives.

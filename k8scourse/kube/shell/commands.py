@@ -19,7 +19,7 @@ from k8scourse.kube.shell.limits import MAX_STEPS, Budget, ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine
 from k8scourse.kube.shell.tree import Directory
 from k8scourse.kube.shell.updates import PendingUpdates
-from k8scourse.kube.shell.words import ShellSyntaxError, UnsupportedScriptError
+from k8scourse.kube.shell.words import EndlessScriptError, ShellSyntaxError, UnsupportedScriptError
 
 _STEPS_PER_SECOND, _MAX_REPLAY_STEPS = 50, 1_000_000
 """A process gets more steps the longer it has been running, up to a maximum."""
@@ -104,8 +104,11 @@ def replay_budget(elapsed: int) -> Budget:
     return Budget(min(MAX_STEPS + elapsed // SECOND * _STEPS_PER_SECOND, _MAX_REPLAY_STEPS))
 
 
-def history(argv: Sequence[str], machine: Machine, elapsed: int) -> ProcessHistory:
-    """Return the output and files of the process *argv* after *elapsed* nanoseconds."""
+def history(argv: Sequence[str], machine: Machine, elapsed: int, *, looks_ahead: bool = False) -> ProcessHistory:
+    """Return the output and files of the process *argv* after *elapsed* nanoseconds.
+
+    `next_change` is set only with *looks_ahead*, which can take long for a process that waits in a loop.
+    """
     clone = machine.copy()
     clone.budget = replay_budget(elapsed)
     found = ProcessHistory(files=machine.files.copy())
@@ -117,8 +120,9 @@ def history(argv: Sequence[str], machine: Machine, elapsed: int) -> ProcessHisto
         reached = step.at
         # In an infinite loop, treat every future step as a potential change.
         endless = endless or step.endless
+        if step.at > elapsed and not looks_ahead:
+            break
         if step.at > elapsed:
-            # Look ahead for the next change.
             found.next_change = step.at if step.root or endless else found.next_change
             if found.next_change is not None or step.code is not None:
                 break
@@ -206,13 +210,14 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
         if code and (source := kernel.decided_on or kernel.unknown_writer(missing, machine)):
             machine.assumed.append(f"a command that uses the results of {source}")
             code = 0 if machine.ends else None
-    # After an unsupported command, assume that the process keeps running.
+    # After an unsupported command, assume that the process keeps running, or completes if it has to.
     except UnsupportedScriptError as error:
         if isinstance(error, ShellSyntaxError) and error.certain_message:
             yield ProcessStep(kernel.elapsed, f"sh: {error.certain_message}\n", is_error=True)
             code = 2
         else:
             machine.assumed.append(str(error))
+            code = 0 if machine.ends and not isinstance(error, EndlessScriptError) else None
     except (ScriptLimitError, RecursionError, OSError):
         machine.assumed.append("a script that exceeds the simulator's limits")
     yield from file_changes()

@@ -28,7 +28,7 @@ from k8scourse.kube.shell.events import (
 from k8scourse.kube.shell.filesystem import NOT_FOUND
 from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, FailureNote, Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size, join
-from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, Machine
+from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, SECOND, Machine
 from k8scourse.kube.shell.network_programs import netcat
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.syntax import (
@@ -45,6 +45,7 @@ from k8scourse.kube.shell.syntax import (
 from k8scourse.kube.shell.tree import locate
 from k8scourse.kube.shell.words import (
     PLAIN,
+    EndlessScriptError,
     IncompleteScriptError,
     ShellError,
     ShellSyntaxError,
@@ -259,7 +260,7 @@ class Shell(ShellState):
                     check_size(size := size + len(event.text))
                     parts.append(event.text)
                 elif isinstance(event, InfiniteLoop) or (isinstance(event, Wait) and event.until >= FOREVER):
-                    raise UnsupportedScriptError("an infinite pipeline")
+                    raise EndlessScriptError("an infinite pipeline")
                 else:
                     yield event
         return "".join(parts)
@@ -351,12 +352,12 @@ class Shell(ShellState):
             code = self.code
             yield from self.commands(item.otherwise, tested=True)
             if endless and kernel.elapsed == start and not kernel.reports_unsupported:
-                raise UnsupportedScriptError("a loop that takes no time")
-            iterations += not start < kernel.elapsed <= kernel.horizon
+                raise EndlessScriptError("a loop that takes no time")
+            iterations += kernel.elapsed - start < SECOND or kernel.elapsed > kernel.horizon
             # If an iteration changes nothing, the following ones can be skipped.
             if before and before == (machine.variables, machine.files.root.digest) and self._is_isolated():
                 yield from self._skip_iterations(kernel.elapsed - start)
-        raise UnsupportedScriptError("an infinite loop")
+        raise EndlessScriptError("an infinite loop")
 
     def _is_isolated(self) -> bool:
         """Return whether only the network or another process's writes can change the result of a command."""
@@ -373,7 +374,7 @@ class Shell(ShellState):
         change = min((time for time in (network, self.kernel.updates.next_time) if time is not None), default=None)
         if change is None or not period:
             yield InfiniteLoop()
-            raise UnsupportedScriptError("an infinite loop")
+            raise EndlessScriptError("an infinite loop")
         # Skip whole iterations to preserve the loop's timing.
         yield from self.kernel.sleep(max(change - now, 0) // period * period)
 

@@ -66,7 +66,7 @@ class Kernel:
         self.notes: list[str] = []
         """Simulator notes for the user, which are not part of any output stream."""
         self.horizon = 0
-        """The elapsed time up to which a loop that waits is never taken for an infinite one."""
+        """The elapsed time up to which a loop that waits a second or more is never taken for an infinite one."""
         self.decided_on = ""
         """A program that is not simulated, if the script has tested its output or files, or has failed on them."""
         self.skipped = ""

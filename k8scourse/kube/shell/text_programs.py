@@ -296,11 +296,13 @@ def _checksum(algorithm: str, options: Options, inputs: Inputs) -> Iterable[str]
 
 def _base64(options: Options, inputs: Inputs) -> str | Iterable[str]:
     if "d" in options:
-        try:
-            return decode(base64.b64decode(inputs.text.replace("\n", ""), validate="i" not in options))
-        except ValueError:
+        text = re.sub(r"[^A-Za-z0-9+/=]" if "i" in options else "\n", "", inputs.text)
+        # What precedes an error is still printed, which is how people read a token without padding.
+        valid = re.match(r"(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{2}==)*+([A-Za-z0-9+/]{2,3})?", text)
+        if valid is None or valid[1] or valid.end() < len(text):
             inputs.errors += "base64: invalid input\n"
-            return ""
+        parts = re.findall("[^=]+", valid[0] if valid else "")
+        return decode(b"".join(base64.b64decode(f"{part}==") for part in parts))
     text, width = base64.b64encode(encode(inputs.text)).decode(), options.number("w", 76)
     return (text[start : start + width] for start in range(0, len(text), width)) if width else text
 

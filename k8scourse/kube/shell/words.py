@@ -26,6 +26,10 @@ class UnsupportedScriptError(K8sCourseError, ValueError):
     """Raised for a script that uses unsupported syntax or options."""
 
 
+class EndlessScriptError(UnsupportedScriptError):
+    """Raised for a script that is not followed any further because it seems to run forever."""
+
+
 class ShellSyntaxError(UnsupportedScriptError):
     """Raised for a script that cannot be parsed."""
 

@@ -307,8 +307,10 @@ class Workstation(Kernel):
     def ask(self, url: str, at: int) -> NetworkReply:
         """Send a request to a forwarded port, a node, a load balancer or a Gateway, or download a URL."""
         parts = urlsplit(url)
+        if not parts.hostname:
+            return NetworkReply(UNKNOWN)
         is_local = parts.hostname in ("localhost", "127.0.0.1")
-        node = self.access.hostname if is_local and parts.port not in self._ports else parts.hostname or ""
+        node = self.access.hostname if is_local and parts.port not in self._ports else parts.hostname
         if parts.port in _CONTROL_PLANE_PORTS and self.access.log_in(node):
             raise UnsupportedScriptError(f"a request to port {parts.port} of a control plane node")
         if is_local:
@@ -325,7 +327,7 @@ class Workstation(Kernel):
             self._requests[url] += 1
             return reply
         # Cluster addresses and Service names must not be sent to the host's real network.
-        if not is_public(parts.hostname or ""):
+        if not is_public(parts.hostname):
             self.notes.append(_ADDRESS_NOTE)
             raise UnsupportedScriptError(f"a request to {parts.hostname} from outside the cluster without port-forward")
         if parts.scheme == "tcp":

@@ -1091,3 +1091,87 @@ probes:
   - '^Error +from +server +\(BadRequest\): +container +"c" +in +pod +"w" +is +waiting +to +start: +PodInitializing\s*$'
   - ^service/db +created\s*$
   - ^waiting\s*$
+# The following scripts are reduced from longer ones, and `real` is the relevant part of their output.
+- id: nginx-unreadable-file
+  script: |
+    kubectl run w --image=nginx:1.27; sleep 10
+    kubectl exec w -- sh -c 'chmod 600 /usr/share/nginx/html/index.html; curl -s -o /dev/null -w %{http_code} localhost'
+  real: |
+    403
+  expect:
+  - ^403
+- id: curl-image-user
+  script: |
+    kubectl run w --image=curlimages/curl:8.11.1 --command -- sleep 999; sleep 10
+    kubectl exec w -- id -u; kubectl exec w -- touch /etc/x
+  real: |
+    100
+  expect:
+  - ^100
+- id: base64-without-padding
+  script: |
+    kubectl run w --image=busybox:1.37 -- sleep 999; sleep 10
+    echo -n eyJhIjoxfQ | base64 -d
+    kubectl exec w -- sh -c 'echo -n eyJhIjoxfQ | base64 -d 2>/dev/null'
+  real: |
+    {"a":1}
+  expect:
+  - ^\{"a":1\}
+- id: wait-for-followed-log
+  script: |
+    kubectl run w --image=busybox:1.37 -- sh -c 'trap "echo bye; exit 0" TERM; echo up; while true; do sleep 1; done'; sleep 10
+    kubectl logs -f w > out.txt &
+    sleep 8; kubectl delete pod w; wait; cat out.txt
+  real: |
+    up
+    bye
+  expect:
+  - ^up\nbye
+- id: downward-api-escapes
+  script: |
+    kubectl apply -f - <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, annotations: {q: "say \"hi\"\nbye"}}
+    spec:
+      containers: [{name: c, image: "busybox:1.37", command: [sleep, "999"], volumeMounts: [{name: d, mountPath: /d}]}]
+      volumes: [{name: d, downwardAPI: {items: [{path: a, fieldRef: {fieldPath: metadata.annotations}}]}}]
+    END
+    sleep 10; kubectl exec w -- grep -A1 ^q= /d/a
+  real: |
+    q="say \"hi\"\nbye"
+  expect:
+  - ^q="say \\"hi\\"\\nbye"
+- id: get-one-kustomized-object
+  script: |
+    mkdir k; printf 'secretGenerator:\n- name: s\n  literals:\n  - username=admin\n' > k/kustomization.yaml
+    kubectl apply -k k; kubectl get -k k -o jsonpath='{.data}'
+  real: |
+    {"username":"YWRtaW4="}
+  expect:
+  - ^\{"username":"YWRtaW4="\}
+- id: volume-group-annotation
+  script: |
+    kubectl apply -f - <<'END'
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: v, annotations: {pv.beta.kubernetes.io/gid: "1234"}}
+    spec: {storageClassName: m, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/x}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: c}
+    spec: {storageClassName: m, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w}
+    spec:
+      containers: [{name: c, image: "nginx:1.27", volumeMounts: [{name: v, mountPath: /v}]}]
+      volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]
+    END
+    sleep 15; kubectl exec w -- id -G
+  real: |
+    0 1234
+  expect:
+  - ^0 1234

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from k8scourse import Cluster
@@ -106,3 +108,20 @@ def test_what_a_real_container_would_print_is_reported_as_not_simulated(command:
 
 def test_the_kubeconfig_file_is_not_reported_as_missing():
     assert Cluster(nodes=0).shell("cat ~/.kube/config").unsupported
+
+
+@pytest.mark.parametrize(("image", "is_noted"), [("redis:7.4", True), ("busybox:1.37 -- sleep 1d", False)])
+def test_an_empty_log_is_noted_unless_it_is_really_empty(image: str, is_noted: bool):
+    output = Cluster(nodes=1).shell(f"kubectl run app --image={image}; kubectl logs app")
+    assert any("the log of" in note for note in output.notes) == is_noted
+
+
+def test_an_init_container_with_unsupported_syntax_completes_as_its_note_says():
+    script = "items=(a b); echo ${items[0]}"
+    overrides = json.dumps(
+        {"spec": {"initContainers": [{"name": "i", "image": "bash:5", "args": ["bash", "-c", script]}]}}
+    )
+    cluster = Cluster(nodes=1)
+    output = cluster.shell(f"kubectl run app --image=nginx:1.27 --overrides='{overrides}'")
+    assert any("assumed to exit successfully" in note for note in output.notes)
+    assert cluster.get("pod", "app")["status"]["phase"] == "Running"

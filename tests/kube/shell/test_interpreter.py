@@ -106,7 +106,7 @@ def test_a_loop_prints_as_long_as_it_is_watched():
 
 def test_files_come_and_go():
     argv = ["sh", "-c", "touch /a; sleep 3; rm /a; sleep 3; echo b > /b; sleep 9"]
-    at = {seconds: history(argv, Machine(), seconds * SECOND) for seconds in (0, 2, 3, 6)}
+    at = {seconds: history(argv, Machine(), seconds * SECOND, looks_ahead=True) for seconds in (0, 2, 3, 6)}
     assert [sorted(at[seconds].files) for seconds in at] == [["/a"], ["/a"], [], ["/b"]]
     assert [at[seconds].next_change for seconds in at] == [3 * SECOND, 3 * SECOND, 6 * SECOND, None]
 
