@@ -65,7 +65,8 @@ def test_an_invalid_field_is_reported_with_its_line(field: str) -> None:
 def test_real_kubectl_agrees_with_the_expected_results(tmp_path: Path) -> None:
     assert real_kustomize(tmp_path, FILES, "production").stdout == PRODUCTION
     for field, message in ERRORS.items():
-        assert message in real_kustomize(tmp_path, overlay(field), "overlay").stderr
+        # Some versions of kubectl quote the message.
+        assert message in real_kustomize(tmp_path, overlay(field), "overlay").stderr.replace('\\"', '"')
 
 
 @pytest.mark.parametrize("field", ["replacements: [{path: a.yaml}]", "bases: [https://example.com/app]"])
