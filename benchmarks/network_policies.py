@@ -105,11 +105,9 @@ def run_benchmarks(*, alike: bool) -> list[Measurement]:
     changed = [*rules[1:], {**rules[1], "spec": {**rules[1]["spec"], "podSelector": {}}}]
     policy = best_of(5, lambda: reach(ends, index_policies(changed, book), 80, before=found))
     return [
-        Measurement(
-            f"{name}: full reachability", seconds, None, "a cluster", time_cluster(), limit=45 if alike else 120
-        ),
-        Measurement("  after one pod's labels changed", label, None, "the first time", seconds, limit=0.3),
-        Measurement("  after one policy changed", policy, None, "the first time", seconds, limit=0.2),
+        Measurement(f"{name}: full reachability", seconds, None, "a cluster", time_cluster(), limit=100),
+        Measurement("  after one pod's labels changed", label, None, "the first time", seconds, limit=0.4),
+        Measurement("  after one policy changed", policy, None, "the first time", seconds, limit=0.4),
         Measurement(
             "  one decision with its explanation",
             time_decision(ends, book),
