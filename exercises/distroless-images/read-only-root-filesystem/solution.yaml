@@ -56,6 +56,8 @@ wrong_answers:
       - name: app
         image: busybox:1.37
         command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        volumeMounts: [{name: numbers, mountPath: $(folder)}]
+      volumes: [{name: numbers, emptyDir: {}}]
   fails: read-only
   misconception: The security setting must be removed.
 - answer: |
