@@ -69,7 +69,7 @@ def waiting_time(page: Page, notebook: tuple[str, str, str], *, reads_first: boo
     path, command, output = notebook
     opening = page.evaluate(_OPEN, path)
     if reads_first:
-        page.wait_for_function(_IS_LOADED, arg=notebook is LESSON)
+        page.wait_for_function(_IS_LOADED, arg=notebook is LESSON, polling=200)
     return opening + page.evaluate(_RUN, [command, output])
 
 
@@ -126,12 +126,12 @@ def measure_site(page: Page, folder: Path) -> list[Measurement]:
 
 def main() -> int:
     parts = {"lab": measure_lab, "site": measure_site}
-    results: list[Measurement] = []
+    status = 0
     with tempfile.TemporaryDirectory() as name, running_browser(Path(name)) as browser:
         for part in sys.argv[1:] or parts:
             with browser.new_page() as page:
-                results += parts[part](page, Path(name))
-    return report(results)
+                status |= report(parts[part](page, Path(name)))
+    return status
 
 
 if __name__ == "__main__":
