@@ -163,8 +163,8 @@ def main() -> int:
     reference, rolled = "a rolling update of 1,000 pods", alone.seconds
     code = report(
         [
-            Measurement(f"{REQUESTS} small requests", small, None, reference, rolled),
-            Measurement("1,000 pods as rows", table, None, reference, rolled),
+            Measurement(f"{REQUESTS} small requests", small, None, reference, rolled, limit=0.5),
+            Measurement("1,000 pods as rows", table, None, reference, rolled, limit=0.025),
             Measurement(f"{reference}, {WATCHES} watches open", watched.seconds, 10, "no watches", rolled, limit=10),
         ]
     )
