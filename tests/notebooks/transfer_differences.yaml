@@ -4,6 +4,7 @@
   kubectl config get-contexts: The kubeconfig of a served cluster names its context k8scourse.
   kubectl describe pod web: kubectl 1.34 does not name the container in events.
   kubectl logs -l job-name=resize: A real kubectl prints the logs of several Pods in no fixed order.
+  kubectl events: A real kubectl sorts events with the same timestamp in no fixed order.
 02-annotations:
   kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
 03-taints-and-tolerations:

@@ -28,6 +28,8 @@ AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryLi
 """The media type for aggregated discovery. The beta version ended with Kubernetes 1.35."""
 
 _HEALTH_PATHS = ("/healthz", "/livez", "/readyz")
+_UNSIMULATED_PATHS = (".well-known", "debug", "flagz", "healthz", "livez", "metrics", "openid", "readyz", "statusz")
+"""The first segments of the endpoints that a real API server has, apart from those that are simulated."""
 _OPENAPI_V2 = {"swagger": "2.0", "info": {"title": "Kubernetes", "version": GIT_VERSION}}
 """A minimal document for kubectl before 1.29. Other clients use OpenAPI v3."""
 
@@ -44,7 +46,7 @@ def discover(path: str, accept: str, server: ServerState) -> Any:
             _check_etcd(path, server.storage.log.check_quorum)
         # Plain text, not JSON.
         return "ok"
-    if path == "/metrics" or path.startswith(("/metrics/", "/debug/", *(f"{health}/" for health in _HEALTH_PATHS))):
+    if path.strip("/").partition("/")[0] in _UNSIMULATED_PATHS:
         raise status.not_simulated(f"the endpoint {path}")
     if path == "/version":
         return VERSION

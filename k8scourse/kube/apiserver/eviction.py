@@ -32,11 +32,12 @@ def evict(call: RequestContext) -> tuple[int, Any]:
     if call.info.verb != "create":
         raise status.method_not_supported("pods/eviction", call.info.verb)
     # Admission sees an eviction as the creation of an Eviction object.
-    attributes = call.admission_attributes("CREATE", call.request.body or {}, None)
+    eviction = writing.parse_body(call.request.body or {})
+    attributes = call.admission_attributes("CREATE", eviction, None)
     writing.mutating_admission(attributes)
     writing.validating_admission(attributes)
     pod = call.server.read(call.resource, call.namespace, call.info.name)
-    options = dict(writing.parse_body(call.request.body or {}).get("deleteOptions") or {})
+    options = dict(eviction.get("deleteOptions") or {})
     # A terminating pod has already been counted.
     ignored = pod.get("status", {}).get("phase") in _IGNORED_PHASES or "deletionTimestamp" in pod["metadata"]
     budgets = [] if ignored else _budgets_of(call, pod)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from http import HTTPStatus
 from urllib.parse import parse_qsl, urlsplit
@@ -26,7 +27,7 @@ def http_reply(url: str, send: Send) -> NetworkReply:
         details.get("method", "GET").upper().replace("HEAD", "GET"),
         parts.path or "/",
         dict(parse_qsl(parts.query)),
-        details.get("body"),
+        _body(details),
         details.get("type", _FORM),
         user=ANONYMOUS,
         headers={"authorization": details["authorization"]} if "authorization" in details else {},
@@ -40,6 +41,15 @@ def http_reply(url: str, send: Send) -> NetworkReply:
         return NetworkReply(OPEN, missing=response.body["message"].removesuffix(" is not simulated"))
     page = response.body if isinstance(response.body, str) else json.dumps(response.body, indent=2)
     return NetworkReply(OPEN, code=response.code, page=page)
+
+
+def _body(details: Mapping[str, str]) -> object:
+    """Decode a JSON object, as the HTTP server does. The handler reads patches and reports invalid text itself."""
+    text = details.get("body")
+    if text and details.get("type", "").startswith("application/json") and details.get("method", "").upper() != "PATCH":
+        with suppress(ValueError, RecursionError):
+            return body if isinstance(body := json.loads(text), dict) else text
+    return text
 
 
 def read_only(send: Send) -> Send:

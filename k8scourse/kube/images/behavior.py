@@ -151,6 +151,8 @@ def _from_catalog(name: str) -> Image:
         found = replace(found, server=for_version(short, reference.tag, found.server))
     if short == "rabbitmq" and "management" in reference.tag:
         found = replace(found, listens=frozenset({*(found.listens or ()), 15672}), http=True)
+    if short == "gcr.io/google-samples/hello-app" and reference.tag == "2.0":
+        found = replace(found, page=found.page.replace("1.0.0", "2.0.0"))
     if lacks := missing_programs(short, reference.tag):
         found = replace(found, lacks=lacks)
     # Registries return different errors for a missing repository and a missing tag.

@@ -109,8 +109,14 @@ _MAX_VERSION_FACTOR = 2
 _MIN_SIMILARITY = 0.8
 
 
+_TUTORIAL_TAGS = {"gcr.io/google-samples/kubernetes-bootcamp": ("v1",)}
+"""The Kubernetes Basics tutorial relies on a missing tag to show a failed rollout."""
+
+
 def is_missing_tag(image: ImageReference) -> bool:
-    """Return whether an official image lacks this tag. Return False for unknown images."""
+    """Return whether an official image, or one from the Kubernetes tutorials, lacks this tag. Otherwise False."""
+    if image.repository in _TUTORIAL_TAGS and not image.digest:
+        return image.tag not in _TUTORIAL_TAGS[image.repository]
     newest = _NEWEST.get(_official_name(image))
     # A reference by digest is assumed to exist.
     if newest is None or image.digest or not image.tag:

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
 
 _LOG_FILE = "/var/log/nginx/access.log"
+_ERROR_FILE = "/var/log/nginx/error.log"
 """A link to the container's output, unless a volume hides it."""
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _ERROR_PAGE_SIZE = 153
@@ -45,8 +46,17 @@ class AccessLogs:
             lines = _format(url, reply, client, self._processes.image(container).root, now)
             if comes_from_volume(container, [_LOG_FILE]):
                 self._processes.append(pod, container, runtime, _LOG_FILE, lines[-1])
+                if lines[:-1]:
+                    self._processes.append(pod, container, runtime, _ERROR_FILE, lines[0])
             else:
                 state.add_log_lines(now, lines)
+
+    def open_files(self, pod: Object, container: Object, runtime: PodRuntime) -> None:
+        """Create the log files of a starting server, if a volume hides the image's links to stdout and stderr."""
+        is_server = self._processes.image(container).has_access_log and not container.get("command")
+        for path in (_LOG_FILE, _ERROR_FILE):
+            if is_server and comes_from_volume(container, [path]):
+                self._processes.append(pod, container, runtime, path, "")
 
     def client_exits(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Keep what is needed to compute a process's requests after it has exited."""

@@ -96,6 +96,8 @@ def is_unlisted(image: Image, pod: Object, container: Object, path: str) -> bool
     for mount_path, source in host_mounts(pod, container).items():
         if is_within(path, mount_path) and "hostPath" in volume_at(pod, container, path):
             return node_files.is_unlisted(source + path.removeprefix(mount_path))
+    if "image" in volume_at(pod, container, path):
+        return True
     if comes_from_volume(container, [path]) or re.match(r"/proc/1/root/|(/var)?/run/secrets\b", path):
         return False
     if re.match(r"/(proc|sys|dev(?!/shm)|etc/(hostname|hosts|resolv\.conf))(/|$)", path):

@@ -24,6 +24,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace as outcomes
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
+from k8scourse.kube.shell.filesystem import encode
 from k8scourse.kube.shell.machine import DNS_TIMEOUT, OPEN, REFUSED, TIMED_OUT, UNKNOWN, NetworkReply
 from k8scourse.kube.shell.network_programs import KUBECTL
 
@@ -162,6 +163,9 @@ def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
     elif outcome == OPEN and code is None and found.server is None:
         code, page, is_placeholder = _OK, f"(the response from {found.name} is not simulated)\n", True
     headers = f"Location: {found.location}\r\n" if found.location else _server_header(found)
+    if page and not is_placeholder and _nginx_name(found, servers):
+        is_html = code != _OK or found.path.partition("?")[0].endswith(("/", ".html"))
+        headers += "Content-Type: text/html\r\n" * is_html + f"Content-Length: {len(encode(page))}\r\n"
     reply = NetworkReply(outcome, found.name, found.addresses, code, page, headers, is_placeholder)
     if found.server is not None and "--requirepass" in " ".join(process_of(found.server[1], Image())):
         return reply._replace(needs_password=True)

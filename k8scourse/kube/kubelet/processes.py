@@ -270,6 +270,8 @@ class Processes:
         """Return the time and text of each line that a container logged between *start* and *end*."""
         if start != state.started_at and state.previous is not None:
             state = state.previous
+        if state.state != RUNNING and (ending := state.termination or state.last) and ending.reason == "StartError":
+            return []
         process = self.history(pod, container, runtime, state, start, end)
         lines = [(start + at, line) for at, text in process.lines for line in text.splitlines(keepends=True)]
         others = (*state.log_lines, *self.access_logs.lines(pod, container, runtime, state, end))
@@ -622,6 +624,7 @@ class Processes:
             for mount in mounts:
                 self.users.setdefault(mount.disk, {})[key_of(pod)] = None
             self._open_data_directory(pod, container, runtime, state)
+            self.access_logs.open_files(pod, container, runtime)
 
     def _apply_fs_group(self, pod: Object, runtime: PodRuntime) -> None:
         """Give the pod's fsGroup access to the files that are already on its cloud disks."""

@@ -401,7 +401,7 @@ class Shell(ShellState):
             hidden = self.unexported & previous.keys()
             self.unexported -= hidden
             yield from self._flush_errors()
-            if argv and "x" in self.options and self.kernel.reports_unsupported:
+            if argv and "x" in self.options and (self.kernel.reports_unsupported or self.machine.disks()):
                 yield Write(f"+ {join(argv, ' ')}\n", is_error=True)
             if argv == ["exec"] and item.redirections and self.kernel.reports_unsupported:
                 raise UnsupportedScriptError("exec with only redirections")

@@ -243,7 +243,7 @@ def wget(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
             text = "wget: error getting response\n"
         return ProgramResult(1, duration=_wait_time(reply, limit), errors=start + text)
     if "S" in options and reply.code:
-        start += f"  {_status_line(reply)}\n"
+        start += "".join(f"  {line}\n" for line in (_status_line(reply), *reply.headers.splitlines()))
     if reply.code is not None and reply.code >= _MIN_ERROR_STATUS:
         return ProgramResult(1, errors=f"{start}wget: server returned error: {_status_line(reply)}\n")
     if "spider" in options:

@@ -41,3 +41,12 @@ def test_a_service_that_is_created_after_a_container_has_started_is_not_in_its_e
     output = cluster.shell("kubectl expose pod web --port=80; kubectl exec web -- env")
     assert "KUBERNETES_SERVICE_HOST=" in output.stdout
     assert "WEB_SERVICE_HOST=" not in output.stdout
+
+
+@pytest.mark.parametrize(
+    ("arguments", "log"), [("-- sh -c 'set -x; echo hi'", "+ echo hi\nhi\n"), ("--command -- 'sleep 3600'", "")]
+)
+def test_a_log_has_the_trace_of_a_shell_but_not_the_runtime_error(arguments: str, log: str):
+    cluster = Cluster(nodes=1)
+    cluster.shell(f"kubectl run app --image=busybox:1.37 --restart=Never {arguments}")
+    assert cluster.shell("kubectl logs app").terminal == log

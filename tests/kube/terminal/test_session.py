@@ -1,5 +1,6 @@
 """Scripts and interactive sessions on a cluster."""
 
+import json
 from collections.abc import Callable
 
 import pytest
@@ -190,3 +191,24 @@ def test_an_unknown_command_is_not_unsupported_even_if_its_message_is_discarded(
     cluster = Cluster.from_config({})
     assert not cluster.shell("kubctl get pods 2>/dev/null").unsupported
     assert cluster.shell("vi notes.txt 2>/dev/null").unsupported
+
+
+@pytest.mark.parametrize(
+    ("request_line", "body", "remaining"),
+    [
+        (
+            "-X DELETE $API/apis/apps/v1/namespaces/default/deployments/app",
+            {"propagationPolicy": "Orphan"},
+            {"web", "app"},
+        ),
+        (
+            "$API/api/v1/namespaces/default/pods/web/eviction",
+            {"kind": "Eviction", "metadata": {"name": "web"}},
+            {"app"},
+        ),
+    ],
+)
+def test_curl_sends_a_json_body_through_the_proxy(cluster, request_line, body, remaining):
+    cluster.shell("kubectl create deployment app --image=nginx; kubectl proxy &\nAPI=localhost:8001")
+    cluster.shell(f"curl {request_line} -H 'Content-Type: application/json' -d '{json.dumps(body)}'; sleep 60")
+    assert {pod["metadata"]["name"][:3] for pod in cluster.list("pods")} == remaining
