@@ -11,6 +11,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 from k8scourse.kube.apiserver.request import Request, Response
 from k8scourse.kube.apiserver.users import ANONYMOUS
+from k8scourse.kube.machinery.json_body import parse_json
 from k8scourse.kube.machinery.status import not_simulated
 from k8scourse.kube.shell.machine import OPEN, NetworkReply
 
@@ -47,8 +48,8 @@ def _body(details: Mapping[str, str]) -> object:
     """Decode a JSON object, as the HTTP server does. The handler reads patches and reports invalid text itself."""
     text = details.get("body")
     if text and details.get("type", "").startswith("application/json") and details.get("method", "").upper() != "PATCH":
-        with suppress(ValueError, RecursionError):
-            return body if isinstance(body := json.loads(text), dict) else text
+        with suppress(ValueError):
+            return body if isinstance(body := parse_json(text), dict) else text
     return text
 
 

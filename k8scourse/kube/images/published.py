@@ -116,7 +116,7 @@ _TUTORIAL_TAGS = {"gcr.io/google-samples/kubernetes-bootcamp": ("v1",)}
 def is_missing_tag(image: ImageReference) -> bool:
     """Return whether an official image, or one from the Kubernetes tutorials, lacks this tag. Otherwise False."""
     if image.repository in _TUTORIAL_TAGS and not image.digest:
-        return image.tag not in _TUTORIAL_TAGS[image.repository]
+        return image.tag not in ("", "latest", *_TUTORIAL_TAGS[image.repository])
     newest = _NEWEST.get(_official_name(image))
     # A reference by digest is assumed to exist.
     if newest is None or image.digest or not image.tag:

@@ -678,7 +678,7 @@ class Processes:
         mounts = container.get("volumeMounts") or ()
         if image.server is None or not image.server.data or state is None or state.state != RUNNING or not mounts:
             return None
-        if not image.server.is_started_by(process_of(container, image)) or any("subPathExpr" in one for one in mounts):
+        if not image.server.is_started_by(process_of(container, image)):
             return None
         path = image.server.data_directory(self.variables(pod, container, runtime, state))
         over = [mount for mount in self._mounts(pod, container, runtime) if is_within(path, mount.mount_path)]

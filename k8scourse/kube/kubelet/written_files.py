@@ -11,6 +11,7 @@ from typing import NamedTuple, TypeVar
 
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_name
+from k8scourse.kube.kubelet.environment import expand, variables_of
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, PodRuntime, container_id
 from k8scourse.kube.kubelet.writable import is_read_only
 from k8scourse.kube.machinery.objects import Object
@@ -46,10 +47,17 @@ def disk_mounts(pod: Object, container: Object, runtime: PodRuntime, informers: 
     for mount in mounts:
         disk = _disk(pod, volumes.get(mount["name"], {}), runtime, informers)
         if disk is not None:
-            folder = mount.get("subPath", "").strip("/")
+            folder = _sub_path(pod, container, mount, runtime, informers).strip("/")
             read_only = is_read_only(mount, volumes[mount["name"]])
             found.append(Mount(mount["mountPath"].rstrip("/"), disk, folder and f"{folder}/", read_only))
     return tuple(found)
+
+
+def _sub_path(pod: Object, container: Object, mount: Object, runtime: PodRuntime, informers: Informers) -> str:
+    if not mount.get("subPathExpr"):
+        return mount.get("subPath", "")
+    state = runtime.containers.get(container["name"]) or ContainerRuntime()
+    return expand(mount["subPathExpr"], variables_of(pod, container, runtime, state, informers, {}))
 
 
 def _disk(pod: Object, volume: Object, runtime: PodRuntime, informers: Informers) -> str | None:

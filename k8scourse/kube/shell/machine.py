@@ -244,7 +244,7 @@ class Machine:
     def remove(self, path: str) -> None:
         """Remove a file, link or empty directory."""
         with self._access(path, writes=True, replaces=True) as full:
-            if full in _MOUNTED_FILES and self.disks():
+            if any(full in (disk.path, *_MOUNTED_FILES) for disk in self.disks()):
                 raise file_error("Device or resource busy", path)
             self.files.store(full, None)
 

@@ -117,3 +117,23 @@ def test_the_log_of_a_finished_run_keeps_the_inputs_that_it_had(policy: str):
     cluster.shell("""kubectl patch cm settings -p '{"data":{"color":"blue"}}'; kubectl delete svc db; sleep 100""")
     output = cluster.shell(f"kubectl logs app --previous={policy == 'Always'}")
     assert output.stdout == "red red 1 80\n"
+
+
+def test_sub_path_expr_gives_each_pod_its_own_directory():
+    container = {
+        "name": "c0",
+        "image": "busybox:1.37",
+        "command": ["sh", "-c", "echo x > /logs/a; rm -r /logs; sleep 1d"],
+        "env": [{"name": "POD", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}],
+        "volumeMounts": [
+            {"name": "v", "mountPath": "/logs", "subPathExpr": "$(POD)"},
+            {"name": "v", "mountPath": "/all"},
+        ],
+    }
+    spec = {"containers": [container], "volumes": [{"name": "v", "emptyDir": {}}]}
+    cluster = Cluster(nodes=1)
+    cluster.shell(
+        "kubectl apply -f -", json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "app"}, "spec": spec})
+    )
+    assert "busy" in log(cluster)
+    assert cluster.shell("kubectl exec app -- touch /logs/b; kubectl exec app -- ls /all/app").terminal == "b\n"
