@@ -181,7 +181,7 @@ def with_base(image: Image, base: BaseImage) -> Image:
     """
     size = base.size if base.size and image is _UNKNOWN else image.size
     if not base.knows_programs:
-        return replace(image, lacks=base.lacks or image.lacks, size=size)
+        return replace(image, lacks=base.lacks, size=size)
     return from_config(
         base.config, image, tree=base.root, knows_files=True, knows_users=True, size=size, layers=base.layers
     )

@@ -213,7 +213,6 @@ CATALOG: Mapping[str, Image] = {
         listens=frozenset(),
         user="100:101",
         workdir="/home/curl_user",
-        lacks=frozenset({"apt", "apt-get", "bash", "kubectl"}),
     ),
     "polinux/stress": Image(listens=frozenset()),
     "progrium/stress": Image(entrypoint=("stress",), listens=frozenset()),
@@ -348,8 +347,9 @@ def for_version(name: str, tag: str, server: Server) -> Server:
 
 
 def missing_programs(name: str, tag: str) -> frozenset[str]:
-    """Return the common programs that a server image lacks. Alpine has BusyBox instead of Debian's tools."""
-    if name not in _MINIMAL_SERVERS:
+    """Return the common programs that a minimal image lacks. Alpine has BusyBox instead of Debian's tools."""
+    is_curl = name == "curlimages/curl"
+    if name not in _MINIMAL_SERVERS and not is_curl:
         return frozenset()
-    lacking = frozenset({"apt", "apt-get", "bash"}) if "alpine" in tag else _DEBUGGING_TOOLS | {"apk"}
+    lacking = frozenset({"apt", "apt-get", "bash"}) if "alpine" in tag or is_curl else _DEBUGGING_TOOLS | {"apk"}
     return lacking | {"kubectl"}
