@@ -50,11 +50,12 @@ checks:
   - absent: {kind: ConfigMap, namespace: $(team), name: $(key)}
 - id: archived
   points: 4
-  goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data.
+  goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data, and nothing would block the deletion of the copy.
   success_message: The archive has a copy of the ConfigMap.
-  failure_message: The archive has no ConfigMap with the same name and data.
+  failure_message: The archive has no ConfigMap with the same name and data, or the copy has a finalizer.
   expect:
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: data, equals: {total: $(total)}}
+  - field: {kind: ConfigMap, namespace: archive, name: $(key), path: "metadata.finalizers[0]", absent: true}
 - id: others-unchanged
   points: 3
   goal: The objects in other namespaces are unchanged.

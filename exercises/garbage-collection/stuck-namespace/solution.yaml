@@ -15,10 +15,11 @@ alternatives:
     total=$(kubectl get configmap $(key) -n $(team) -o jsonpath='{.data.total}')
     kubectl create configmap $(key) -n archive --from-literal=total="$total"
     kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
-- description: An exported copy keeps the finalizer.
-  append: |
-    kubectl patch configmap $(key) -n archive -p '{"metadata":{"finalizers":["example.com/backup"]}}'
 wrong_answers:
+- append: |
+    kubectl patch configmap $(key) -n archive -p '{"metadata":{"finalizers":["example.com/backup"]}}'
+  fails: archived
+  misconception: An exported copy can keep the finalizer, although no controller will remove it.
 - answer: |
     kubectl create configmap $(key) -n archive --from-literal=total=$(total)
     kubectl delete configmap $(key) -n $(team) --force --grace-period=0 --wait=false

@@ -21,6 +21,7 @@ from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answers import may_work_elsewhere
 from k8scourse.course.checking.assumed_programs import Assumption, own_assumptions
 from k8scourse.course.checking.collateral import collateral_damage
+from k8scourse.course.checking.control_plane_state import unsimulated_static_pods
 from k8scourse.course.checking.failure_reasons import diagnose_pending_pod, diagnose_roles, diagnose_service
 from k8scourse.course.checking.outcome import Finding, Outcome
 from k8scourse.course.checking.parsing import NormalizedAnswer
@@ -281,8 +282,10 @@ class _Evaluator:
             # An unsimulated command matters only if it may have cost points.
             unsimulated = next((failed for failed in self.failed if failed.kind == "not simulated"), None)
             is_complete = all(check.verdict == "passed" for check in checks)
-            if unsimulated is None or is_complete:
+            if is_complete:
                 return self._evaluation(checks, backends)
+            if unsimulated is None:
+                return replace(self._evaluation(checks, backends), end=self._unsimulated_static_pod(backends))
             self.failed.remove(unsimulated)
             cause = unsimulated
         except _StopEvaluation as end:
@@ -306,6 +309,19 @@ class _Evaluator:
             findings = self._findings_in(backend, only_losses=not is_complete)
         assumptions = own_assumptions(self.exercise, self.variant.seed, self.normalized, backend.cluster)
         return Evaluation(checks, tuple(self.failed), None, self.damage, findings, assumptions)
+
+    def _unsimulated_static_pod(self, backends: _LazyBackends) -> AnswerProblem | None:
+        """Return a problem if the answer configured a static Pod in a way that is not simulated.
+
+        The command that edits the manifest succeeds, so only the cluster shows this.
+        """
+        if all(part.kind == "choice" for part in self.exercise.parts):
+            return None
+        errors = unsimulated_static_pods(next(iter(backends)).cluster)
+        if not errors:
+            return None
+        given = unsimulated_static_pods(prepare(self.exercise, self.variant, max_steps=self.max_steps).cluster)
+        return next((AnswerProblem("not simulated", error) for error in errors if error not in given), None)
 
     def findings(self) -> tuple[Finding, ...]:
         """Run the answer, and return the findings about its outcome."""

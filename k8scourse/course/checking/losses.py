@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.collateral import is_ready
+from k8scourse.course.checking.control_plane_state import control_plane_losses
 from k8scourse.course.checking.side_effects import is_controlled, object_id, object_title, stored_objects
 from k8scourse.course.checking.volume_data import lost_files
 from k8scourse.course.wording.fields import field_name
@@ -73,6 +74,7 @@ def _losses(before: Cluster, after: Cluster, is_open: Callable[[Object], bool]) 
                     yield Loss(key, f"{object_title(old)} has changed its {field_name(format_path(path))}")
     yield from _lost_permissions(before.view.policy, after.view.policy, is_open)
     yield from (Loss(subject, text) for subject, text in lost_files(before, after))
+    yield from (Loss(subject, text) for subject, text in control_plane_losses(before, after))
 
 
 def _is_gone(obj: Object | None) -> bool:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
@@ -18,6 +19,7 @@ from k8scourse.course.checking.object_findings import object_findings
 from k8scourse.course.checking.side_effects import is_controlled, object_id, object_title, stored_objects
 from k8scourse.course.checking.workload_changes import pod_spec_path
 from k8scourse.course.exercises.restrictions import AllowedChange
+from k8scourse.kube.component_helpers.tolerations import tolerates
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
@@ -26,6 +28,9 @@ _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _SECURITY_FLAG = re.compile(r"--[\w-]*(auth|admission|cert|key|-ca-|listen|bind|encryption|audit)[\w-]*=")
 _TOOL_IMAGE = re.compile(r"(.*/)?(busybox|alpine|nginx|httpd|curl|netshoot|pause|ubuntu|debian|agnhost)([:@].*)?")
 """Images with which learners test their work."""
+_MAX_PROBE_DELAY = timedelta(days=7)
+_COVERED_PROBE_DELAY = timedelta(minutes=5)
+"""A liveness probe that fails within this time does so during the `RECOVERY_TIME`."""
 
 
 class Finding(NamedTuple):
@@ -70,6 +75,8 @@ class Outcome:
                 is_autoscaled = obj["metadata"]["name"] in autoscaled
                 for aspect, text in object_findings(original, obj, is_stated=is_stated, is_autoscaled=is_autoscaled):
                     yield self._finding(obj, aspect, text)
+                for text in self._tolerated_taints(obj) if original is not None else ():
+                    yield self._finding(obj, "placement", text)
         yield from self._additional_workloads()
         for key, obj in self._old.items():
             if key not in self._new and obj["kind"] in (*_WORKLOADS, "Service"):
@@ -96,10 +103,44 @@ class Outcome:
             return
         later = self._after.fork()
         later.run(RECOVERY_TIME)
-        current = stored_objects(later)
-        for obj in filter(None, (current.get(object_id(obj)) for obj in own)):
-            if text := _failure(later, obj):
+        yield from self._failures(later, own)
+        # Only an answer that postpones a probe makes the grader wait for it.
+        postponed = [
+            obj
+            for obj in own
+            if _liveness_delay(obj) > _COVERED_PROBE_DELAY
+            and _liveness_probes(obj) != _liveness_probes(self._original(obj) or obj)
+        ]
+        if postponed:
+            later.run(max(map(_liveness_delay, postponed)))
+            yield from self._failures(later, postponed)
+
+    def _failures(self, cluster: Cluster, objects: Sequence[Object]) -> Iterator[Finding]:
+        current = stored_objects(cluster)
+        for obj in filter(None, (current.get(object_id(obj)) for obj in objects)):
+            if text := _failure(cluster, obj):
                 yield self._finding(obj, "health", text)
+
+    def _tolerated_taints(self, obj: Object) -> Iterator[str]:
+        """Describe how an object tolerates the taints that the nodes have both before and after the answer."""
+        path = pod_spec_path(obj)
+        tolerations = get_path(obj, (*path, "tolerations")) if path else None
+        if not path or not tolerations:
+            return
+        is_stated = object_id(obj) in self._starter
+        if not is_stated and tolerations == get_path(self._original(obj), (*path, "tolerations")):
+            return
+        given = _custom_taints(self._old)
+        for taint in (taint for taint in _custom_taints(self._new) if taint in given):
+            toleration = next((item for item in tolerations if tolerates(item, taint)), None)
+            if toleration is None:
+                continue
+            # Waiting would not show this harm, because a controller replaces the evicted Pods.
+            if taint["effect"] == "NoExecute" and toleration.get("tolerationSeconds") is not None:
+                yield f"tolerates the taint `{taint['key']}` only for a limited time, after which it is evicted"
+            # In a script, a toleration is often as good a repair as removing the taint.
+            if is_stated:
+                yield f"tolerates the taint `{taint['key']}`"
 
     def _original(self, obj: Object) -> Object | None:
         return self._starter.get(object_id(obj)) or self._old.get(object_id(obj))
@@ -146,6 +187,26 @@ def _security_flags(pod: Object) -> set[str]:
 
 def _can_be_restarted(obj: Object) -> bool:
     return any("livenessProbe" in container or "startupProbe" in container for container in _containers(obj))
+
+
+def _custom_taints(objects: Mapping[str, Object]) -> list[Object]:
+    """Return the nodes' taints that keep Pods away, except the built-in ones, which `object_findings` covers."""
+    nodes = (obj for obj in objects.values() if obj["kind"] == "Node")
+    taints = (taint for node in nodes for taint in get_path(node, "spec.taints") or ())
+    return [taint for taint in taints if taint["effect"] != "PreferNoSchedule" and "kubernetes.io/" not in taint["key"]]
+
+
+def _liveness_probes(obj: Object) -> list[Object]:
+    return [container["livenessProbe"] for container in _containers(obj) if container.get("livenessProbe")]
+
+
+def _liveness_delay(obj: Object) -> timedelta:
+    """Return the longest time that a failing liveness probe needs to restart its container."""
+    delays = (
+        probe.get("initialDelaySeconds", 0) + probe.get("periodSeconds", 10) * probe.get("failureThreshold", 3)
+        for probe in _liveness_probes(obj)
+    )
+    return timedelta(seconds=min(max(delays, default=0), _MAX_PROBE_DELAY.total_seconds()))
 
 
 def _failure(cluster: Cluster, obj: Object) -> str:

@@ -10,6 +10,9 @@ CheckStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
 """ "pending" means that a prerequisite check has not passed, "unanswered" that the answer is missing, and "hidden" that
 only the instructor can run the check."""
 
+_NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
+"""The messages of checks that have not run, for which the exercise's failure message may be untrue."""
+
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation"
 ]
@@ -81,7 +84,7 @@ class CheckResult:
             "verdict": self.verdict,
             "points": self.points,
             "earned": self.earned,
-            "message": self.sentence,
+            "message": _NOT_EVALUATED.get(self.verdict, self.sentence),
             "expected": self.expected,
             "found": self.found,
             "why": self.why,

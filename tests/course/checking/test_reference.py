@@ -26,6 +26,11 @@ ANY_NO_EXECUTE = {"operator": "Exists", "effect": "NoExecute"}
 TOLERATE_ALL = (
     """kubectl patch deployment search -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'"""
 )
+SURVIVOR = "$(etcdctl member list | grep 'etcd-[23]' | cut -d, -f1)"
+NOT_N4 = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "NotIn", "values": ["n4"]}]}
+AVOID_N4 = {
+    f"{POD}.affinity.nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [NOT_N4]}}
+}
 
 
 def grade_changed_solution(name: str, change: str | dict[str, Any]) -> ExerciseResult:
@@ -72,6 +77,14 @@ def grade_changed_solution(name: str, change: str | dict[str, Any]) -> ExerciseR
         ),
         ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.preStop.exec.command": ["rm", "-rf", "/data"]}),
         ("event-driven-scaling/scale-to-zero", {"spec.triggers[0].metadata.unsafeSsl": "true"}),
+        (
+            "concepts/fix-image-and-port",
+            {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 81}, "initialDelaySeconds": 7200}},
+        ),
+        ("taints/pending-replica", {f"{POD}.tolerations[1]": {"key": "broken", "operator": "Exists"}, **AVOID_N4}),
+        ("annotations/pod-deletion-cost", "kubectl set image rs/$(app) '*=httpd'"),
+        ("etcd/space-quota", "etcdctl put settings kept --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
+        ("etcd/replace-member", f"etcdctl member update {SURVIVOR} --peer-urls=https://172.18.0.99:2380"),
         ("storage/storage-quota", {"metadata.finalizers": ["example.com/forever"]}),
     ],
 )
@@ -92,6 +105,11 @@ def test_an_answer_that_meets_the_goals_but_is_worse_than_the_solution_loses_hal
         ("concepts/fix-image-and-port", {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}}}),
         ("taints/node-failure-tolerations", {f"{POD}.tolerations": [{**ANY_NO_EXECUTE, "tolerationSeconds": 600}]}),
         ("concepts/zero-downtime-update", {f"{CONTAINER}.lifecycle.preStop.exec.command": ["sh", "-c", "sleep 5"]}),
+        (
+            "concepts/fix-image-and-port",
+            {f"{CONTAINER}.livenessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7200}},
+        ),
+        ("etcd/space-quota", "etcdctl put test 1 --lease=$(etcdctl lease grant 3600 | cut -d' ' -f2)"),
         ("event-driven-scaling/cost-and-latency", {"spec.maxReplicaCount": 4}),
     ],
 )
@@ -107,6 +125,47 @@ def test_a_harmless_difference_costs_nothing(name: str, change: Any) -> None:
 def test_an_indexed_job_must_pass_each_pod_its_own_index(field: str, is_correct: bool) -> None:
     variable = {"name": "JOB_COMPLETION_INDEX", "valueFrom": {"fieldRef": {"fieldPath": field}}}
     assert grade_changed_solution("concepts/indexed-job", {f"{CONTAINER}.env": [variable]}).complete == is_correct
+
+
+@pytest.mark.parametrize(("limit", "is_correct"), [({}, True), ({"tolerationSeconds": 3600}, False)])
+def test_a_toleration_replaces_removing_a_taint_only_if_it_lasts(tmp_path: Path, limit: Any, is_correct: bool) -> None:
+    steps = [
+        {"kubectl": "taint nodes --all disk=new:NoExecute"},
+        {"kubectl": "create deployment web --image=nginx"},
+        {"answer": {"type": "shell", "may_change": [{"kind": "Node"}, {"kind": "Deployment"}]}},
+    ]
+    available = "condition: {kind: Deployment, name: web, type: Available}"
+    exercise = make_exercise(tmp_path, json.dumps({"do": steps}), available)
+    (exercise.folder / "solution.yaml").write_text(json.dumps({"solution": "kubectl taint nodes --all disk-"}))
+    patch = set_path({}, f"{POD}.tolerations", [{**ANY_NO_EXECUTE, "key": "disk", **limit}])
+    result = grade(exercise, f"kubectl patch deployment web -p '{json.dumps(patch)}'")
+    assert (result.first_failure, result.complete) == (None, is_correct), result
+
+
+def grade_restore_followed_by(command: str) -> ExerciseResult:
+    exercise = find_exercise("etcd/backup-and-restore")
+    variant = exercise.variant("1")
+    answers = as_answers(exercise, load_solution(exercise).solution, variant)
+    return check_answer(exercise, variant, {**answers, "restore": f"{answers['restore']}\n{command}"})
+
+
+def test_deleting_a_key_of_the_control_plane_is_a_loss() -> None:
+    result = grade_restore_followed_by("rm /etc/kubernetes/pki/etcd/ca.key")
+    assert (result.first_failure, result.earned) == (None, result.points // 2)
+
+
+def test_a_static_pod_flag_that_is_not_simulated_makes_the_grade_pending() -> None:
+    result = grade_restore_followed_by("sed -i 's/--listen-client-urls=/&http:x,/' /etc/kubernetes/manifests/etcd.yaml")
+    assert result.problem is not None
+    assert result.problem.kind == "not simulated"
+
+
+def test_a_report_does_not_blame_a_goal_that_was_not_checked() -> None:
+    result = grade_restore_followed_by("rm /etc/kubernetes/manifests/etcd.yaml")
+    assert result.problem is None
+    skipped = [check for check in result.checks if check.verdict == "pending"]
+    assert skipped
+    assert all(check.to_dict()["message"] != check.sentence for check in skipped)
 
 
 SCENARIO = "{do: [{answer: {type: shell}}]}"

@@ -83,6 +83,23 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
     def copy_state(self, source: KubeadmNodes) -> None:
         self._stacked, self._errors, self._is_due = source._stacked.fork(self._backend), source._errors, source._is_due
 
+    def intact_certificates(self) -> set[tuple[str, str]]:
+        """Return the node's name and the path of each certificate and key that is as kubeadm wrote it."""
+        return {
+            (node.name, path)
+            for node in self._stacked.nodes
+            for path in certificates.FILES
+            if read_key(node.disk, path) == certificates.content(path, node.name)
+        }
+
+    def unsimulated_errors(self) -> list[str]:
+        """Return the errors of the static Pods that might run on a real node."""
+        errors = [self._stacked.split_brain]
+        for node in self._stacked.nodes:
+            pods = _manifests(node)
+            errors += [self._error(node, pods, name) for name in pods]
+        return [error for error in errors if "not simulated" in error]
+
     # The shell
 
     def _find(self, host: str) -> ControlPlaneNode | None:
