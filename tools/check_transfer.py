@@ -34,7 +34,7 @@ from k8scourse.course.outline import course_notebooks
 
 ROOT = Path(__file__).resolve().parent.parent
 DIFFERENCES = ROOT / "tests" / "notebooks" / "transfer_differences.yaml"
-SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|timeout \d+ )\s*(curl|docker|etcdctl|etcdutl|helm) ")
+SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcdctl|etcdutl|helm) ")
 """The real versions of these programs cannot reach the simulated addresses, members and chart repository."""
 
 _AGE = re.compile(r"\b(\d+[ywdhms])+\b|<invalid>|\d{4}-\d\d-\d\dT[\d:]+Z|\(x\d+ over")

@@ -223,6 +223,15 @@ def test_after_a_reload_of_the_page_the_verdict_stands_there_again(editor: Edito
     expect(editor.root.locator(".cm-lintRange-error")).to_have_text("NoSched")
 
 
+def test_a_widget_that_was_reported_as_missing_too_early_is_shown_after_all(editor: Editor) -> None:
+    report = """() => {
+        const output = window.jupyterapp.shell.currentWidget.content.widgets[1].outputArea.widgets[0];
+        output.widgets.at(-1).node.textContent = "Error displaying widget: model not found";
+    }"""
+    editor.page.evaluate(report)
+    expect(editor.answer).to_contain_text("Accepted")
+
+
 def test_the_list_of_completions_leaves_the_verdict_free(editor: Editor) -> None:
     editor.content.focus()
     editor.press("Control+End")

@@ -3,6 +3,7 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { magicCell } from "./cells.js";
 import { askKernel } from "./kernel.js";
 import { shellPlugin } from "./shell.js";
+import { widgetsPlugin } from "./widgets.js";
 
 const cellsPlugin = {
   id: "k8scourse:cells",
@@ -28,4 +29,4 @@ const cellsPlugin = {
   },
 };
 
-export default [cellsPlugin, shellPlugin];
+export default [cellsPlugin, shellPlugin, widgetsPlugin];

@@ -103,7 +103,8 @@ class Mapper:
         if dot:
             for resource in named:
                 # Tried first: a group may itself begin with something like `v1`.
-                if (resource.group, resource.version) == (group, version):
+                # With a short name, kubectl uses the preferred version whichever one is named.
+                if resource.group == group and (resource.version == version or name in resource.short_names):
                     return resource
         if rest:
             exact = [resource for resource in named if resource.group == rest]

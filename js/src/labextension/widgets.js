@@ -1,0 +1,36 @@
+import { INotebookTracker } from "@jupyterlab/notebook";
+
+const NOT_FOUND = "Error displaying widget: model not found";
+
+/**
+ * After a reload, ipywidgets polls for a model for two seconds. If the models arrive during its last pause, as they can
+ * on a busy computer, it reports them as missing without looking again. Such an output is rendered a second time.
+ */
+function renderAgain(notebook, retried) {
+  for (const { outputArea } of notebook.widgets) {
+    for (const [index, output] of (outputArea?.widgets ?? []).entries()) {
+      const renderer = output.widgets?.at(-1);
+      if (renderer?.node.textContent !== NOT_FOUND || retried.has(renderer)) continue;
+      retried.add(renderer);
+      renderer.renderModel(outputArea.model.get(index));
+    }
+  }
+}
+
+export const widgetsPlugin = {
+  id: "k8scourse:widgets",
+  description: "Shows a widget whose model was restored too late after a reload.",
+  autoStart: true,
+  requires: [INotebookTracker],
+  activate(_app, notebooks) {
+    notebooks.widgetAdded.connect((_tracker, panel) => {
+      const retried = new WeakSet();
+      const observer = new MutationObserver((records) => {
+        const added = records.flatMap((record) => [...record.addedNodes]);
+        if (added.some((node) => node.nodeValue === NOT_FOUND)) renderAgain(panel.content, retried);
+      });
+      observer.observe(panel.node, { childList: true, subtree: true });
+      panel.disposed.connect(() => observer.disconnect());
+    });
+  },
+};
