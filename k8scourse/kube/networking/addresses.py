@@ -21,7 +21,7 @@ class Servers(Protocol):
         """Return why a container accepts connections to *port* only from its own pod, or ""."""
         ...
 
-    def status(self, container: Object, path: str, pod: Object | None = None) -> int:
+    def status(self, container: Object, path: str, pod: Object | None = None, method: str = "GET") -> int:
         """Return the HTTP status with which the container responds to a request for *path*."""
         ...
 
