@@ -19,5 +19,5 @@ def test_every_public_name_has_its_place_in_the_reference() -> None:
 
 def test_every_document_is_on_the_site() -> None:
     listed = re.findall(r"[\w-]+\.md", str(yaml.safe_load((ROOT / "mkdocs.yml").read_text(encoding="utf-8"))["nav"]))
-    made = {"api.md", "commands.md"}
+    made = {"api.md", "commands.md", "security.md"}
     assert sorted(set(listed) - made) == sorted(path.name for path in (ROOT / "docs").glob("*.md"))

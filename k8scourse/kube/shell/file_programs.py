@@ -248,7 +248,9 @@ def change_permissions(argv: Sequence[str], machine: Machine, elapsed: int) -> P
 
 def tar(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate tar. Created archives are empty files, and extraction produces no files."""
-    flags = argv[1].lstrip("-") if len(argv) > 1 else ""
+    if not argv[1:]:
+        return ProgramResult(1, errors="Usage: tar c|x|t [-f TARFILE] [-C DIR] [FILE]...\n")
+    flags = argv[1].lstrip("-")
     if not set(flags) & set("cx"):
         raise UnsupportedScriptError(" ".join(argv))
     archive = argv[2] if "f" in flags and len(argv) > 2 else "-"

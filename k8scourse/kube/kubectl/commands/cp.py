@@ -61,14 +61,15 @@ def _copy_in(session: Session, path: str, target: _FileSpec) -> None:
     except UnicodeDecodeError:
         raise NotSimulatedError("copying binary files") from None
     inside = target.path
-    _require_tar(session, target)
+    # Copying fails if the image has no tar.
+    _execute(session, target, ["tar"])
     if _execute(session, target, ["test", "-d", inside]).get("exitCode", 0) == 0:
         inside = f"{inside.rstrip('/')}/{PurePosixPath(path).name}"
     _check(_execute(session, target, ["sh", "-c", 'printf "%s" "$1" > "$0"', inside, text]))
 
 
 def _copy_out(session: Session, source: _FileSpec, path: str) -> None:
-    _require_tar(session, source)
+    _execute(session, source, ["tar"])
     if _execute(session, source, ["test", "-d", source.path]).get("exitCode", 0) == 0:
         raise NotSimulatedError("copying folders")
     response = _execute(session, source, ["cat", source.path])
@@ -78,15 +79,6 @@ def _copy_out(session: Session, source: _FileSpec, path: str) -> None:
     if source.path.startswith("/"):
         session.terminal.err("tar: Removing leading `/' from member names\n")
     session.files.write(path, str(response.get("stdout", "")), PurePosixPath(source.path).name)
-
-
-def _require_tar(session: Session, spec: _FileSpec) -> None:
-    """Raise KubectlError if the image has no tar. The archive itself is not simulated."""
-    try:
-        _execute(session, spec, ["tar"])
-    except ApiError as error:
-        if error.reason != "NotSimulated":
-            raise
 
 
 def _execute(session: Session, spec: _FileSpec, command: list[str]) -> dict[str, str | int]:
