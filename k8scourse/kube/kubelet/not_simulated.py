@@ -21,7 +21,7 @@ NOT_SIMULATED: Mapping[str, str] = {
     ),
     "file permissions": (
         "chmod and chown affect writing and executing only in an emptyDir, a cloud disk or a new host directory; "
-        "umask and the sticky bit have no effect"
+        "umask is not simulated, and the sticky bit has no effect"
     ),
     "shared files": "if more than five running scripts share a volume, they do not see each other's writes",
     "signals": "`kill` works only for the background jobs of the same shell",

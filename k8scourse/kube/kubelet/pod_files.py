@@ -24,9 +24,10 @@ fe00::2\tip6-allrouters
 def managed_files(pod: Object, runtime: PodRuntime) -> dict[str, str]:
     """Return the managed files by path. Those that come from the node's own files are not simulated."""
     spec = pod["spec"]
-    files = (
-        {} if spec.get("hostNetwork") else {"/etc/hostname": f"{host_name(pod)}\n", "/etc/hosts": _hosts(pod, runtime)}
-    )
+    files: dict[str, str] = {}
+    if not spec.get("hostNetwork"):
+        files["/etc/hostname"] = f"{host_name(pod)}\n"
+        files["/etc/hosts"] = _hosts(pod, runtime)
     policy = spec.get("dnsPolicy", "ClusterFirst")
     if policy in ("None", "ClusterFirstWithHostNet") or (policy == "ClusterFirst" and not spec.get("hostNetwork")):
         files["/etc/resolv.conf"] = _resolver_configuration(pod, uses_cluster_dns=policy != "None")

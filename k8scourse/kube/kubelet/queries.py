@@ -30,6 +30,8 @@ _DATA_FOLDER = re.compile(r"/\.\.\d{4}_[\d_.]+/")
 """The directory that the links in a ConfigMap or Secret volume point to."""
 _MAX_ERROR_LENGTH = 2000
 """How much of an error is searched for causes. A container can make it arbitrarily long."""
+_SKIPPED_STEPS = ("cp ", "mv ", "gosu ", "su-exec ", "shopt", "umask ", "a hard link", "sorting ")
+"""The starts of the assumptions after which a script continues."""
 
 
 class Queries:
@@ -199,7 +201,7 @@ class Queries:
             ends = (
                 (runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING))
                 or program in ASSUMED_TO_SUCCEED
-                or program.startswith(("cp ", "mv "))
+                or program.startswith(_SKIPPED_STEPS)
             )
             does = "exit successfully right away" if ends else "keep running"
             # `unchecked` has its own sentence for a response.

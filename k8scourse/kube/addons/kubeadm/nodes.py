@@ -25,7 +25,13 @@ from k8scourse.kube.addons.kubeadm.node_disk import (
     is_system_path,
     read_key,
 )
-from k8scourse.kube.addons.kubeadm.stacked_etcd import ControlPlaneNode, EtcdConfig, StackedEtcd, StartError
+from k8scourse.kube.addons.kubeadm.stacked_etcd import (
+    ControlPlaneNode,
+    EtcdConfig,
+    StackedEtcd,
+    StartError,
+    Unsimulated,
+)
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.etcd import certificates
 from k8scourse.kube.etcd.leases import SECOND
@@ -98,7 +104,7 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         for node in self._stacked.nodes:
             pods = _manifests(node)
             errors += [self._error(node, pods, name) for name in pods]
-        return [error for error in errors if "not simulated" in error]
+        return [error for error in errors if isinstance(error, Unsimulated)]
 
     # The shell
 
@@ -170,7 +176,7 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
             try:
                 configs[node.name] = _etcd_config(node, pods)
             except StartError as error:
-                errors[node.name] = str(error)
+                errors[node.name] = error.problem
         self._stacked.sync(configs)
         for node, _ in nodes:
             node.problem = errors.get(node.name, node.problem)
@@ -198,7 +204,7 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
             try:
                 _checked_flags(node, pods, name, lambda flag: flag.startswith("etcd-"))
             except StartError as error:
-                return str(error)
+                return error.problem
         elif name != "etcd":
             return ""
         is_down = node.member is None or not self._backend.etcd.is_running(node.member.number)
@@ -311,7 +317,7 @@ def _checked_flags(
     for name in filter(is_fixed, {**original, **flags}):
         if flags.get(name) != original.get(name):
             remedy = f"Use --{name}={original[name]}" if name in original else "Remove it"
-            raise StartError(f"changing the flag --{name} of {component} is not simulated. {remedy}")
+            raise StartError(Unsimulated(f"changing the flag --{name} of {component} is not simulated. {remedy}"))
     return flags
 
 
@@ -320,7 +326,7 @@ def _client_error(node: ControlPlaneNode, pod: Object, component: str) -> str:
     with suppress(LookupError, TypeError, AttributeError):
         container = pod["spec"]["containers"][0]
         if not container["image"].startswith(f"registry.k8s.io/{component}:"):
-            return f"running {component} from the image {container['image']} is not simulated"
+            return Unsimulated(f"running {component} from the image {container['image']} is not simulated")
         if (program := container["command"][0]).rpartition("/")[2] != component:
             return f'exec: "{program}": executable file not found in $PATH'
     flags, original = _flags(pod), _original_flags(node.name, component)
@@ -341,7 +347,7 @@ def _etcd_config(node: ControlPlaneNode, pods: dict[str, Object]) -> EtcdConfig:
             raise StartError(f"open {path}: no such file or directory")
         if found != certificates.content(path, node.name):
             raise StartError(
-                f"{path} is not the file that kubeadm created for this node. Other files are not simulated"
+                Unsimulated(f"{path} is not the file that kubeadm created for this node. Other files are not simulated")
             )
     directory = _host_path(pod, flags.get("data-dir", "default.etcd"))
     if not directory:
@@ -349,7 +355,7 @@ def _etcd_config(node: ControlPlaneNode, pods: dict[str, Object]) -> EtcdConfig:
             "etcd's --data-dir is not on a hostPath volume. A real etcd would start with an empty database"
         )
     if not is_system_path(directory):
-        raise StartError(f"a data directory outside /{', /'.join(SYSTEM_DIRECTORIES)} is not simulated")
+        raise StartError(Unsimulated(f"a data directory outside /{', /'.join(SYSTEM_DIRECTORIES)} is not simulated"))
     return EtcdConfig(pod, {**flags, "name": flags.get("name") or "default"}, directory)
 
 

@@ -23,8 +23,17 @@ from k8scourse.kube.machinery.objects import Object
 _REPLACE = "Remove the member, add it again, and start it with an empty data directory"
 
 
+class Unsimulated(str):
+    """Why a static Pod stops here although it might run on a real node. The grader does not count it as a mistake."""
+
+
 class StartError(K8sCourseError):
     """A static Pod cannot run."""
+
+    def __init__(self, problem: str) -> None:
+        super().__init__(problem)
+        self.problem = problem
+        """The message, which may be `Unsimulated`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,14 +109,18 @@ class StackedEtcd:
             try:
                 member = self._resume(node, config, key) if key else self._join(node, config)
                 self.adopt(node, config, member)
-            except (StartError, EtcdError, OSError) as error:
+            except StartError as error:
+                node.problem = error.problem
+            except (EtcdError, OSError) as error:
                 node.problem = str(error)
             else:
                 self._etcd.start(member.number)
         other = self._largest_other_cluster(configs)
         self.split_brain = (
-            "the control plane nodes run separate etcd clusters (split brain), which is not simulated. Restore the "
-            "same snapshot on every node, with all members in --initial-cluster"
+            Unsimulated(
+                "the control plane nodes run separate etcd clusters (split brain), which is not simulated. Restore the "
+                "same snapshot on every node, with all members in --initial-cluster"
+            )
             if other and 2 * len(other) > len(other[0].members)
             else ""
         )
@@ -181,7 +194,9 @@ class StackedEtcd:
         """Return the member that owns a data directory. etcd ignores its --initial-* flags in this case."""
         data, members, directory = self._backend.data_dirs.get(key), self._etcd.members, config.directory
         if data is None:
-            raise StartError(f"{directory} is incomplete, or was copied or moved while etcd ran. This is not simulated")
+            raise StartError(
+                Unsimulated(f"{directory} is incomplete, or was copied or moved while etcd ran. This is not simulated")
+            )
         if data.cluster_id != self._etcd.cluster_id:
             raise StartError(
                 f"cluster ID mismatch: {directory} belongs to a different etcd cluster than the other members. "
