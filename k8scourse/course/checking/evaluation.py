@@ -348,7 +348,9 @@ class _Evaluator:
             return tuple(findings)
         if self.exercise.kind == "task":
             # A lesson invites experiments, and a milestone leaves the design to the learner.
-            return (*findings, *(finding for finding in outcome.findings() if finding.aspect == "security"))
+            aspects = ("security",) if self.exercise.is_milestone else ("security", "containers")
+            compared = outcome.findings(allows_new_workloads=True)
+            return (*findings, *(finding for finding in compared if finding.aspect in aspects))
         findings += outcome.findings()
         with suppress(StepLimitError):  # A busy cluster is not evidence of a failure.
             findings += outcome.lasting_failures()

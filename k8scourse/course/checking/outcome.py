@@ -62,7 +62,7 @@ class Outcome:
         self._starter = {object_id(obj): obj for obj in starter}
         self._changed = [obj for key, obj in self._new.items() if obj is not self._old.get(key)]
 
-    def findings(self) -> Iterator[Finding]:
+    def findings(self, *, allows_new_workloads: bool = False) -> Iterator[Finding]:
         """Yield the findings about the objects and the image, without running the cluster."""
         autoscaled = {str(get_path(obj, "spec.scaleTargetRef.name")) for obj in self._new.values()}
         for obj in self._changed:
@@ -77,7 +77,8 @@ class Outcome:
                     yield self._finding(obj, aspect, text)
                 for text in self._tolerated_taints(obj) if original is not None else ():
                     yield self._finding(obj, "placement", text)
-        yield from self._additional_workloads()
+        if not allows_new_workloads:
+            yield from self._additional_workloads()
         for key, obj in self._old.items():
             if key not in self._new and obj["kind"] in (*_WORKLOADS, "Service"):
                 yield self._finding(obj, "health", "is gone")

@@ -201,11 +201,12 @@ def test_a_headless_service_may_publish_unready_pods(tmp_path: Path) -> None:
     assert grade(service_exercise(tmp_path, "clusterip"), answer).complete
 
 
-def test_a_lesson_task_is_compared_only_for_security() -> None:
+def test_a_lesson_task_allows_experiments_but_no_weaker_security_or_other_image() -> None:
     name = "concepts/start-a-deployment"
     assert grade_changed_solution(name, "\nkubectl create service nodeport extra --tcp=80").complete
     patch = """kubectl patch deployments --type=merge -p '{"spec":{"template":{"spec":{"hostPID":true}}}}' spy"""
     assert grade_changed_solution(name, f"\nkubectl create deployment spy --image=nginx\n{patch}").penalty
+    assert grade_changed_solution("concepts/fix-resources", "\nkubectl set image deployment/finder '*=httpd'").penalty
 
 
 PAGE = "/usr/share/nginx/html/index.html"
