@@ -10,6 +10,7 @@ from urllib.parse import quote
 from k8scourse.kube.apiserver.request import AS_TABLE, JSON, Request, Response, resource_path
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl.output import Terminal
+from k8scourse.kube.kubectl.simulator_notes import not_found_notes, response_notes
 from k8scourse.kube.machinery.go_format import in_go_order
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError, unknown_path
@@ -40,6 +41,10 @@ class Api:
         """The Status of the last failed request, returned to the caller with the output."""
         self.object: Any = None
         """The body of the last successful response."""
+        self.notes: list[str] = []
+        """Simulator notes about the successful responses, including duplicates."""
+        self.failure_notes: list[str] = []
+        """Simulator notes about the last failed request. They apply only if the command fails too."""
 
     @property
     def user(self) -> str:
@@ -98,9 +103,11 @@ class Api:
         self._warn(response.warnings)
         if response.code < 400:
             self.object = response.body
+            self.notes += response_notes(request, response.body)
             return response.body
         error = _response_error(method, response)
         self.status = error.status
+        self.failure_notes = not_found_notes(request) if error.reason == "NotFound" else []
         raise error
 
     def get(self, resource: ResourceInfo, namespace: str, name: str, *, table: bool = False, **query: str) -> Any:

@@ -160,8 +160,9 @@ class Kubectl:
         except (KubectlError, ApiError, AggregateError, PreformattedError, SilentExitError) as error:
             terminal.err(terminal_text(error))
             code, missing = exit_code(error), missing_feature(error)
-            console.notes += unsimulated_kind_notes(error)
+            console.notes += (*unsimulated_kind_notes(error), *api.failure_notes)
             failures = tuple(map(_as_failure, flatten(error)))
+        console.notes += dict.fromkeys(api.notes)
         yield from (Write(text, is_error) for is_error, text in terminal.take())
         return Output(
             stdout=terminal.stdout,

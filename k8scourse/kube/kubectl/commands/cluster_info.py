@@ -5,6 +5,7 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go.
 
 from __future__ import annotations
 
+from k8scourse.kube.kubectl.errors import NotSimulatedError
 from k8scourse.kube.kubectl.kube_config import SERVER
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.objects import Object
@@ -15,7 +16,9 @@ _DUMP_HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl clu
 
 
 def run(session: Session) -> None:
-    """Print the addresses of the control plane and the cluster services. Raises ApiError."""
+    """Print the addresses of the control plane and the cluster services. Raises ApiError or NotSimulatedError."""
+    if "dump" in session.words:
+        raise NotSimulatedError("kubectl cluster-info dump")
     out = session.terminal
     # Default to kube-system instead of the context's namespace.
     namespace = session.namespace if session.namespace_given else "kube-system"

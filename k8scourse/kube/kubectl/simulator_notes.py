@@ -1,0 +1,103 @@
+"""Simulator notes for API responses that would otherwise differ from a real cluster without saying so."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from functools import cache
+from typing import Any
+
+from k8scourse.kube.apiserver.request import Request, RequestInfo
+from k8scourse.kube.kinds.catalog import stored_only
+from k8scourse.kube.kinds.registry import Registry
+from k8scourse.kube.machinery.objects import Object
+
+_SYSTEM_NAMESPACE = "kube-system"
+_SYSTEM_NOTE = "a real cluster has more objects in kube-system; only some of its components are simulated as objects."
+_WITHOUT_CONTROLLER = ("apiservices", "podtemplates")
+"""Stored resources that need no note: built-in APIServices are computed, and nothing acts on a real PodTemplate."""
+_CREATED_BY_CLUSTER = ("csinodes", "flowschemas", "prioritylevelconfigurations")
+_DEFAULT_AFFINITY_SECONDS = 10800
+
+_IGNORED_FIELDS: Mapping[str, Callable[[Any], object]] = {
+    "fileKeyRef": bool,
+    "mountPropagation": lambda mode: mode != "None",
+    "os": lambda os: os != {"name": "linux"},
+    "recursiveReadOnly": lambda mode: mode != "Disabled",
+    "sessionAffinityConfig": lambda config: config != {"clientIP": {"timeoutSeconds": _DEFAULT_AFFINITY_SECONDS}},
+    "setHostnameAsFQDN": bool,
+    "supplementalGroupsPolicy": lambda policy: policy != "Merge",
+    "trafficDistribution": bool,
+}
+"""Spec fields that nothing acts on, each with a test for the values that would have an effect."""
+_IGNORED_ANNOTATIONS = (
+    "kubernetes.io/egress-bandwidth",
+    "kubernetes.io/ingress-bandwidth",
+    "service.kubernetes.io/topology-aware-hints",
+    "service.kubernetes.io/topology-mode",
+)
+_WORKLOAD_GROUPS = ("", "apps", "batch")
+_USER_KEYED_FIELDS = ("labels", "matchLabels", "nodeSelector", "options", "selector", "volumeAttributes")
+_WRITE_NOTES = {
+    "ingressclasses": "an Ingress controller is assumed to run; only the ingress-nginx addon publishes an address.",
+    "mutatingwebhookconfigurations": "mutating webhooks are not simulated; they are never called.",
+    "validatingwebhookconfigurations": "your own webhooks are not called; they are assumed to allow every request.",
+}
+
+
+def response_notes(request: Request, body: Any) -> Iterator[str]:
+    """Yield the notes about a successful response."""
+    info = request.info
+    if not info.resource and "verbose" in request.query:
+        yield "the individual health checks that `verbose` lists are not simulated."
+    if not info.resource or not isinstance(body, dict):
+        return
+    if kind := _stored_kinds().get((info.group, info.resource)):
+        yield f"{kind} objects are only stored; the components that create them or act on them are not simulated."
+    elif info.verb == "list":
+        yield from _list_notes(request, info, body)
+    elif info.verb in ("create", "update", "patch") and not info.subresource:
+        if info.resource in _WRITE_NOTES:
+            yield _WRITE_NOTES[info.resource]
+        if info.group in _WORKLOAD_GROUPS:
+            for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
+                yield f"{name} is not simulated; it is stored but has no effect."
+
+
+def not_found_notes(request: Request) -> list[str]:
+    """Return the notes about a request for an object that does not exist."""
+    info = request.info
+    return [_SYSTEM_NOTE] if info.namespace == _SYSTEM_NAMESPACE and info.verb != "create" else []
+
+
+@cache
+def _stored_kinds() -> dict[tuple[str, str], str]:
+    resources = stored_only(Registry())
+    return {(one.group, one.plural): one.kind for one in resources if one.plural not in _WITHOUT_CONTROLLER}
+
+
+def _list_notes(request: Request, info: RequestInfo, body: Object) -> Iterator[str]:
+    # Commands such as describe and drain look up related objects by field, and often find none.
+    if "fieldSelector" in request.query:
+        return
+    objects = body.get("items") or [row.get("object") or {} for row in body.get("rows") or ()]
+    if info.resource in _CREATED_BY_CLUSTER and not objects:
+        yield f"the {info.resource} that a real cluster creates by itself are not simulated."
+    lists_all_pods = info.resource == "pods" and not info.namespace and "labelSelector" not in request.query
+    namespaces = (one.get("metadata", {}).get("namespace") for one in objects)
+    if (info.namespace == _SYSTEM_NAMESPACE or lists_all_pods) and _SYSTEM_NAMESPACE not in namespaces:
+        yield _SYSTEM_NOTE
+
+
+def _ignored_settings(value: Any) -> Iterator[str]:
+    """Yield the ignored fields and annotations at any depth, so that Pod templates are included."""
+    if isinstance(value, list):
+        for item in value:
+            yield from _ignored_settings(item)
+    elif isinstance(value, dict):
+        for name, child in value.items():
+            if name == "annotations":
+                yield from (f"the annotation {key}" for key in _IGNORED_ANNOTATIONS if key in (child or ()))
+            elif name in _IGNORED_FIELDS and _IGNORED_FIELDS[name](child):
+                yield f"the field {name}"
+            elif name not in _USER_KEYED_FIELDS:
+                yield from _ignored_settings(child)
