@@ -58,6 +58,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
     elif info.verb in ("create", "update", "patch") and not info.subresource:
         if info.resource in _WRITE_NOTES:
             yield _WRITE_NOTES[info.resource]
+        if info.resource == "configmaps" and info.namespace == _SYSTEM_NAMESPACE and _is_component_config(body):
+            yield "this ConfigMap has no effect; the simulated CoreDNS, kube-proxy and kubelet do not read it."
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
                 yield f"{name} is not simulated; it is stored but has no effect."
@@ -73,6 +75,10 @@ def not_found_notes(request: Request) -> list[str]:
 def _stored_kinds() -> dict[tuple[str, str], str]:
     resources = stored_only(Registry())
     return {(one.group, one.plural): one.kind for one in resources if one.plural not in _WITHOUT_CONTROLLER}
+
+
+def _is_component_config(config_map: Object) -> bool:
+    return config_map["metadata"]["name"].startswith(("coredns", "kube-dns", "kube-proxy", "kubelet-config"))
 
 
 def _list_notes(request: Request, info: RequestInfo, body: Object) -> Iterator[str]:

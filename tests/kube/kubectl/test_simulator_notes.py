@@ -32,6 +32,7 @@ def deployed() -> Cluster:
         ("kubectl get pods -A", "kube-system"),
         ("kubectl logs -n kube-system -l k8s-app=kube-dns", "kube-system"),
         ("kubectl get configmap coredns -n kube-system", "kube-system"),
+        ("kubectl create configmap coredns -n kube-system --from-literal=Corefile=log", "CoreDNS"),
         ("kubectl get --raw '/readyz?verbose'", "verbose"),
     ],
 )
