@@ -37,7 +37,10 @@ _IGNORED_ANNOTATIONS = (
 )
 _WORKLOAD_GROUPS = ("", "apps", "batch")
 _USER_KEYED_FIELDS = ("labels", "matchLabels", "nodeSelector", "options", "selector", "volumeAttributes")
+_FLOW_CONTROL_NOTE = "API Priority and Fairness is not simulated; no request is queued or rejected."
 _WRITE_NOTES = {
+    "flowschemas": _FLOW_CONTROL_NOTE,
+    "prioritylevelconfigurations": _FLOW_CONTROL_NOTE,
     "ingressclasses": "an Ingress controller is assumed to run; only the ingress-nginx addon publishes an address.",
     "mutatingwebhookconfigurations": "mutating webhooks are not simulated; they are never called.",
     "validatingwebhookconfigurations": "your own webhooks are not called; they are assumed to allow every request.",
@@ -49,6 +52,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
     info = request.info
     if not info.resource and "verbose" in request.query:
         yield "the individual health checks that `verbose` lists are not simulated."
+    if info.path == "/openapi/v2":
+        yield "the content of /openapi/v2 is not simulated; use /openapi/v3."
     if not info.resource or not isinstance(body, dict):
         return
     if kind := _stored_kinds().get((info.group, info.resource)):
@@ -68,6 +73,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
 def not_found_notes(request: Request) -> list[str]:
     """Return the notes about a request for an object that does not exist."""
     info = request.info
+    if (info.namespace, info.name) == ("kube-public", "cluster-info"):
+        return ["the ConfigMap cluster-info, which kubeadm creates, is not simulated."]
     return [_SYSTEM_NOTE] if info.namespace == _SYSTEM_NAMESPACE and info.verb != "create" else []
 
 

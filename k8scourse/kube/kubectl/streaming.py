@@ -25,6 +25,14 @@ def watch(session: Session, poll: Callable[[], bool]) -> Events:
     end = _end(session)
     while not poll() and session.clock.now < end:
         yield from Wait(end, watches=True).send()
+    if session.clock.now >= end:
+        _note_end(session)
+
+
+def _note_end(session: Session) -> None:
+    if not session.request_timeout:
+        text = f"{session.command} was stopped after 60 seconds. In a terminal, it runs until you press Ctrl+C."
+        session.console.notes.append(text)
 
 
 def relay(session: Session, process: Process) -> Process:
@@ -44,6 +52,7 @@ def relay(session: Session, process: Process) -> Process:
                 continue
             if isinstance(event, Wait) and (is_endless or event.until >= FOREVER):
                 if session.clock.now >= end:
+                    _note_end(session)
                     return 0
                 event.until = min(event.until, end)
             yield event

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from contextlib import closing
@@ -41,6 +42,12 @@ _PROGRAMS = frozenset(
     | {"ssh", "scp", "helm"}
 )
 _CONTROL_PLANE_PORTS = (2379, 2380, 2381, 6443, 10248, 10250, 10257, 10259)
+_NODE_PORTS = (10248, 10249, 10250, 10256)
+"""The ports of the kubelet and kube-proxy."""
+_MISSING_SYSTEM_FILE = re.compile(r"[ ']/(?:etc|proc|run|sys|var|dev/u?random)\b\S{0,200}: No such file")
+_SYSTEM_FILES_NOTE = "Most system files are not simulated, so a file that is missing here may exist on a real machine."
+_IGNORED_VARIABLES = ("KUBECONFIG", "KUBE_EDITOR", "KUBECTL_")
+"""The prefixes of the environment variables that only real kubectl reads."""
 _KUBECONFIG = "/.kube/config"
 """A real workstation has this file, but the simulator keeps kubectl's configuration in memory."""
 _ADDRESS_NOTE = (
@@ -193,6 +200,9 @@ class Workstation(Kernel):
                         self.advance(event)
         except (ScriptLimitError, RecursionError) as error:
             terminal.err(self.shell.fail(str(error)).text)
+        # Containers know which of their files are missing.
+        if _MISSING_SYSTEM_FILE.search(terminal.stderr) and "command terminated" not in terminal.stderr:
+            self.notes.append(_SYSTEM_FILES_NOTE)
         return replace(
             self._api_result,
             stdout=terminal.stdout,
@@ -271,6 +281,8 @@ class Workstation(Kernel):
         machine.budget.spend(_CLIENT_STEPS)
         client = self.access.kubectl(ProcessWorkspace(machine), _CommandClock(self, machine))
         console = Console(True, machine.has_terminal, machine.can_be_stopped, self._ports, notes=self.notes)
+        ignored = (name for name, value in machine.variables.items() if value and name.startswith(_IGNORED_VARIABLES))
+        self.notes += (f"The variable {name} is not simulated and has no effect." for name in ignored)
         # Other commands must leave the input to an enclosing `while read` loop.
         reads_input = not {"-", "-f-", "--filename=-", "-i", "-it", "-ti", "--stdin"}.isdisjoint(argv)
         stdin = printable(machine.read() if reads_input else machine.input)
@@ -313,6 +325,8 @@ class Workstation(Kernel):
         node = self.access.hostname if is_local and parts.port not in self._ports else parts.hostname
         if parts.port in _CONTROL_PLANE_PORTS and self.access.log_in(node):
             raise UnsupportedScriptError(f"a request to port {parts.port} of a control plane node")
+        if is_local and parts.port in _NODE_PORTS and parts.port not in self._ports:
+            raise UnsupportedScriptError(f"a request to port {parts.port} of a node")
         if is_local:
             connection, port = self._ports.get(parts.port or 80, (None, 0))
             if connection is None or not connection.is_open:
@@ -335,6 +349,8 @@ class Workstation(Kernel):
         try:
             return NetworkReply(OPEN, code=200, page=decode(self.access.workspace.download(url.partition("#")[0])))
         except DownloadError as error:
+            if not error.status:
+                self.notes.append(FailureNote(f"The simulator cannot reach {parts.hostname}: {error}."))
             return NetworkReply(OPEN if error.status else UNKNOWN, code=error.status)
 
     def changes_after(self, instant: int) -> None:

@@ -40,6 +40,8 @@ def run(session: Session) -> None:
     """Apply each object in the files. Raises KubectlError, ApiError or AggregateError."""
     if session.words:
         raise session.usage(f"Unexpected args: [{' '.join(session.words)}]")
+    if not session.flag("overwrite"):
+        session.reject_flags("overwrite")
     dry_run = session.dry_run()
     # Parse the allowlist first, so that an invalid one fails before anything is applied.
     kinds = pruning.kinds_to_prune(session) if session.flag("prune") else []

@@ -18,6 +18,8 @@ from k8scourse.kube.machinery.go_format import go_quote
 
 def run(session: Session) -> None:
     """Print the configuration or a part of it, or change it. Raises KubectlError."""
+    if session.flag("kubeconfig") not in ("", FILE, "/.kube/config"):
+        raise NotSimulatedError("a custom kubeconfig")
     _ACTIONS[session.command.rpartition(" ")[2]](session)
 
 

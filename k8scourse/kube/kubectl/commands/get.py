@@ -12,7 +12,7 @@ from k8scourse.kube.apiserver.request import read_url
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl import streaming
 from k8scourse.kube.kubectl.commands import watching
-from k8scourse.kube.kubectl.errors import KubectlError, SilentExitError, raise_all
+from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError, SilentExitError, raise_all
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.printers.objects import ObjectPrinter, object_printer
 from k8scourse.kube.kubectl.printers.sorting import sort_objects, sort_rows
@@ -73,6 +73,8 @@ def _raw(session: Session) -> None:
     # --raw prints the complete response.
     session.api.managed_fields = True
     body = session.api.call("GET", path, query=query)
+    if not isinstance(body, str | dict):
+        raise NotSimulatedError("streaming with --raw")
     session.terminal.out(body if isinstance(body, str) else encode_json(body))
 
 

@@ -34,6 +34,7 @@ def run(session: Session) -> Events:
         connection = session.connect("POST", path)
     except ApiError as error:
         raise KubectlError(f"error upgrading connection: unable to upgrade connection: {error.message}") from error
+    addresses = ",".join(session.flag("address")).replace("localhost", "127.0.0.1,[::1]").split(",")
     mappings: dict[int, int] = {}
     for word in session.words[1:]:
         local, remote = _parse_ports(word, infos[0].obj or {}, pod)
@@ -44,7 +45,7 @@ def run(session: Session) -> Events:
     try:
         for local, remote in mappings.items():
             ports[local] = connection, remote
-            for address in ("127.0.0.1", "[::1]"):
+            for address in addresses:
                 session.terminal.line(f"Forwarding from {address}:{local} -> {remote}")
         if not session.console.can_be_stopped:
             session.console.notes.append("Forwarding has ended. In a shell, add & to keep it running.")
