@@ -23,11 +23,12 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.language_runtimes import INTERPRETERS
-from k8scourse.kube.shell.programs import ASSUMED_TO_SUCCEED, KNOWN_PROGRAMS
+from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 
 _WORD = re.compile(r"[\w./:@-]*\w")
-_STANDARD_TOOLS = {*KNOWN_PROGRAMS, *ASSUMED_TO_SUCCEED} - {*INTERPRETERS}
+_STANDARD_TOOLS = {*KNOWN_PROGRAMS} - {*INTERPRETERS}
 """Programs of which the simulator knows enough, even if it skips an option. An interpreter can run anything."""
 
 
@@ -69,9 +70,10 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
         if name in own and not (image.is_described or image.tree is not None or image.lacks or image.reads_commands):
             yield Assumption(name, f"the image `{name}`")
         elif state.has_assumptions and (container.get("command") or container.get("args")):
-            for command in processes.assumptions(pod, container, runtime, state):
-                program = command.partition(" ")[0]
-                if program in own and program != name and basename(program) not in _STANDARD_TOOLS:
+            for assumed in processes.assumptions(pod, container, runtime, state):
+                program = assumed.subject.partition(" ")[0]
+                is_unknown = assumed.kind is Kind.PROGRAM and basename(program) not in _STANDARD_TOOLS
+                if is_unknown and program in own and program != name:
                     yield Assumption(name, f"the program `{program}`")
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from http import HTTPStatus
 from urllib.parse import parse_qsl, urlsplit
 
-from k8scourse.kube.apiserver.request import Request, Response
+from k8scourse.kube.apiserver.request import JSON, Request, Response
 from k8scourse.kube.apiserver.users import ANONYMOUS
 from k8scourse.kube.machinery.json_body import parse_json
 from k8scourse.kube.machinery.status import not_simulated
@@ -17,13 +17,18 @@ from k8scourse.kube.shell.machine import OPEN, NetworkReply
 
 Send = Callable[[Request], Response]
 _FORM = "application/x-www-form-urlencoded"
+_IDENTITY_HEADERS = ("authorization", "impersonate-")
 _REVIEW_GROUPS = ("authentication.k8s.io", "authorization.k8s.io")
 
 
 def http_reply(url: str, send: Send) -> NetworkReply:
     """Send an anonymous request for *url*, whose fragment has the method, headers and body, and return the reply."""
     parts = urlsplit(url)
-    details = dict(parse_qsl(parts.fragment))
+    entries = parse_qsl(parts.fragment)
+    details = dict(entries)
+    headers = dict(value.partition(":")[::2] for key, value in entries if key == "header")
+    if headers.get("accept", JSON) not in (JSON, "*/*"):
+        return NetworkReply(OPEN, missing=f"a response in the format {headers['accept']}")
     request = Request(
         details.get("method", "GET").upper().replace("HEAD", "GET"),
         parts.path or "/",
@@ -31,7 +36,7 @@ def http_reply(url: str, send: Send) -> NetworkReply:
         _body(details),
         details.get("type", _FORM),
         user=ANONYMOUS,
-        headers={"authorization": details["authorization"]} if "authorization" in details else {},
+        headers={name: value for name, value in headers.items() if name.startswith(_IDENTITY_HEADERS)},
     )
     if request.info.verb == "watch" or request.info.subresource in ("exec", "attach", "portforward"):
         return NetworkReply(OPEN, missing=f"streaming from {parts.path} with an HTTP client")

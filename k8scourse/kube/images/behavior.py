@@ -20,6 +20,7 @@ from k8scourse.kube.images.published import is_missing_tag, suggest_image_name
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
 from k8scourse.kube.images.starting import installed_programs
 from k8scourse.kube.machinery.duration import parse_duration
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.commands import ProcessExit, is_bare_shell, predict_exit
 from k8scourse.kube.shell.machine import Machine
 from k8scourse.kube.shell.process import Demand
@@ -103,11 +104,16 @@ def behavior_of(container: Container, images: Images, machine: Machine | None = 
         return ContainerBehavior(image, _default_exit(container, image, machine))
     # A shell without an open stdin reads EOF and exits immediately.
     if is_bare_shell(argv):
-        return ContainerBehavior(image, None if container.get("stdin") else ProcessExit(0))
+        return ContainerBehavior(image, None if has_open_input(container) else ProcessExit(0))
     # The manifest repeats the image's default command, whose behavior is known.
     if argv == list(image.command or ()) and image.ending is not None:
         return ContainerBehavior(image, image.ending)
     return ContainerBehavior(image, predict_exit(argv, machine))
+
+
+def has_open_input(container: Container) -> bool:
+    """Return whether reading the container's standard input blocks, instead of returning the end of the file."""
+    return bool(container.get("stdin") or container.get("tty"))
 
 
 def _default_exit(container: Container, image: Image, machine: Machine | None) -> ProcessExit | None:
@@ -117,7 +123,7 @@ def _default_exit(container: Container, image: Image, machine: Machine | None) -
         return image.ending
     if image.ending is None and not image.is_described:
         # Record the assumption so that it can be shown to the learner.
-        machine.assumed.append(container["image"])
+        machine.record(Kind.PROGRAM, container["image"])
         return ProcessExit(0) if machine.ends else None
     return image.ending
 

@@ -200,6 +200,7 @@ CATALOG: Mapping[str, Image] = {
         size=58,
         http=True,
         pages=_INDEX,
+        workdir="/usr/local/apache2",
         root="/usr/local/apache2/htdocs",
         lists_directories=True,
         server=_HTTPD_SERVER,
@@ -221,6 +222,7 @@ CATALOG: Mapping[str, Image] = {
     "redis": _server(
         6379,
         size=52,
+        workdir="/data",
         server=Server(
             ("redis-server",),
             ("docker-entrypoint.sh",),

@@ -8,23 +8,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from posixpath import basename, dirname
+from posixpath import basename, dirname, normpath
 from typing import Any
+from urllib.parse import unquote
 
 from k8scourse.kube.images.behavior import Images, image_of
 from k8scourse.kube.images.image import Image
-from k8scourse.kube.shell.commands import is_bare_shell, predict_exit
-from k8scourse.kube.shell.filesystem import FileSystem
+from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.process import READ, Identity
-from k8scourse.kube.shell.tree import Node
+from k8scourse.kube.shell.servers import may_listen
+from k8scourse.kube.shell.tree import File, Node
 
 Container = Mapping[str, Any]
 
-
-# Any other long-running command may be a server.
-_NON_SERVER_COMMANDS = frozenset({"sleep", "tail", "cat"})
-"""Long-running commands that never open a port."""
+_NGINX_ERROR_PAGE = StoredFile.of(File(None, 497))
+"""50x.html, of which only the size is known."""
 _CONFIG_DIRECTORIES = ("/etc/", "/usr/local/etc/", "/usr/local/apache2/conf")
 """A volume mounted here may configure a server to use other ports."""
 _LOOPBACK_OPTION = re.compile(
@@ -44,11 +43,7 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
     # The cluster configuration takes precedence over the command.
     if image.listed and image.listens is not None:
         return image.listens
-    # A program that exits, waits for input, or sleeps opens no port.
-    quiet = argv and (
-        predict_exit(argv) is not None or is_bare_shell(argv) or argv[0].rpartition("/")[2] in _NON_SERVER_COMMANDS
-    )
-    if quiet and not image.fixed:
+    if argv and not image.fixed and not may_listen(tuple(argv)):
         return frozenset()
     # A custom command in an image without a known server could listen anywhere.
     if image.listens is None or (argv and not image.listens):
@@ -56,6 +51,8 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
     # A mounted configuration may open other ports, so assume any port rather than wrongly refuse a connection.
     paths = [mount["mountPath"] for mount in container.get("volumeMounts") or ()]
     if any(path.startswith(_CONFIG_DIRECTORIES) or (path != image.root and path in " ".join(argv)) for path in paths):
+        return None
+    if _is_reconfigured(container, image):
         return None
     for variable in container.get("env") or ():
         if variable["name"] == image.port_variable:
@@ -114,8 +111,12 @@ def has_page(container: Container, path: str, images: Images) -> bool:
 
 
 def _is_reconfigured(container: Container, image: Image) -> bool:
-    """Return whether a mounted configuration may define any location."""
+    """Return whether a mounted configuration, or one that a script writes, may define any location."""
     folders = [dirname(path) for path in image.server.config] if image.server else []
+    if any(
+        folder in word for word in (*container.get("command", ()), *container.get("args", ())) for folder in folders
+    ):
+        return True
     return any(is_within(mount["mountPath"], one) for mount in container.get("volumeMounts") or () for one in folders)
 
 
@@ -128,15 +129,19 @@ def _is_forbidden(pod: Container, container: Container, image: Image, document: 
 
 
 def default_files(container: Container, image: Image) -> dict[str, str]:
-    """Return the index.html of a catalog web server, unless a volume may replace it."""
-    index = _document(image.root, "/")
-    is_hidden = any(is_within(index, mount["mountPath"]) for mount in container.get("volumeMounts") or ())
-    return {index: image.page} if image.root and image.tree is None and not is_hidden else {}
+    """Return the documents of a catalog web server, except those that a volume may replace."""
+    if not image.root or image.tree is not None:
+        return {}
+    files = {_document(image.root, "/"): image.page}
+    if image.has_access_log:
+        files[f"{image.root}/50x.html"] = _NGINX_ERROR_PAGE
+    mounts = [mount["mountPath"] for mount in container.get("volumeMounts") or ()]
+    return {path: text for path, text in files.items() if not any(is_within(path, mount) for mount in mounts)}
 
 
 def _document(root: str, path: str) -> str:
-    name = path.partition("?")[0]
-    return f"{root}{name}{'index.html' if name.endswith('/') else ''}"
+    name = unquote(path.partition("?")[0])
+    return root + normpath(f"/{name.lstrip('/')}{'/index.html' if name.endswith('/') else ''}".replace("//", "/"))
 
 
 def page_of(container: Container, path: str, files: Mapping[str, str], host_name: str, images: Images) -> str:
@@ -178,6 +183,11 @@ class ContainerServers:
         """Return whether the container's server logs its requests."""
         return image_of(container["image"], self._images).has_access_log
 
+    def speaks_http(self, container: Container) -> bool:
+        """Return False if the container's server is known not to understand HTTP."""
+        image = image_of(container["image"], self._images)
+        return image.http or self.ports(container) is None
+
     def loopback_cause(self, container: Container, port: int) -> str:
         """Return why a container accepts connections to *port* only from its own pod, or ""."""
         return loopback_cause(container, self._images, port)
@@ -198,9 +208,11 @@ class ContainerServers:
         # nginx serves static files only.
         if image.has_access_log and method not in ("GET", "HEAD") and (document in files or method != "POST"):
             return 405
-        if document in files or f"{document}/index.html" in files:
+        if document in files:
             return 200
-        if not is_known or path.endswith("index.html"):
+        if not path.endswith("/"):
+            return 301 if files.is_directory(document) else 404
+        if not is_known and not files.is_directory(dirname(document)):
             return 404
         return 200 if image.lists_directories else 403
 

@@ -29,6 +29,9 @@ def exec_error(image: Image, name: str, search: str, who: Owner = ROOT, director
     A name without a slash is looked up in the PATH *search*. Other names are resolved against *directory*, by default
     the image's working directory.
     """
+    is_standard = image.tree is None and "/" not in name and name in _standard_programs()
+    if is_standard and not any(f"{folder.rstrip('/')}/" in _PROGRAM_FOLDERS for folder in search.split(":")):
+        return _not_in_path(name)
     if image.programs and image.tree is None:
         is_system_program = "/" not in name or absolute(name, directory or image.workdir).startswith(_PROGRAM_FOLDERS)
         return missing_program(name) if is_system_program and basename(name) not in image.programs else None

@@ -13,11 +13,14 @@ from urllib.parse import parse_qsl, urlsplit
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.kubelet.addresses import host_ip
 from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
+from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, Target, all_containers
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.machinery.version import GIT_VERSION
-from k8scourse.kube.shell.machine import OPEN, SECOND, NetworkReply
+from k8scourse.kube.networking.request_trace import REACHED, RequestTrace
+from k8scourse.kube.shell.filesystem import encode
+from k8scourse.kube.shell.machine import SECOND, NetworkReply
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
@@ -26,7 +29,6 @@ _LOG_FILE = "/var/log/nginx/access.log"
 _ERROR_FILE = "/var/log/nginx/error.log"
 """A link to the container's output, unless a volume hides it."""
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-_ERROR_PAGE_SIZE = 153
 _MAX_STORED = 1000
 _MAX_PROBES = 10_000
 _PROBE_AGENT = f"kube-probe/{GIT_VERSION[1:].rpartition('.')[0]}"
@@ -98,8 +100,9 @@ class AccessLogs:
             if not action or port not in (servers.ports(container) or (port,)):
                 continue
             path = action.get("path") or "/"
-            page = servers.page(pod, container, path, "")
-            reply = NetworkReply(OPEN, code=servers.status(container, path, pod), page=page, served_by=("", "", path))
+            code = servers.status(container, path, pod)
+            trace = RequestTrace("", "", REACHED, "", (), code, (pod, container), path)
+            reply = reply_of(trace, servers)
             url = f"http://{runtime.ip}:{port}{path}#agent={_PROBE_AGENT}"
             # A startup probe ends with its first success.
             last = run.first if kind == "Startup" and state.started else end
@@ -122,7 +125,7 @@ class AccessLogs:
 
 
 def _format(url: str, reply: NetworkReply, client: str, root: str, now: int) -> list[str]:
-    """Return the error line, if a file below the document *root* is missing, and the access line."""
+    """Return the error line, if a file below the document *root* cannot be served, and the access line."""
     parts = urlsplit(url)
     path = reply.served_by[2] if reply.served_by else parts.path
     details = dict(parse_qsl(parts.fragment))
@@ -130,13 +133,20 @@ def _format(url: str, reply: NetworkReply, client: str, root: str, now: int) -> 
     request = f"{method} {path}{parts.query and f'?{parts.query}'} HTTP/1.1"
     date, _, time = format_time(now).removesuffix("Z").partition("T")
     year, month, day = date.split("-")
-    size = 0 if method == "HEAD" else len(reply.page.encode()) if reply.code == 200 else _ERROR_PAGE_SIZE
+    size = 0 if method == "HEAD" else len(encode(reply.page))
+    client = "127.0.0.1" if parts.hostname in ("localhost", "127.0.0.1") else client
     stamp = f"{day}/{_MONTHS[int(month) - 1]}/{year}:{time} +0000"
     access = f'{client} - - [{stamp}] "{request}" {reply.code} {size} "-" "{details.get("agent", "-")}" "-"\n'
-    if reply.code != 404:
+    if reply.code == 404:
+        cause = f'open() "{root}{path}" failed (2: No such file or directory)'
+    elif reply.code == 403 and path.endswith("/"):
+        cause = f'directory index of "{root}{path}" is forbidden'
+    elif reply.code == 403:
+        cause = f'open() "{root}{path}" failed (13: Permission denied)'
+    else:
         return [access]
     error = (
-        f'{year}/{month}/{day} {time} [error] 7#7: *1 open() "{root}{path}" failed (2: No such file or '
-        f'directory), client: {client}, server: localhost, request: "{request}", host: "{parts.netloc}"\n'
+        f"{year}/{month}/{day} {time} [error] 7#7: *1 {cause}, client: {client}, server: localhost, "
+        f'request: "{request}", host: "{parts.netloc}"\n'
     )
     return [error, access]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from http import HTTPStatus
 from posixpath import basename, dirname
 
@@ -18,11 +18,13 @@ from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
 from k8scourse.kube.kubelet.node_files import is_unlisted
 from k8scourse.kube.kubelet.pod_network import PodNetwork
 from k8scourse.kube.kubelet.processes import Processes, path_of
-from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime
+from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, Target
 from k8scourse.kube.kubelet.users import security_context
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request_trace import LEFT, REACHED
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.machine import OPEN
+from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
 from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.tree import EMPTY, find
 from k8scourse.kube.storage.well_known import PROVISIONED_BY
@@ -32,7 +34,7 @@ _SIMULATED_VOLUMES = frozenset(
 )
 _SAMPLED_REQUESTS = 12
 _STATIC_SOURCES = ("csi", "fc", "hostPath", "iscsi", "local", "nfs")
-_UNSIMULATED_FIELDS = ("runtimeClassName", "resourceClaims", "hostUsers")
+UNSIMULATED_FIELDS = ("runtimeClassName", "resourceClaims", "hostUsers")
 _VARIABLE_PREFIXES = {
     "mysqld": "MYSQL",
     "mariadbd": "MYSQL|MARIADB",
@@ -40,16 +42,9 @@ _VARIABLE_PREFIXES = {
     "mongod": "MONGO",
     "rabbitmq-server": "RABBITMQ",
 }
-_BASH_ONLY = r"<<<|/dev/tcp/"
-_BRACE_RANGE = r"\{\d+\.\.\d+\}"
-_NOT_IN_DASH = r"\[\[ |\$\{\w+(:\d|/)|(?<!\S)(source|function) |&>| == "
-_MAX_NAME_LENGTH = 200
+_BASH_SYNTAX = r"<<<|/dev/tcp/|\{\d+\.\.\d+\}|\[\[ |\$\{\w+(:\d|/)|(?<!\S)(source|function) |&>| == "
+_SYSTEM_DIRECTORY = re.compile(r"/(etc|(usr/)?(local/)?(s?bin|lib(64)?)|usr(/local)?)/?")
 _PORT_OPTION = re.compile(r"--?(port|listen|text)\b")
-
-
-def command_notes(assumed: Iterable[str]) -> list[str]:
-    """Return a note for each program or response that an exec command assumed."""
-    return [f"{name[:_MAX_NAME_LENGTH]} is not simulated; it is assumed to succeed." for name in dict.fromkeys(assumed)]
 
 
 def unchecked(
@@ -78,10 +73,11 @@ def unchecked(
     is_assumed = is_replaced and processes.servers.status(container, "/", pod) == HTTPStatus.OK
     if is_assumed and f"{image.root}/index.html" not in processes.files(pod, container, runtime, state):
         yield f"{image.root} has no index.html; a real server may respond with 403, which is not simulated"
-    if hook := (container.get("lifecycle") or {}).get("postStart"):
-        command = (hook.get("exec") or {}).get("command")
-        result = processes.execute(pod, container, runtime, state, command) if command else None
-        if not hook.get("sleep") and (result is None or result.uses_network):
+    for kind, hook in (container.get("lifecycle") or {}).items():
+        command = (hook.get("exec") or {}).get("command") if kind != "stopSignal" else None
+        if command and _is_assumed(processes, (pod, container, runtime, state), command):
+            yield f"the {kind} hook of container {name} is not simulated; it is assumed to succeed at once"
+        elif kind == "postStart" and _uses_network(hook):
             yield (
                 f"the postStart hook of container {name} is assumed to complete instantly; "
                 "a real kubelet waits for it before it starts the next container"
@@ -89,14 +85,26 @@ def unchecked(
     for kind in ("startupProbe", "livenessProbe", "readinessProbe"):
         probe = container.get(kind) or {}
         if command := (probe.get("exec") or {}).get("command"):
-            starts = processes.missing_program(pod, container, runtime, state, command) is None
-            is_unknown = starts and processes.execute(pod, container, runtime, state, command) is None
+            is_unknown = _is_assumed(processes, (pod, container, runtime, state), command)
             if "redis-cli" in " ".join(command) and "--requirepass" in " ".join(process_of(container, image)):
                 yield f"Redis passwords are not simulated; the {kind} of container {name} is assumed to authenticate"
         else:
-            is_unknown = bool(probe) and image.listens is None and state.ready
+            is_unknown = bool(probe) and not image.listed and processes.servers.ports(container) is None
         if is_unknown:
             yield f"the result of the {kind} of container {name} is not simulated; it is assumed to succeed"
+
+
+def _is_assumed(processes: Processes, target: Target, command: Sequence[str]) -> bool:
+    """Return whether a probe or hook starts a command whose result is not simulated."""
+    if processes.missing_program(*target, command) is not None:
+        return False
+    result = processes.execute(*target, command)
+    return result is None or any(entry.kind is not Kind.OMISSION for entry in result.assumed)
+
+
+def _uses_network(hook: Object) -> bool:
+    words = re.findall(r"[\w-]+", " ".join((hook.get("exec") or {}).get("command") or ()))
+    return "httpGet" in hook or not NETWORK_PROGRAMS.keys().isdisjoint(words)
 
 
 def _built_image_assumptions(pod: Object, container: Object, image: Image) -> Iterator[str]:
@@ -119,10 +127,8 @@ def _built_image_assumptions(pod: Object, container: Object, image: Image) -> It
 
 def _unchecked_script(container: Object, image: Image, line: str) -> Iterator[str]:
     """Yield the parts of a command line whose result depends on the image's shell."""
-    is_busybox = re.search("busybox|alpine", container["image"])
-    syntax = _BASH_ONLY if is_busybox else f"{_BASH_ONLY}|{_NOT_IN_DASH}"
-    if not image.programs:
-        syntax += f"|{_BRACE_RANGE}"
+    # The interpreter handles a known sh itself.
+    syntax = "/dev/tcp/" if image.programs or image.lacks else _BASH_SYNTAX
     if re.match(r"(/bin/)?sh -\w*c ", line) and (found := re.search(syntax, line)):
         yield f"`{found[0].strip()}` in container {container['name']} is Bash syntax; sh is assumed to support it"
     if re.search(r"\bRANDOM\b", line):
@@ -133,7 +139,7 @@ def _unchecked_responses(
     processes: Processes, pod: Object, runtime: PodRuntime, state: ContainerRuntime
 ) -> Iterator[str]:
     """Yield the successful requests whose response came from something that is not simulated."""
-    for url in dict.fromkeys(one.url for one in state.responses if one.reply.outcome == OPEN):
+    for url, reply in {one.url: one.reply for one in state.responses if one.reply.outcome == OPEN}.items():
         if not url.startswith(("http", "tcp:", "udp:")):
             continue
         trace, target = processes.network(pod, runtime, state).trace(url), url.partition("#")[0]
@@ -142,7 +148,7 @@ def _unchecked_responses(
                 continue
             is_assumed = trace.outcome in (REACHED, LEFT) and trace.code is None
         else:
-            is_assumed = processes.servers.ports(trace.server[1]) is None
+            is_assumed = reply.is_placeholder or processes.servers.ports(trace.server[1]) is None
             if _reaches_several_workloads(processes.network(pod, runtime, state), url):
                 yield f"this container's requests to {target} all reach one Pod; only kubectl exec is balanced"
         if is_assumed:
@@ -154,13 +160,16 @@ def _unchecked_responses(
 def _unchecked_fields(pod: Object, container: Object, runtime: PodRuntime) -> Iterator[str]:
     """Yield the fields and volumes whose effect depends on the node or on a server outside the cluster."""
     spec, context = pod["spec"], security_context(pod, container)
-    fields = [name for name in _UNSIMULATED_FIELDS if name in spec]
+    fields = [name for name in UNSIMULATED_FIELDS if name in spec]
     fields += [name for name in ("seccompProfile", "appArmorProfile") if "localhostProfile" in context.get(name, ())]
     for name in fields:
         yield f"{name} is not simulated; the node is assumed to support it"
     for name in (one["name"] for one in context.get("sysctls") or ()):
         if name.replace("/", ".") not in SAFE_SYSCTLS:
             yield f"the sysctl {name} is assumed to be allowed; by default, a kubelet rejects the pod (SysctlForbidden)"
+    for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):
+        if _SYSTEM_DIRECTORY.fullmatch(path):
+            yield f"a volume hides the image's files in {path}; container {container['name']} is assumed not to need them"
     mounted = {mount["name"] for mount in container.get("volumeMounts") or ()}
     for volume in (one for one in spec.get("volumes") or () if one["name"] in mounted):
         start, source = f"volume {volume['name']}", volume
@@ -179,7 +188,7 @@ def _unchecked_settings(pod: Object, container: Object, image: Image, variables:
     argv, server, name = process_of(container, image), image.server, container["name"]
     if server is not None and not server.is_started_by(argv):
         if any(server.command[0] in re.split(r"[\s;/]", word) for word in argv):
-            yield f"a script starts {server.command[0]} in container {name}; its requirements are assumed to be met"
+            yield f"a script starts {server.command[0]} in container {name}; it is assumed to start at once and without errors"
         return
     folders = [dirname(path) for path in server.config] if server else []
     for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):

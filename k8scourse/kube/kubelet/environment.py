@@ -25,6 +25,7 @@ from k8scourse.kube.machinery.fieldpath import get_path, parse_path
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
+from k8scourse.kube.networking.dns import ZONE
 
 # $$ is an escape and $(NAME) is a reference. Everything else is literal.
 _REFERENCE = re.compile(r"\$(?:\$|\(([^)]*)\))")
@@ -171,7 +172,18 @@ def resource_value(reference: Object, pod: Object, container: Object, node: Obje
 
 
 def host_name(pod: Object) -> str:
-    """Return the pod's host name."""
+    """Return the host name that the pod's containers see."""
+    return full_host_name(pod) if pod["spec"].get("setHostnameAsFQDN") else short_host_name(pod)
+
+
+def full_host_name(pod: Object) -> str:
+    """Return the pod's fully qualified domain name, or its short name if it has no subdomain."""
+    name, subdomain = short_host_name(pod), pod["spec"].get("subdomain")
+    return f"{name}.{subdomain}.{pod['metadata']['namespace']}.svc.{ZONE}" if subdomain else name
+
+
+def short_host_name(pod: Object) -> str:
+    """Return the pod's host name without a domain."""
     spec = pod["spec"]
     if spec.get("hostNetwork"):
         return spec.get("nodeName", "")

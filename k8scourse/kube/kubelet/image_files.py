@@ -98,7 +98,7 @@ def is_unlisted(image: Image, pod: Object, container: Object, path: str) -> bool
             return node_files.is_unlisted(source + path.removeprefix(mount_path))
     if "image" in volume_at(pod, container, path):
         return True
-    if comes_from_volume(container, [path]) or re.match(r"/proc/1/root/|(/var)?/run/secrets\b", path):
+    if comes_from_volume(container, [path]) or re.match(r"(/var)?/run/secrets\b", path):
         return False
     if re.match(r"/(proc|sys|dev(?!/shm)|etc/(hostname|hosts|resolv\.conf))(/|$)", path):
         return True

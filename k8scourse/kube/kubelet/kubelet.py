@@ -30,7 +30,7 @@ from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.pulling import ImagePuller
 from k8scourse.kube.kubelet.queries import Queries
-from k8scourse.kube.kubelet.registration import NodeRegistration
+from k8scourse.kube.kubelet.registration import NodeRegistration, extended_capacity
 from k8scourse.kube.kubelet.reporting import StatusReporter
 from k8scourse.kube.kubelet.runtime import (
     CONTAINERS,
@@ -166,6 +166,12 @@ class Kubelet(Component):
             self.heartbeats.forget(old["metadata"]["name"])
         elif new is not None and self.registration.needs_kubelet(new):
             self.engine.call_soon(self.name, "adopt", new["metadata"]["name"])
+        elif old is not None and new is not None and extended_capacity(old) != extended_capacity(new):
+            self.engine.call_soon(self.name, "report_allocatable", new["metadata"]["name"])
+
+    def report_allocatable(self, node: str) -> None:
+        """Offer the extended resources that an administrator has added to a node's capacity."""
+        self.registration.report_allocatable(self.client_of(node), node)
 
     def adopt(self, node: str) -> None:
         """Start running pods on a Node that was manually registered as Ready."""

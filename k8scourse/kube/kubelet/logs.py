@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from k8scourse.kube.kubelet import messages
-from k8scourse.kube.kubelet.assumptions import command_notes
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.runtime import (
     RUNNING,
@@ -97,7 +96,7 @@ class Logs:
         if result is None:
             raise not_simulated(f"the command {' '.join(command)!r} in a container")
         response: Object = {"stdout": result.output, "stderr": result.errors, "exitCode": result.code}
-        return {**response, "notes": command_notes(result.assumed)} if result.assumed else response
+        return {**response, "notes": [entry.note for entry in result.assumed]} if result.assumed else response
 
     def check_executable(
         self, pod: Object, container: Object, runtime: PodRuntime | None, command: Sequence[str]

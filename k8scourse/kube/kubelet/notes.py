@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.images.behavior import process_of
+from k8scourse.kube.kubelet.assumptions import UNSIMULATED_FIELDS
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
 from k8scourse.kube.machinery.objects import Object
 
 _MAX_LENGTH = 400
-_RELEVANT_FIELDS = ("name", "image", "command", "args", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe")
+_POD_FIELDS = ("restartPolicy", "securityContext", *UNSIMULATED_FIELDS)
+_OWN_REGISTRY = "registry.k8s.io/"
 
 
 class ContainerNotes:
@@ -59,7 +62,9 @@ class ContainerNotes:
 
     def _notes(self, pod: Object, container: Object) -> tuple[str, ...]:
         processes = self._tools.processes
-        if pod["metadata"]["namespace"] == "kube-system" or processes.servers.is_declared(container):
+        # The components of Kubernetes itself are simulated, but not as containers.
+        is_component = pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_OWN_REGISTRY)
+        if is_component or processes.servers.is_declared(container):
             return ()
         sentences = self._queries.assumptions(pod, container["name"])
         image, name = processes.image(container), container["image"]
@@ -73,5 +78,9 @@ class ContainerNotes:
 
 
 def _key(pod: Object, container: Object) -> str:
-    mount_paths = [mount["mountPath"] for mount in container.get("volumeMounts") or ()]
-    return repr((pod["spec"].get("restartPolicy"), mount_paths, [container.get(field) for field in _RELEVANT_FIELDS]))
+    """Describe a container without the names that differ between replicas: those of its token and its claims."""
+    spec = pod["spec"]
+    mounts = [{**mount, "name": ""} for mount in container.get("volumeMounts") or ()]
+    claims = [(claim_name(pod, volume) or "").rpartition("-")[0] for volume in spec.get("volumes") or ()]
+    volumes = [{**volume, "name": "", "persistentVolumeClaim": None} for volume in spec.get("volumes") or ()]
+    return repr(({**container, "volumeMounts": mounts}, claims, volumes, [spec.get(field) for field in _POD_FIELDS]))

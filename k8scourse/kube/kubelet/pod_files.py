@@ -5,12 +5,11 @@ Sources: pkg/kubelet/kubelet_pods.go managedHostsFileContent, pkg/kubelet/networ
 
 from __future__ import annotations
 
-from k8scourse.kube.kubelet.environment import host_name
+from k8scourse.kube.kubelet.environment import full_host_name, host_name, short_host_name
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.dns import CLUSTER_DNS, resolver_of
 
-DOMAIN = "cluster.local"
 _HOSTS = """# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
@@ -50,13 +49,7 @@ def _resolver_configuration(pod: Object, *, uses_cluster_dns: bool) -> str:
 
 
 def _hosts(pod: Object, runtime: PodRuntime) -> str:
-    name, subdomain = host_name(pod), pod["spec"].get("subdomain")
-    if subdomain:
-        # With a subdomain, the pod's full name can be looked up in DNS if a headless Service of that name exists.
-        domain = f"{name}.{subdomain}.{pod['metadata']['namespace']}.svc.{DOMAIN}"
-        own = f"{runtime.ip}\t{domain}\t{name}\n"
-    else:
-        own = f"{runtime.ip}\t{name}\n"
+    own = "\t".join(dict.fromkeys((runtime.ip, full_host_name(pod), short_host_name(pod)))) + "\n"
     aliases = pod["spec"].get("hostAliases") or ()
     lines = ["\t".join((alias["ip"], *(alias.get("hostnames") or ()))) + "\n" for alias in aliases]
     added = "\n# Entries added by HostAliases.\n" + "".join(lines) if lines else ""

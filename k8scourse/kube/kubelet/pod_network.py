@@ -26,7 +26,7 @@ from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.filesystem import encode
 from k8scourse.kube.shell.machine import DNS_TIMEOUT, OPEN, REFUSED, TIMED_OUT, UNKNOWN, NetworkReply
-from k8scourse.kube.shell.network_programs import KUBECTL
+from k8scourse.kube.shell.network_programs import KUBECTL, REASONS
 
 _OUTCOMES = {
     outcomes.REACHED: OPEN,
@@ -38,14 +38,8 @@ _OUTCOMES = {
     outcomes.NO_DNS: DNS_TIMEOUT,
 }
 _OK = 200
-_NGINX_ERRORS = {
-    403: "Forbidden",
-    404: "Not Found",
-    405: "Not Allowed",
-    502: "Bad Gateway",
-    503: "Service Temporarily Unavailable",
-    504: "Gateway Time-out",
-}
+_NOT_TLS = "Client sent an HTTP request to an HTTPS server.\n"
+_HAS_ERROR_PAGE = (301, 403, 404, 405, 502, 503, 504)
 _ERROR_PAGE = (
     "<html>\r\n<head><title>{title}</title></head>\r\n<body>\r\n<center><h1>{title}</h1></center>\r\n"
     "<hr><center>{server}</center>\r\n</body>\r\n</html>\r\n"
@@ -115,7 +109,9 @@ class PodNetwork:
         # An invalid URL, such as one without a host.
         except ValueError:
             return NetworkReply(UNKNOWN)
-        if found.reaches_api_server and url.startswith("http"):
+        if found.reaches_api_server and url.startswith("http:"):
+            return NetworkReply(OPEN, found.name, found.addresses, 400, _NOT_TLS)
+        if found.reaches_api_server and url.startswith("https:"):
             reply = http_reply(url, read_only(self._context.handler))
             return reply._replace(name=found.name, addresses=found.addresses, has_cluster_certificate=True)
         return reply_of(found, self._servers)
@@ -158,15 +154,17 @@ def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
         is_placeholder = not (page and servers.is_simulated(*found.server, found.path))
         is_placeholder = is_placeholder and not servers.is_declared(found.server[1])
         page = page or f"{found.reason}\n"
-    elif code in _NGINX_ERRORS and (name := _nginx_name(found, servers)):
-        page = _ERROR_PAGE.format(title=f"{code} {_NGINX_ERRORS[code]}", server=name)
+    elif code in _HAS_ERROR_PAGE and code and (name := _nginx_name(found, servers)):
+        page = _ERROR_PAGE.format(title=f"{code} {REASONS[code]}", server=name)
     elif outcome == OPEN and code is None and found.server is None:
         code, page, is_placeholder = _OK, f"(the response from {found.name} is not simulated)\n", True
-    headers = f"Location: {found.location}\r\n" if found.location else _server_header(found)
+    headers = f"Location: {found.location}\r\n" if found.location else _server_header(found, servers)
     if page and not is_placeholder and _nginx_name(found, servers):
         is_html = code != _OK or found.path.partition("?")[0].endswith(("/", ".html"))
         headers += "Content-Type: text/html\r\n" * is_html + f"Content-Length: {len(encode(page))}\r\n"
-    reply = NetworkReply(outcome, found.name, found.addresses, code, page, headers, is_placeholder)
+    reply = NetworkReply(outcome, found.name, found.addresses, code, page, headers, is_placeholder, alias=found.alias)
+    if found.server is not None and code is not None and not servers.speaks_http(found.server[1]):
+        return reply._replace(missing=f"an HTTP request to {found.server[1]['image']}, which uses another protocol")
     if found.server is not None and "--requirepass" in " ".join(process_of(found.server[1], Image())):
         return reply._replace(needs_password=True)
     if found.server is not None and code is not None and servers.has_access_log(found.server[1]):
@@ -184,9 +182,8 @@ def _nginx_name(found: RequestTrace, servers: ContainerServers) -> str:
     return f"nginx/{version[1]}" if version else "nginx"
 
 
-def _server_header(found: RequestTrace) -> str:
+def _server_header(found: RequestTrace, servers: ContainerServers) -> str:
     """Return the Server header of nginx, if the image's tag gives the version and no proxy replaces the header."""
-    if found.server is None or any(hop.kind in (outcomes.INGRESS, outcomes.GATEWAY) for hop in found.hops):
-        return ""
-    version = _NGINX_VERSION.match(found.server[1]["image"])
-    return f"Server: nginx/{version[1]}\r\n" if version else ""
+    is_proxied = any(hop.kind in (outcomes.INGRESS, outcomes.GATEWAY) for hop in found.hops)
+    name = _nginx_name(found, servers)
+    return f"Server: {name}\r\n" if "/" in name and not is_proxied else ""

@@ -63,8 +63,9 @@ class Prober:
             return ProbeResult(FAILURE, self._unreachable(probe, address, str(failure)), volatile)
         if probe.get("httpGet"):
             return self._http(pod if host == runtime.ip else None, action, address, listener, volatile)
-        # Cataloged images declare their protocols. For others, trust the manifest.
-        if probe.get("grpc") and not self._tools.processes.image(listener).listed and not _declares_listener(listener):
+        # No server in the catalog speaks gRPC. For other images, trust the manifest.
+        image = self._tools.processes.image(listener)
+        if probe.get("grpc") and not image.listed and (image.listens or not _declares_listener(listener)):
             return ProbeResult(FAILURE, self._unreachable(probe, address, ""), volatile)
         return ProbeResult(SUCCESS, "", volatile)
 
@@ -98,6 +99,9 @@ class Prober:
         # A file in a volume can appear or disappear at any time.
         is_mounted = any(is_within(mount["mountPath"], image.root) for mount in listener.get("volumeMounts") or ())
         code = self._tools.processes.servers.status(listener, path, pod)
+        # The kubelet follows a redirect to the same host.
+        if code == 301:
+            code = self._tools.processes.servers.status(listener, f"{path}/", pod)
         if is_mounted and (code != 200 or not has_page(listener, path, self._tools.images)):
             volatile = self._tools.now
         if code != 200:
@@ -170,7 +174,9 @@ class Prober:
         result = processes.execute(pod, container, runtime, state, command)
         if result is None:
             return ProbeResult(SUCCESS, "", changes_at)
-        changes_at = self._tools.now if result.uses_network else changes_at
+        if result.changes_files:
+            processes.execute_and_persist(pod, container, runtime, state, command)
+        changes_at = self._tools.now if result.uses_network or result.reads_clock else changes_at
         limit = probe.get("timeoutSeconds", 0) * SECOND
         # Since 1.20 a command that takes too long fails (ExecProbeTimeout).
         if limit and result.duration > limit:

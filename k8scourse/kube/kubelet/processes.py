@@ -16,7 +16,7 @@ from posixpath import join
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
-from k8scourse.kube.images.behavior import ContainerBehavior, behavior_of, image_of, process_of
+from k8scourse.kube.images.behavior import ContainerBehavior, behavior_of, has_open_input, image_of, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers, default_files, is_api_backed, volume_at
 from k8scourse.kube.images.loading import MUSL_LOADER, LoadError, is_application, load_error, shell_load_error
@@ -66,14 +66,14 @@ from k8scourse.kube.kubelet.written_files import (
     write,
 )
 from k8scourse.kube.machinery.objects import Object, ObjectKey, controller_of, key_of
+from k8scourse.kube.shell.assumed import Assumed
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
-from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistory, exec_command, history
+from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistory, exec_command, explore_loop, history
 from k8scourse.kube.shell.etcd_programs import PROGRAMS as ETCD_PROGRAMS
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.kernel import PACKAGE_LOG
-from k8scourse.kube.shell.machine import FOREVER, Machine
+from k8scourse.kube.shell.machine import FOREVER, OPEN_INPUT, Machine
 from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
-from k8scourse.kube.shell.network_programs import RESPONSE
 from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.process import Demand, file_sizes
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
@@ -83,6 +83,7 @@ from k8scourse.kube.shell.updates import Appended, FileUpdate, update_between
 from k8scourse.kube.storage.disks import Disks, Files
 
 _FIRST_MINUTE = 60_000_000_000
+_TARGET_ROOT = "/proc/1/root"
 _SYSTEM_FOLDERS = ("/bin/", "/sbin/", "/usr/")
 
 
@@ -138,14 +139,17 @@ class Processes:
             # A subPath may be a file, which the disk's contents then replace.
             if root := volume_root(pod, volume_at(pod, container, path), runtime):
                 files.overlay({f"{path}/": StoredFile.of(root)})
-        files.overlay({**managed_files(pod, runtime), **self._target_files(pod, container)})
+        resolver_files, target_files = managed_files(pod, runtime), self._target_files(pod, container)
+        files.overlay({**resolver_files, **target_files})
         files.overlay(mounted_node_files(pod, container, runtime.node))
         files.overlay(self.projected_files(pod, container, runtime, state))
         files.replace(state.replaced_files or {})
         # Use the disk contents from the start, because the process replays its own changes.
         if state.found:
             files.overlay(container_files(self._mounts(pod, container, runtime), state.found))
-        musl = files.find(MUSL_LOADER) is not None or any(word in container["image"] for word in ("alpine", "musl"))
+        musl = files.find(MUSL_LOADER) is not None or bool(re.search("alpine|musl|curlimages", container["image"]))
+        has_dash = not musl and "busybox" not in container["image"] and files.find("/bin/busybox") is None
+        has_minimal_sh = bool(image.programs or image.lacks)
         is_script = self.updates.is_script(container)
         return Machine(
             self._process_variables(pod, container, runtime, state),
@@ -162,13 +166,16 @@ class Processes:
             refuses=make_write_checker(pod, container, image),
             knows_modes=partial(self._knows_modes, pod, container, runtime),
             musl=musl,
-            has_dash=not musl and "busybox" not in container["image"] and files.find("/bin/busybox") is None,
+            has_dash=has_dash,
+            gnu=has_dash and has_minimal_sh,
+            input=OPEN_INPUT if has_open_input(container) else "",
+            resolver_files=resolver_files,
             identity=identity,
             may_hide=image.may_hide,
-            has_minimal_sh=bool(image.programs),
+            has_minimal_sh=has_minimal_sh,
             has_old_busybox="busybox:1.28" in container["image"],
             is_absent=partial(self._is_absent, pod, container, runtime),
-            is_unlisted=partial(image_files.is_unlisted, image, pod, container),
+            is_unlisted=partial(self._is_unlisted, pod, container, bool(target_files)),
             is_partly_listed=partial(image_files.is_partly_listed, image, pod, container),
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
             processes=partial(visible_processes, pod, container, runtime, self._images),
@@ -191,6 +198,13 @@ class Processes:
                 pod, container, runtime, path
             )
         return image_files.is_absent(self.image(container), pod, container, path)
+
+    def _is_unlisted(self, pod: Object, container: Object, lists_target: bool, path: str) -> bool:
+        """Return whether a real container probably has *path*. *lists_target* is about the files of process 1."""
+        if lists_target and is_within(path, _TARGET_ROOT):
+            target = next(one for one in all_containers(pod) if one["name"] == container["targetContainerName"])
+            return comes_from_volume(target, [path.removeprefix(_TARGET_ROOT)])
+        return image_files.is_unlisted(self.image(container), pod, container, path)
 
     def _lacks_document(self, pod: Object, container: Object, path: str) -> bool:
         runtime = self.pods.get(key_of(pod))
@@ -224,7 +238,7 @@ class Processes:
         """Return the files of an ephemeral container's target, under /proc/1/root."""
         target = container.get("targetContainerName")
         seen = next((one for one in all_containers(pod) if one["name"] == target), None) if target else None
-        return {f"/proc/1/root{path}": text for path, text in self.image(seen).files.items()} if seen else {}
+        return {f"{_TARGET_ROOT}{path}": text for path, text in self.image(seen).files.items()} if seen else {}
 
     def _missing_program_predicate(self, container: Object) -> Callable[[str], bool]:
         """Return a predicate for whether a program is known to be missing from the container."""
@@ -283,7 +297,8 @@ class Processes:
                 length += len(line)
                 index = bisect_left(growth, length, key=lambda entry: entry[1])
                 lines.append((max(growth[index][0], start) if index < len(growth) else end, line))
-        return sorted((line for line in lines if line[0] <= end), key=lambda line: line[0])
+        is_open = state.state == RUNNING and state.started_at == start and end == self._engine.now
+        return _whole_lines(sorted((line for line in lines if line[0] <= end), key=lambda line: line[0]), is_open)
 
     def _growth(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> list[tuple[int, int]]:
         """Return the times at which the pod's processes wrote a file of *container*, with its new length."""
@@ -312,18 +327,22 @@ class Processes:
         return {"PATH": DEFAULT_PATH, **found, **({} if "HOME" in found else {"HOME": home})}
 
     def _served_files(self, pod: Object, container: Object) -> FileSystem:
-        """Return the files that a container can serve: those from its image, its volumes and exec commands."""
+        """Return the files that a container can serve: those from its image, volumes, script and exec commands."""
         runtime = self.pods.get(key_of(pod))
         state = runtime.containers.get(container["name"]) if runtime is not None else None
         files = default_files(container, self.image(container))
         if runtime is not None and state is not None and self.image(container).root:
-            files |= mounted_files(pod, container, runtime, state, self._informers, self._engine)
-            mounts = self._mounts(pod, container, runtime)
+            layer, mounts = writable_layer(pod, container, state), self._mounts(pod, container, runtime)
             if not self._serves:
                 self._serves = True
-                self.flush_disks({mount.disk for mount in mounts})
-                self._serves = False
-            mounts = (writable_layer(pod, container, state), *mounts)
+                try:
+                    if self.updates.is_script(container) or self._disks.read(layer.disk):
+                        return self.files(pod, container, runtime, state)
+                    self.flush_disks({mount.disk for mount in mounts})
+                finally:
+                    self._serves = False
+            files |= mounted_files(pod, container, runtime, state, self._informers, self._engine)
+            mounts = (layer, *mounts)
             files |= container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts})
         return FileSystem(files, self.image(container).tree or EMPTY)
 
@@ -341,7 +360,7 @@ class Processes:
             return ContainerBehavior(image, demands=(Demand(now, FOREVER, memory=memory),) if memory else ())
         # There is nothing to interpret if the behavior is configured or the command is unknown.
         if not argv and image.reads_commands:
-            return ContainerBehavior(image, None if container.get("stdin") else image.ending)
+            return ContainerBehavior(image, None if has_open_input(container) else image.ending)
         if image.fixed or (not argv and (image.is_described or not demands_end)):
             return ContainerBehavior(image, image.ending)
         filled = {
@@ -354,7 +373,7 @@ class Processes:
             history(argv, machine, _FIRST_MINUTE)
         machine.demands.clear()
         behavior = behavior_of(filled, self._images, machine)
-        state.has_assumptions = any(not name.startswith(RESPONSE) for name in machine.assumed)
+        state.has_assumptions = machine.has_unknown_effects
         return replace(behavior, demands=tuple(machine.demands))
 
     def terminate(
@@ -463,16 +482,20 @@ class Processes:
                 by_volume[name] = by_volume.get(name, 0) + sizes.get(path, 0)
         return by_volume.pop("", 0), by_volume
 
-    def assumptions(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> list[str]:
-        """Return the unknown programs whose behavior had to be assumed."""
+    def assumptions(
+        self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime
+    ) -> list[Assumed]:
+        """Return what is not simulated about the container's process."""
         image = self.image(container)
         if image.fixed or self.startup_error(pod, container, runtime, state) is not None:
             return []
         argv = self.argv(pod, container, runtime, state)
         # Use a copy of the state so that this query records no network responses.
         machine = self.machine(pod, container, runtime, replace(state), state.started_at)
-        behavior_of({**container, "command": argv or None, "args": None}, self._images, machine)
-        return list(dict.fromkeys(machine.assumed))
+        behavior = behavior_of({**container, "command": argv or None, "args": None}, self._images, machine)
+        if behavior.ending is None and self.updates.is_script(container) and not machine.has_unknown_effects:
+            explore_loop(argv, machine)
+        return machine.assumed
 
     def missing_program(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, argv: Sequence[str]
@@ -530,7 +553,8 @@ class Processes:
             return found
         if argv and not image.fixed:
             found = history(argv, machine, until - start, looks_ahead=looks_ahead)
-        if image.log and not container.get("command"):
+        is_default = image.server is None or image.server.is_started_by(argv)
+        if image.log and is_default and not container.get("command"):
             found.lines.insert(0, (0, image.log))
         return found
 
@@ -564,7 +588,7 @@ class Processes:
         machine = self.machine_now(pod, container, runtime, state, network)
         machine.may_assume = may_assume
         found = exec_command(command, machine)
-        return found and found._replace(uses_network=network.was_asked, assumed=tuple(machine.assumed))
+        return found and found._replace(uses_network=network.was_asked)
 
     def _network_now(self, pod: Object, runtime: PodRuntime, state: ContainerRuntime) -> PodNetwork:
         """Return a network interface for an exec command, separate from the main process's request history."""
@@ -587,6 +611,8 @@ class Processes:
             lacks=None if PACKAGE_LOG in files else machine.lacks,
             network=network or self._network_now(pod, runtime, state),
             ends=False,
+            is_main=False,
+            input="",
             sigterm_at=FOREVER,
             updates=tuple,
             container_log=[],
@@ -796,6 +822,18 @@ class Processes:
             self.updates.written((pod, container, runtime, state), update)
 
 
+def _whole_lines(pieces: Iterable[tuple[int, str]], is_open: bool) -> list[tuple[int, str]]:
+    """Join output into lines. The runtime logs a line without a newline only when the stream closes."""
+    lines: list[tuple[int, str]] = []
+    pending, time = "", 0
+    for time, text in pieces:
+        pending += text
+        if pending.endswith("\n"):
+            lines.append((time, pending))
+            pending = ""
+    return [*lines, (time, pending)] if pending and not is_open else lines
+
+
 def runs_to_completion(pod: Object, container: Object, state: ContainerRuntime) -> bool:
     """Return whether a container is expected to exit: an init container, a Job's pod or a one-off pod."""
     if state.place == INIT_CONTAINERS:
@@ -815,9 +853,10 @@ def runs_to_completion(pod: Object, container: Object, state: ContainerRuntime) 
 def _load_error_in_shell(image: Image, container: Object, name: str, machine: Machine) -> LoadError | None:
     """Check a program against the current files, which the process may have changed since it started."""
     node = machine.files.find(machine.path(name)) if "/" in name else None
-    if isinstance(node, File) and machine.knows_modes(machine.path(name)) and mode_error(name, node, machine.identity):
-        return LoadError(126, f"sh: {name}: Permission denied", f"its mode is {node.mode:04o}")
     is_image_file = not comes_from_volume(container, [machine.path(name)])
+    knows_mode = (is_image_file and image.tree is None) or machine.knows_modes(machine.path(name))
+    if isinstance(node, File) and knows_mode and mode_error(name, node, machine.identity):
+        return LoadError(126, f"sh: {name}: Permission denied", f"its mode is {node.mode:04o}")
     if image.programs and "/" in name and not name.startswith(_SYSTEM_FOLDERS) and machine.lacks and is_image_file:
         if node is None:
             return LoadError(127, f"sh: {name}: not found")

@@ -20,18 +20,15 @@ from k8scourse.kube.kubelet.volumes import mounted_files
 from k8scourse.kube.kubelet.writable import write_obstacles
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request_trace import LEFT, REACHED
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.machine import OPEN
-from k8scourse.kube.shell.network_programs import RESPONSE
 from k8scourse.kube.shell.paths import absolute
-from k8scourse.kube.shell.programs import ASSUMED_TO_SUCCEED
 
 _DATA_FOLDER = re.compile(r"/\.\.\d{4}_[\d_.]+/")
 """The directory that the links in a ConfigMap or Secret volume point to."""
 _MAX_ERROR_LENGTH = 2000
 """How much of an error is searched for causes. A container can make it arbitrarily long."""
-_SKIPPED_STEPS = ("cp ", "mv ", "gosu ", "su-exec ", "shopt", "umask ", "a hard link", "sorting ")
-"""The starts of the assumptions after which a script continues."""
 
 
 class Queries:
@@ -197,16 +194,14 @@ class Queries:
             return []
         spec = _find_container(pod, container)
         sentences: list[str] = []
-        for program in self._tools.processes.assumptions(pod, spec, runtime, state):
-            ends = (
-                (runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING))
-                or program in ASSUMED_TO_SUCCEED
-                or program.startswith(_SKIPPED_STEPS)
-            )
-            does = "exit successfully right away" if ends else "keep running"
+        completes = runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING)
+        for kind, subject in self._tools.processes.assumptions(pod, spec, runtime, state):
+            if kind is Kind.OMISSION:
+                sentences.append(f"the output of container {container} omits {subject}")
             # `unchecked` has its own sentence for a response.
-            if not program.startswith(RESPONSE):
-                sentences.append(f"{program} in container {container} is not simulated; it is assumed to {does}")
+            elif kind is not Kind.RESPONSE:
+                does = "exit successfully right away" if completes or kind is Kind.STEP else "keep running"
+                sentences.append(f"{subject} in container {container} is not simulated; it is assumed to {does}")
         return sentences
 
     def files(self, pod: Object, container: str) -> dict[str, str]:

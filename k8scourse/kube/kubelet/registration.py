@@ -10,11 +10,18 @@ from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.heartbeats import LEASE_NAMESPACE, RENEW_INTERVAL, SECOND
+from k8scourse.kube.component_helpers.resource_names import is_extended
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_micro_time, format_time
 
 LEASE_SECONDS = 4 * RENEW_INTERVAL // SECOND
 """40 s: four renewals."""
+
+
+def extended_capacity(node: Object) -> dict[str, str]:
+    """Return the extended resources in a node's capacity."""
+    capacity = (node.get("status") or {}).get("capacity") or {}
+    return {name: amount for name, amount in capacity.items() if is_extended(name)}
 
 
 class NodeRegistration:
@@ -60,6 +67,13 @@ class NodeRegistration:
         ready = any(item["type"] == "Ready" and item["status"] == "True" for item in conditions)
         # A node keeps its kubelet even while it is NotReady.
         return ready and not self._heartbeats.known(node["metadata"]["name"])
+
+    def report_allocatable(self, client: Client, name: str) -> None:
+        """Copy a node's extended resources from its capacity to its allocatable resources."""
+        if (node := self._informers.get("nodes", name)) is not None:
+            old = node["status"].get("allocatable") or {}
+            new = {key: value for key, value in old.items() if not is_extended(key)} | extended_capacity(node)
+            client.update_status("nodes", {**node, "status": {**node["status"], "allocatable": new}})
 
     def report_ready(self, client: Client, name: str) -> None:
         """Reset the Unknown conditions of a reconnected node to their healthy values."""

@@ -14,6 +14,7 @@ from collections.abc import Iterator, Mapping
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, PodRuntime, SourceKey
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.filesystem import decode
 
 CONFIG_MAPS, SECRETS = "configmaps", "secrets"
 KINDS: Mapping[str, str] = {CONFIG_MAPS: "ConfigMap", SECRETS: "Secret"}
@@ -49,8 +50,7 @@ def source_for_volumes(
 def decoded_data(resource: str, source: Object) -> dict[str, str]:
     """Return the decoded data of a ConfigMap or Secret."""
     if resource == SECRETS:
-        # Binary values are decoded with replacement characters.
-        return {key: b64decode(value).decode("utf-8", "replace") for key, value in (source.get("data") or {}).items()}
+        return {key: decode(b64decode(value)) for key, value in (source.get("data") or {}).items()}
     return dict(source.get("data") or {})
 
 
@@ -58,7 +58,7 @@ def files_of(resource: str, source: Object) -> dict[str, str]:
     """Return the files of a ConfigMap or Secret volume, including binaryData."""
     found = decoded_data(resource, source)
     for key, value in (source.get("binaryData") or {}).items():
-        found[key] = b64decode(value).decode("utf-8", "replace")
+        found[key] = decode(b64decode(value))
     return found
 
 

@@ -7,18 +7,19 @@ from contextlib import closing
 from dataclasses import replace
 
 from k8scourse.kube.kubelet import messages
-from k8scourse.kube.kubelet.assumptions import command_notes
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.logs import format_timestamp
 from k8scourse.kube.kubelet.runtime import RUNNING, PodRuntime
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.status import internal_error
+from k8scourse.kube.shell.assumed import Assumed
 from k8scourse.kube.shell.commands import ProcessExit, is_bare_shell
 from k8scourse.kube.shell.events import Events, Process, Request, Wait, Write
 from k8scourse.kube.shell.interpreter import Shell
 from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, NetworkReply
+from k8scourse.kube.shell.text_programs import PROGRAMS as FILTERS
 
 _KILLED = 137
 _MAX_COMMAND_LENGTH = 200
@@ -34,13 +35,13 @@ class ContainerConnection:
         self._tools, self._state, self._serial = tools, state, state.serial
         self._target = (pod, container, runtime, state)
         self._kernel = Kernel(reports_unsupported=True)
-        self._assumed: list[str] = []
+        self._assumed: list[Assumed] = []
         self._save_files: Callable[[], None] = lambda: None
 
     @property
     def notes(self) -> list[str]:
         """What the commands had to assume."""
-        return [*command_notes(self._assumed), *self._kernel.notes]
+        return [*(entry.note for entry in self._assumed), *self._kernel.notes]
 
     @property
     def is_open(self) -> bool:
@@ -97,10 +98,11 @@ class ContainerConnection:
         return shell.code
 
     def attach(self, stdin: str | None = None, *, terminal: bool = False) -> Process:
-        """Connect to the main process. If it is a shell that reads input, the container ends when the shell does."""
+        """Connect to the main process. If it is a shell or filter that reads input, the container ends when it does."""
         pod, container, _, state = self._target
         argv = self._tools.processes.argv(*self._target)
-        if stdin is None or not container.get("stdin") or not is_bare_shell(argv):
+        reads_input = is_bare_shell(argv) or (state.ending is None and "".join(argv[:1]) in FILTERS)
+        if stdin is None or not container.get("stdin") or not reads_input:
             return (yield from self.follow({}))
         code = yield from self.execute(argv, stdin, terminal=terminal)
         if self.is_open and (terminal or container.get("stdinOnce")):

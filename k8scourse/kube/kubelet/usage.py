@@ -42,7 +42,7 @@ def limited_exit(
     limit = limit_of(pod, container, "memory").value()
     for time in sorted({state.started_at, *(demand.start for demand in state.demands)}) if limit else ():
         after = time - state.started_at
-        if demand_at(state, time).memory > limit and (ending is None or after < ending.after):
+        if demand_at(state, time).memory > limit and (ending is None or after <= ending.after):
             return ProcessExit(_SIGKILL_EXIT_CODE, after, OOM_KILLED)
     return ending
 

@@ -72,7 +72,8 @@ def write_obstacles(pod: Object, container: Object, image: Image) -> Callable[[s
         if over not in mounts and path.startswith(("/sys/", "/proc/sys/")) and not context.get("privileged"):
             return READ_ONLY, "only a privileged container can change kernel settings"
         if over is None:
-            if context.get("readOnlyRootFilesystem"):
+            # The kubelet mounts this file separately.
+            if context.get("readOnlyRootFilesystem") and path != "/etc/hosts":
                 return READ_ONLY, "readOnlyRootFilesystem is set, and no volume is mounted there"
             if not _may_write(image, who, path):
                 return DENIED, f"it runs as UID {who.user}, and the image does not give that user write access"

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from http import HTTPStatus
 from typing import NamedTuple
 
 from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_read
@@ -90,6 +91,7 @@ class Tracer:
         self._server: tuple[Object, Object] | None = None
         self._is_proxied = False
         self._location = ""
+        self._alias = ""
         self.source = source or OUTSIDE
         self._client = self._find_client(attempt)
         network = network or network_of(objects)
@@ -111,6 +113,7 @@ class Tracer:
             self._name,
             self._addresses,
             self._location,
+            self._alias,
         )
 
     def _hop(self, kind: str, name: str, detail: str, *, passed: bool = True) -> None:
@@ -155,7 +158,7 @@ class Tracer:
         # Nodes and external clients do not use cluster DNS.
         if self._pod is None:
             return self._resolve_externally(url.host)
-        if (listed := dns.hosts_entry(self._pod, url.host)) is not None:
+        if url.scheme != "dns" and (listed := dns.hosts_entry(self._pod, url.host)) is not None:
             return self._to_addresses(listed)
         server = url.host_header if url.scheme == "dns" else ""
         resolver = dns.Resolver((), 1, uses_cluster_dns=False) if server else dns.resolver_of(self._pod)
@@ -169,6 +172,7 @@ class Tracer:
             self._record_dns_hop(record)
         record = found.record
         self._name = record.name
+        self._alias = next((tried.name for tried in found.tried if tried.kind == dns.ALIAS), "")
         if record.kind == dns.ADDRESSES:
             return self._note_headless(record, self._to_addresses(*record.addresses))
         if is_own_name:
@@ -182,7 +186,7 @@ class Tracer:
             or gateway_routing.address_for_host(self._objects, name)
         ):
             return self._resolve_externally(name, known=exists)
-        self._name = found.tried[0].name
+        self._name = found.tried[0].name if "." not in url.host else url.host.rstrip(".")
         reason = _resolution_failure_reason(found)
         if server:
             reason = f"{url.host} does not resolve: {server} is not the cluster DNS"
@@ -646,6 +650,11 @@ class Tracer:
         if not self._url.is_http:
             return _TraceResult(outcomes.REACHED, reason)
         code = self._servers.status(container, self._path, pod, self._url.method)
+        if code == HTTPStatus.MOVED_PERMANENTLY:
+            # The server knows only its own port.
+            host = self._url.host_header or self._url.host
+            self._location = f"http://{host}{f':{port}' if port != 80 else ''}{self._path}/"
+            return _TraceResult(outcomes.REACHED, f"{reason} with a redirect to the directory {self._path}/", code)
         return _TraceResult(
             outcomes.REACHED, reason if code == 200 else f"{reason} but does not serve {self._path}", code
         )

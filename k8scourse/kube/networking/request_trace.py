@@ -65,7 +65,9 @@ class RequestTrace:
     addresses: tuple[str, ...] = ()
     """The addresses of the host."""
     location: str = ""
-    """The target of a Gateway's redirect."""
+    """The target of a redirect."""
+    alias: str = ""
+    """The full name of the ExternalName Service through which `name` was found."""
 
     @property
     def cause(self) -> str:

@@ -7,6 +7,7 @@ import shlex
 from collections.abc import Callable, Iterable
 from contextlib import closing, suppress
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.events import Event, Events, InfiniteLoop, Interrupted, ReadLine, Wait, Write
 from k8scourse.kube.shell.filesystem import NOT_DIRECTORY, NOT_FOUND
 from k8scourse.kube.shell.kernel import DeadlineExceeded, Job
@@ -16,7 +17,7 @@ from k8scourse.kube.shell.options import Options
 from k8scourse.kube.shell.programs import parse_sleep_duration
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.tree import locate
-from k8scourse.kube.shell.words import ShellError, UnsupportedScriptError, unescape
+from k8scourse.kube.shell.words import EndlessScriptError, ShellError, UnsupportedScriptError, unescape
 
 Builtin = Callable[[ShellState, list[str]], Iterable[Event] | None]
 """A builtin starts with `shell.code` set to 0."""
@@ -28,7 +29,9 @@ WRAPPER_PROGRAMS = ("nohup", "nice", "sudo", "su-exec", "gosu", *INIT_PROGRAMS)
 """Programs that are implemented as builtins, although an image can lack them."""
 DECLARATIONS = ("export", "readonly", "local", "declare", "typeset")
 _LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x", "noglob": "f", "allexport": "a", "pipefail": "pipefail"}
-_TERMINATED = 143
+_TERMINATED, _KILLED = 143, 137
+_SIGNAL_CODES = {"0": 0, "9": _KILLED, "KILL": _KILLED, "15": _TERMINATED, "TERM": _TERMINATED}
+"""The exit code of a job that receives a signal. Signal 0 only checks that the job exists."""
 
 
 def _count(argv: list[str]) -> int:
@@ -135,7 +138,7 @@ def _read(shell: ShellState, argv: list[str]) -> Events:
     if machine.has_terminal:
         yield from (request := ReadLine(options.get("p"))).send()
         machine.input = "" if request.line is None else f"{request.line}\n"
-    line, newline, machine.input = machine.input.partition("\n")
+    line, newline, machine.input = machine.read().partition("\n")
     machine.budget.spend(len(machine.input) / 100_000)
     line = line if "r" in options else re.sub(r"\\(.)", r"\1", line)
     *names, last = options.operands or ["REPLY"]
@@ -167,6 +170,10 @@ def _let(shell: ShellState, argv: list[str]) -> None:
 
 
 def _trap(shell: ShellState, argv: list[str]) -> None:
+    if len(argv) < 3 or argv[1] == "-p":
+        raise UnsupportedScriptError(" ".join(argv))
+    for condition in sorted({"ERR", "DEBUG", "RETURN"}.intersection(argv[2:])):
+        shell.machine.assume(f"a trap for {condition}")
     # The only signal that reaches a script is the SIGTERM with which the kubelet stops its container.
     if shell.is_main and {"TERM", "SIGTERM", "15"} & {word.upper() for word in argv[2:]}:
         shell.kernel.sigterm_trap = None if argv[1] == "-" else argv[1]
@@ -260,11 +267,15 @@ def _stop(job: Job, code: int) -> None:
 
 
 def _kill(shell: ShellState, argv: list[str]) -> Events:
-    for name in (word for word in argv[1:] if not word.startswith("-")):
+    signal, *names = argv[1:] if argv[1:2] and argv[1].startswith("-") else ("-TERM", *argv[1:])
+    code = _SIGNAL_CODES.get(signal[1:].removeprefix("SIG"))
+    if code is None or not names:
+        raise UnsupportedScriptError(" ".join(argv))
+    for name in names:
         job = _find_job(shell, name)
         if job is not None and job.code is None:
-            if "-0" not in argv:
-                _stop(job, 137 if {"-9", "-KILL"} & set(argv) else _TERMINATED)
+            if code:
+                _stop(job, code)
         elif job is not None or name.startswith("%"):
             yield shell.fail(f"kill: {name}: no such job")
         else:
@@ -310,7 +321,8 @@ def _env(shell: ShellState, argv: list[str]) -> Events:
 
 
 def _timeout(shell: ShellState, argv: list[str]) -> Events:
-    words = Options(argv, "s,signal= k,kill-after= t foreground", stop=True).operands
+    options = Options(argv, "s,signal= k,kill-after= t foreground", stop=True)
+    words = options.operands
     limit = parse_sleep_duration(words[0]) if len(words) > 1 else None
     if limit is None:
         raise UnsupportedScriptError(" ".join(argv))
@@ -329,8 +341,12 @@ def _timeout(shell: ShellState, argv: list[str]) -> Events:
         if isinstance(error, UnsupportedScriptError) and kernel.reports_unsupported:
             raise
         # An unsimulated program keeps running, so it times out too.
+        if isinstance(error, UnsupportedScriptError) and not isinstance(error, EndlessScriptError):
+            shell.machine.record(Kind.PROGRAM, str(error))
         yield from kernel.sleep(deadline - kernel.elapsed)
         shell.code = 124 if shell.machine.gnu else _TERMINATED
+        if _SIGNAL_CODES.get(options.get("s").removeprefix("SIG")) == _KILLED:
+            shell.code = _KILLED
 
 
 def _watch(shell: ShellState, argv: list[str]) -> Events:
@@ -389,7 +405,7 @@ BUILTINS: dict[str, Builtin] = {
     **dict.fromkeys(("wait", "fg"), _wait),
     **dict.fromkeys(("exec", "command", *WRAPPER_PROGRAMS), _wrapper),
     # These have no effect that could be seen here.
-    **dict.fromkeys(("disown", "hash", "complete"), lambda shell, argv: None),
+    **dict.fromkeys(("disown", "complete"), lambda shell, argv: None),
     "shopt": lambda shell, argv: shell.machine.assume(" ".join(argv)),
     "time": _time,
     "umask": _umask,
@@ -406,5 +422,9 @@ BUILTINS: dict[str, Builtin] = {
     "shift": _shift,
     "trap": _trap,
 }
+UNSIMULATED_BUILTINS = frozenset({"bg", "dirs", "getopts", "hash", "mapfile", "popd", "pushd", "readarray", "times"})
+BASH_BUILTINS = frozenset({"complete", "declare", "dirs", "disown", "mapfile", "popd", "pushd", "shopt", "typeset"})
+"""The builtins that neither BusyBox's sh nor dash has."""
+NOT_IN_DASH = BASH_BUILTINS | {"[[", "help", "history", "let", "source", "time"}
 COMMAND_RUNNERS: dict[str, Builtin] = {"env": _env, "timeout": _timeout, "watch": _watch, "xargs": _xargs}
 """Programs that need the interpreter. Unlike builtins, they can be missing from an image."""

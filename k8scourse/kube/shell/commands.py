@@ -8,8 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import dropwhile, islice
 from typing import NamedTuple
 
+from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.builtins import SHELLS
 from k8scourse.kube.shell.events import InfiniteLoop, Wait, Write
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, printable
@@ -23,6 +25,7 @@ from k8scourse.kube.shell.words import EndlessScriptError, ShellSyntaxError, Uns
 
 _STEPS_PER_SECOND, _MAX_REPLAY_STEPS = 50, 1_000_000
 """A process gets more steps the longer it has been running, up to a maximum."""
+_EXPLORED_STEPS = 30
 
 
 class ProcessStep(NamedTuple):
@@ -99,6 +102,13 @@ def predict_exit(argv: Sequence[str], machine: Machine | None = None) -> Process
     return None
 
 
+def explore_loop(argv: Sequence[str], machine: Machine) -> None:
+    """Run the first iterations of an infinite loop, at which `predict_exit` stops, to add to `machine.assumed`."""
+    steps = process_steps(argv, machine.copy(), Kernel(fast_forward=True))
+    for _ in islice(dropwhile(lambda step: not step.endless, steps), _EXPLORED_STEPS):
+        pass
+
+
 def replay_budget(elapsed: int) -> Budget:
     """Return the steps that a process may use in its first *elapsed* nanoseconds."""
     return Budget(min(MAX_STEPS + elapsed // SECOND * _STEPS_PER_SECOND, _MAX_REPLAY_STEPS))
@@ -153,8 +163,11 @@ class ExecResult(NamedTuple):
     """The standard error output."""
     uses_network: bool = False
     """Whether the command uses the network, so that its result can change with the cluster."""
-    assumed: tuple[str, ...] = ()
-    """The programs and responses that were assumed to succeed."""
+    assumed: tuple[Assumed, ...] = ()
+    """What was not simulated."""
+    reads_clock: bool = False
+    """Whether the result can change as time passes."""
+    changes_files: bool = False
 
     @property
     def text(self) -> str:
@@ -165,8 +178,9 @@ class ExecResult(NamedTuple):
 def exec_command(argv: Sequence[str], machine: Machine) -> ExecResult | None:
     """Run *argv* to completion. Return None if it is unsupported or never exits."""
     output = errors = ""
+    clone = machine.copy()
     # The streams are collected separately, whereas a terminal would interleave them.
-    for step in process_steps(argv, machine.copy()):
+    for step in process_steps(argv, clone):
         if step.endless or step.at >= FOREVER:
             return None
         if step.is_error:
@@ -174,7 +188,9 @@ def exec_command(argv: Sequence[str], machine: Machine) -> ExecResult | None:
         else:
             output += step.output
         if step.code is not None:
-            return ExecResult(step.code, output, step.at, errors)
+            result = ExecResult(step.code, output, step.at, errors, assumed=tuple(clone.assumed))
+            changes_files = clone.files.root.digest != machine.files.root.digest
+            return result._replace(reads_clock=clone.reads_clock, changes_files=changes_files)
     return None
 
 
@@ -208,7 +224,7 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
         missing = last_error if NOT_FOUND in last_error else ""
         # A failure proves nothing if it may follow from the skipped effects of a program.
         if code and (source := kernel.decided_on or kernel.unknown_writer(missing, machine)):
-            machine.assumed.append(f"a command that uses the results of {source}")
+            machine.record(Kind.PROGRAM, f"a command that uses the results of {source}")
             code = 0 if machine.ends else None
     # After an unsupported command, assume that the process keeps running, or completes if it has to.
     except UnsupportedScriptError as error:
@@ -216,9 +232,9 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
             yield ProcessStep(kernel.elapsed, f"sh: {error.certain_message}\n", is_error=True)
             code = 2
         else:
-            machine.assumed.append(str(error))
+            machine.record(Kind.PROGRAM, str(error))
             code = 0 if machine.ends and not isinstance(error, EndlessScriptError) else None
     except (ScriptLimitError, RecursionError, OSError):
-        machine.assumed.append("a script that exceeds the simulator's limits")
+        machine.record(Kind.PROGRAM, "a script that exceeds the simulator's limits")
     yield from file_changes()
     yield ProcessStep(kernel.elapsed, code=code)

@@ -49,6 +49,16 @@ class Expander(ABC):
     def output_of(self, script: str) -> str:
         """Run a command substitution."""
 
+    @property
+    def is_dash(self) -> bool:
+        """Whether this shell is known to be dash, the sh of Debian and Ubuntu."""
+        return "posix" in self.options and self.machine.has_dash
+
+    def reject_in_dash(self, syntax: str) -> None:
+        """Raise UnsupportedScriptError if this shell is dash, which does not understand *syntax* as Bash does."""
+        if self.is_dash:
+            raise UnsupportedScriptError(f"the Bash syntax `{syntax}` in dash")
+
     def expand(self, word: Word) -> list[str]:
         """Expand a word into any number of arguments."""
         if len(word) == 1 and not word[0].expands and not (word[0].quoting == PLAIN and _SPECIAL.search(word[0].text)):
@@ -67,6 +77,8 @@ class Expander(ABC):
         """Evaluate an arithmetic expression."""
         text = self.expand_text(parse_word(expression))
         self.machine.budget.spend(len(text) / 50)
+        if operator := re.search(r"\*\*|\w(\+\+|--)(?!\w)", text):
+            self.reject_in_dash(operator[0][-2:])
         return arithmetic(text, self.lookup, self.assign)
 
     def _braces(self, word: Word) -> Iterator[Word]:
@@ -138,6 +150,7 @@ class Expander(ABC):
         elif text.startswith("$("):
             value = self.output_of(text[2:-1]).rstrip("\n")
         elif text.startswith("<("):
+            self.reject_in_dash("<(")
             content = self.output_of(text[2:-1])
             value = f"/dev/fd/{63 + len(self.machine.pipes)}"
             self.machine.pipes = {**self.machine.pipes, value: content}
@@ -159,6 +172,8 @@ class Expander(ABC):
         value = value or ""
         if not operator:
             return str(len(value)) if length else value
+        if self.is_dash and operator[0] not in "#%":
+            raise ShellError("Bad substitution")
         if operator in ("^^", ",,") and "posix" in self.options:
             raise ShellError("syntax error: bad substitution")
         if operator in ("^^", ",,"):

@@ -12,6 +12,7 @@ from fnmatch import fnmatchcase
 from posixpath import basename, dirname
 from posixpath import join as join_path
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.filesystem import IS_DIRECTORY, NOT_DIRECTORY, NOT_FOUND, file_error, with_permissions
 from k8scourse.kube.shell.formatting import human_size
 from k8scourse.kube.shell.limits import join
@@ -62,6 +63,14 @@ def _for_each(
     return ProgramResult(int(bool(errors)), join(output), errors=join(errors))
 
 
+def _parse(argv: Sequence[str], declared: str, machine: Machine) -> Options:
+    """Parse the command line of a program that also has the option --verbose."""
+    options = Options(argv, f"{declared} v,verbose")
+    if "v" in options:
+        machine.record(Kind.OMISSION, f"the messages of {argv[0]} -v")
+    return options
+
+
 def _remove_tree(machine: Machine, path: str) -> None:
     if machine.path(path) == "/" or basename(path.rstrip("/")) in (".", ".."):
         raise file_error("Operation not permitted", path)
@@ -69,12 +78,19 @@ def _remove_tree(machine: Machine, path: str) -> None:
         machine.remove(entry)
 
 
-def _copy_tree(machine: Machine, source: str, target: str, *, keeps_owner: bool) -> None:
+def _copy_tree(machine: Machine, source: str, target: str, *, keeps_owner: bool, follows: bool) -> None:
     files = machine.files
     if f"{machine.path(target)}/".startswith(f"{machine.path(source).rstrip('/')}/"):
         raise file_error("Invalid argument", target)
     for path, found in list(walk(machine, source)):
         destination = join_path(target, path[len(source) :].lstrip("/")) if path != source else target
+        if follows and isinstance(found, Link):
+            original = resolve(files.root, machine.path(path))
+            is_broken = files.find(original) is None or isinstance(files.find(original, follow=False), Link)
+            if is_broken:
+                raise file_error(NOT_FOUND, path)
+            _copy_tree(machine, original, destination, keeps_owner=keeps_owner, follows=True)
+            continue
         node = files.load(machine.path(path)) or found if isinstance(found, File) else found
         owner, old = node.owner if keeps_owner else files.owner, files.find(machine.path(destination))
         if old is not None and isinstance(old, Directory) != isinstance(node, Directory):
@@ -87,13 +103,14 @@ def _copy_tree(machine: Machine, source: str, target: str, *, keeps_owner: bool)
 
 def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate cp and mv. If the target is a directory, the sources are placed inside it."""
-    options = Options(argv, "r,R,recursive a,archive p,preserve f,force v,verbose n,no-clobber L P d u T t=")
+    options = _parse(argv, "r,R,recursive a,archive p,preserve f,force n,no-clobber L,dereference P,d T t=", machine)
     sources, files, moves = options.operands, machine.files, argv[0] == "mv"
     target = options.get("t") or (sources.pop() if sources else "")
     is_recursive = moves or "r" in options or "a" in options
+    follows = "L" in options or not (is_recursive or "P" in options)
 
     def transfer(source: str) -> None:
-        node = files.find(machine.path(source), follow=not is_recursive)
+        node = files.find(machine.path(source), follow=follows)
         names_directory = target.endswith("/") and not isinstance(node, Directory)
         inside = "T" not in options and (files.is_directory(machine.path(target)) or names_directory or sources[1:])
         destination = join_path(target, basename(source.rstrip("/"))) if inside else target
@@ -115,8 +132,9 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
             return
         if isinstance(node, Directory) and not is_recursive:
             raise file_error(IS_DIRECTORY, source)
-        origin = source if is_recursive else resolve(files.root, machine.path(source))
-        _copy_tree(machine, origin, destination, keeps_owner=moves or "p" in options or "a" in options)
+        _copy_tree(machine, source, destination, keeps_owner=moves or "p" in options or "a" in options, follows=follows)
+        if argv[0] == "install" and (copy := files.load(machine.path(destination))):
+            machine.create(destination, with_permissions(copy, 0o755, copy.owner))
         if moves:
             _remove_tree(machine, source)
 
@@ -136,7 +154,7 @@ def touch(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
 
 def remove(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate rm and rmdir."""
-    options = Options(argv, "r,R,recursive f,force v,verbose")
+    options = _parse(argv, "r,R,recursive f,force", machine)
 
     def delete(path: str) -> None:
         node = machine.files.find(machine.path(path), follow=False) if path else None
@@ -153,7 +171,7 @@ def remove(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
 
 def make_directory(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate mkdir with -p and -m."""
-    options, files = Options(argv, "p,parents m,mode= v,verbose"), machine.files
+    options, files = _parse(argv, "p,parents m,mode=", machine), machine.files
 
     def create(path: str, mode: int = 0o755) -> None:
         full = machine.path(path)
@@ -180,7 +198,7 @@ def make_temporary(argv: Sequence[str], machine: Machine, elapsed: int) -> Progr
 
 def link(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate ln. A hard link is a copy."""
-    options, files = Options(argv, "s,symbolic f,force n v"), machine.files
+    options, files = _parse(argv, "s,symbolic f,force n", machine), machine.files
     *sources, target = options.operands
 
     if "s" not in options:
@@ -212,7 +230,7 @@ def _may_change(machine: Machine, program: str, path: str, old: Node, new: Node)
 def change_permissions(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate chmod, chown and chgrp."""
     words = [f"a{word}" if re.fullmatch("-[rwx]+", word) else word for word in argv]
-    options, files = Options(words, "R,recursive f v c h"), machine.files
+    options, files = _parse(words, "R,recursive f h", machine), machine.files
     setting, *paths = options.operands
 
     def changed(node: Node) -> Node:
@@ -293,7 +311,7 @@ def list_files(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramRe
     is_long = "l" in options or "n" in options
     if "t" in options:
         # Files have no timestamps. The names are still right, so the command does not fail.
-        machine.assumed.append("sorting files by time")
+        machine.record(Kind.STEP, "sorting files by time")
 
     def entry(name: str, path: str) -> str:
         node = files.find(machine.path(path), follow="L" in options) if is_long else None

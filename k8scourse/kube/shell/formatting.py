@@ -10,6 +10,7 @@ from k8scourse.kube.shell.limits import join
 from k8scourse.kube.shell.words import UnsupportedScriptError, unescape
 
 _DIRECTIVE = re.compile(r"(%[-+ #0]{0,5}[0-9]{0,4}(?:\.[0-9]{0,4})?.?)", re.DOTALL)
+_DECIMAL = re.compile(r"\s*+[-+]?(?:0*+[0-7]|[1-9][0-9]*+|0++)")
 NUMBER = re.compile(r"\s*+[-+]?(?:[0-9]++\.?[0-9]*+|\.[0-9]++)(?:[eE][-+]?[0-9]++)?\s*+")
 
 
@@ -19,18 +20,25 @@ def leading_number(text: str) -> float:
     return float(match[0]) if match else 0.0
 
 
-def format_values(form: str, values: deque[str]) -> str:
-    """Apply a format once, removing the values that it uses. Raises UnsupportedScriptError."""
-    return join(_convert(part, values) if index % 2 else part for index, part in enumerate(_DIRECTIVE.split(form)))
+def format_values(form: str, values: deque[str], *, converts_text: bool = True) -> str:
+    """Apply a format once, removing the values that it uses. Raises UnsupportedScriptError.
+
+    With *converts_text*, any text counts as the number at its start, as in awk.
+    """
+    parts = enumerate(_DIRECTIVE.split(form))
+    return join(_convert(part, values, converts_text) if index % 2 else part for index, part in parts)
 
 
-def _convert(directive: str, values: deque[str]) -> str:
+def _convert(directive: str, values: deque[str], converts_text: bool) -> str:
     if directive == "%%":
         return "%"
     value, kind = values.popleft() if values else "", directive[-1]
     if kind in "sbcq":
         text = {"s": value, "b": unescape(value), "c": value[:1], "q": shlex.quote(value)}[kind]
         return f"{directive[:-1]}s" % text
+    is_plain = _DECIMAL.fullmatch(value) if kind in "diuxXo" else NUMBER.fullmatch(value)
+    if value and not (is_plain or converts_text):
+        raise UnsupportedScriptError(f"printf {directive} with the value {value}")
     if kind in "diuxXo":
         return directive % int(value if value.isdecimal() else leading_number(value))
     if kind in "feEgG":

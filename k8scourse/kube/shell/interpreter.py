@@ -12,7 +12,18 @@ from fnmatch import fnmatchcase
 from functools import partial
 from posixpath import basename
 
-from k8scourse.kube.shell.builtins import BUILTINS, COMMAND_RUNNERS, DECLARATIONS, SHELLS, WRAPPER_PROGRAMS, set_options
+from k8scourse.kube.shell.assumed import Kind
+from k8scourse.kube.shell.builtins import (
+    BASH_BUILTINS,
+    BUILTINS,
+    COMMAND_RUNNERS,
+    DECLARATIONS,
+    NOT_IN_DASH,
+    SHELLS,
+    UNSIMULATED_BUILTINS,
+    WRAPPER_PROGRAMS,
+    set_options,
+)
 from k8scourse.kube.shell.completion import complete
 from k8scourse.kube.shell.events import (
     INTERRUPTED,
@@ -197,6 +208,8 @@ class Shell(ShellState):
             elif isinstance(item, Pipeline):
                 yield from self._pipeline(item)
             elif isinstance(item, Function):
+                if item.has_keyword:
+                    self.reject_in_dash("function")
                 self.functions[item.name], self.code = item.body, 0
             elif isinstance(item, Background):
                 yield from self._background(item)
@@ -227,7 +240,9 @@ class Shell(ShellState):
         try:
             yield from self.until_exit(self.commands(script))
         # Unknown programs in the background are most often servers.
-        except UnsupportedScriptError:
+        except UnsupportedScriptError as error:
+            if not isinstance(error, EndlessScriptError):
+                self.machine.record(Kind.PROGRAM, str(error))
             yield from self.kernel.sleep(FOREVER)
         return self.code
 
@@ -450,6 +465,16 @@ class Shell(ShellState):
             finally:
                 self.restore(self.shadowed)
                 self.parameters, self.shadowed = outer
+        elif "posix" in self.options and argv[0] in (NOT_IN_DASH if self.is_dash else BASH_BUILTINS):
+            yield self.fail(f"{argv[0]}: not found", COMMAND_NOT_FOUND)
+        elif argv[0] in UNSIMULATED_BUILTINS:
+            raise UnsupportedScriptError(argv[0])
+        elif self.is_dash and argv[0] in ("[", "test") and "==" in argv[2:-1]:
+            yield self.fail(f"{argv[0]}: {argv[argv.index('==', 2) - 1]}: unexpected operator", 2)
+        elif self.is_dash and argv[0] == "echo":
+            # It always interprets escape sequences, and its only option is -n.
+            omits_newline = argv[1:2] == ["-n"]
+            yield from self.call(["printf", "%b" if omits_newline else "%b\\n", " ".join(argv[1 + omits_newline :])])
         else:
             yield from self.call([*argv, str(self.code)] if argv in (["exit"], ["return"]) else argv)
 
@@ -534,6 +559,8 @@ class Shell(ShellState):
         self.parameters = [basename(argv[0])]
         if machine.has_minimal_sh and basename(argv[0]) != "bash":
             self.options.add("posix")
+        if machine.disks():
+            machine.variables["PWD"] = machine.directory
         if words and "c" in self.options:
             # The first argument after the script is $0, not $1.
             self.parameters = words[1:] or self.parameters
@@ -548,8 +575,10 @@ class Shell(ShellState):
             self.parameters += words
             yield from self.interact() if machine.has_terminal else self.evaluate(machine.read())
         elif words[0] in machine.pipes or machine.path(words[0]) in machine.files:
-            self.parameters = words
-            yield from self.evaluate(machine.read_file(words[0]))
+            self.parameters, text = words, machine.read_file(words[0])
+            if "\r\n" in text:
+                machine.assume("a script with Windows line endings")
+            yield from self.evaluate(text)
         elif machine.is_missing(words[0]) and "posix" in self.options:
             yield self.fail(f"can't open '{words[0]}': {NOT_FOUND}", 2)
         elif machine.is_missing(words[0]) or (self.kernel.reports_unsupported and machine.find(words[0]) is None):
@@ -578,6 +607,10 @@ class Shell(ShellState):
                     yield self.fail(f"{text}: {why.rpartition(': ')[2].strip()}")
                     return
                 text = "/dev/null"
+            if sign.startswith("&>"):
+                self.reject_in_dash(sign)
+            if ">&" in sign and sign[-1] not in (*targets, "-"):
+                raise UnsupportedScriptError(f"file descriptor {sign[-1]}")
             if sign == "<<<" and "posix" in self.options:
                 raise ShellError("syntax error: unexpected redirection")
             if sign[0] == "<":
@@ -593,7 +626,12 @@ class Shell(ShellState):
                 except OSError as error:
                     verb = "" if self.kernel.shell_name == "bash" else "can't create "
                     reason = "nonexistent directory" if verb and error.strerror == NOT_FOUND else error.strerror
-                    yield self.fail(f"{verb}{text}: {reason}")
+                    if self.is_dash:
+                        verb, reason = (
+                            "cannot create ",
+                            reason.replace("nonexistent directory", "Directory nonexistent"),
+                        )
+                    yield self.fail(f"{verb}{text}: {reason}", 2 if self.is_dash else 1)
                     return
                 target = self.machine.path(text)
             targets |= dict.fromkeys({"&": "12", ">": "1"}.get(sign[0], sign[0]), target)

@@ -8,14 +8,16 @@ from contextlib import closing
 from dataclasses import dataclass, field
 from posixpath import basename
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.events import Completion, Events, InfiniteLoop, Process, ReadLine, Wait, Write
 from k8scourse.kube.shell.file_programs import PROGRAMS as FILE_PROGRAMS
+from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult
 from k8scourse.kube.shell.paths import absolute
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS, PACKAGE_MANAGERS
 from k8scourse.kube.shell.updates import PendingUpdates
-from k8scourse.kube.shell.words import UnsupportedScriptError
+from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
 
 COMMAND_NOT_FOUND = 127
 MAX_JOBS = 64
@@ -195,15 +197,13 @@ class Kernel:
         name = basename(argv[0])
         if name in PACKAGE_MANAGERS:
             machine.lacks, self.skipped = None, name
+        program = None if machine.is_application(argv[0], machine.directory) else KNOWN_PROGRAMS.get(name)
         try:
-            result = self.call(
-                None if machine.is_application(argv[0], machine.directory) else KNOWN_PROGRAMS.get(name), argv, machine
-            )
-        except UnsupportedScriptError:
-            if not machine.ends:
+            result = self.call(program, argv, machine)
+        except UnsupportedScriptError as error:
+            if not machine.ends or isinstance(error, EndlessScriptError):
                 raise
-            if argv[0] not in machine.assumed:
-                machine.assumed.append(argv[0])
+            machine.record(Kind.PROGRAM, argv[0] if program is None or name in INTERPRETERS else str(error))
             if machine.is_piped:
                 machine.unknown_output[:] = [argv[0]]
             self.skipped = argv[0]

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from posixpath import dirname
 from typing import NamedTuple, Protocol
 
+from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute
 from k8scourse.kube.shell.process import READ, WRITE, Demand, Identity, MountedDisk
 from k8scourse.kube.shell.tree import File, Node
 from k8scourse.kube.shell.updates import FileUpdate
-from k8scourse.kube.shell.words import UnsupportedScriptError
+from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
 
 SECOND = 1_000_000_000
 # Longer than any scenario, but still an int for exact arithmetic.
@@ -23,11 +25,20 @@ _MAX_PATH = 1024
 _MOUNTED_FILES = ("/etc/hostname", "/etc/hosts", "/etc/resolv.conf")
 """The files that are mount points in every container."""
 MAIN_STREAMS = ("/proc/1/fd/1", "/proc/1/fd/2")
+_KERNEL_FILES = re.compile(r"/(proc|sys|dev(?!/termination-log$))/")
 
 OPEN, REFUSED, TIMED_OUT, UNKNOWN, DNS_TIMEOUT = "open", "refused", "silent", "unknown", "unheard"
 """Connection outcomes: connected, refused, timed out, unknown host, and DNS timeout."""
 CLOSED = "closed"
 """The outcome of a connection that is accepted and then closed without a response."""
+
+
+class _OpenInput(str):
+    """The type of `OPEN_INPUT`, which keeps it distinct from an input that has ended."""
+
+
+OPEN_INPUT = _OpenInput()
+"""The standard input of a container with `stdin` or `tty`. Reading it blocks while no client is attached."""
 
 
 class NetworkReply(NamedTuple):
@@ -50,6 +61,8 @@ class NetworkReply(NamedTuple):
     """Whether the server's certificate is signed by the cluster's CA, which clients do not trust by default."""
     served_by: tuple[str, str, str] | None = None
     """The pod's UID, the container's name and the path, if the server keeps an access log."""
+    alias: str = ""
+    """The name of the ExternalName Service through which `name` was found."""
     missing: str = ""
     """What the response depends on that is not simulated. If this is set, the client must not report a result."""
 
@@ -102,9 +115,13 @@ class Machine:
     has_dash: bool = False
     """Whether sh is dash, as in Debian and Ubuntu."""
     has_minimal_sh: bool = False
-    """Whether sh is known to be dash or BusyBox's, which have no brace expansion."""
+    """Whether sh is known to be dash or BusyBox's, which lack some features of Bash."""
     has_old_busybox: bool = False
     """Whether the image has BusyBox 1.28, the last version whose nslookup uses the C library's resolver."""
+    is_main: bool = True
+    """Whether this is the first process of its container, and not that of an exec command, a probe or a hook."""
+    resolver_files: Mapping[str, str] = field(default_factory=dict)
+    """The contents of /etc/hosts and /etc/resolv.conf on which the network's name resolution is based."""
     has_terminal: bool = False
     """Whether standard input is a terminal."""
     is_piped: bool = False
@@ -117,8 +134,8 @@ class Machine:
     """The output of process substitutions, by path."""
     input: str = ""
     """The unread standard input."""
-    assumed: list[str] = field(default_factory=list)
-    """The unsimulated programs whose behavior was assumed. Shared between copies."""
+    assumed: list[Assumed] = field(default_factory=list)
+    """What was not simulated, without repetitions. Shared between copies."""
     may_assume: bool = True
     """Whether a result that is not simulated may be assumed to be a success. A user's own command must fail instead."""
     container_log: list[str] | None = None
@@ -165,12 +182,21 @@ class Machine:
         """Whether Ctrl-C, `kill` or `timeout` can end a command that runs forever, without losing its output."""
         return self.deadline < FOREVER or (not self.is_piped and (self.has_terminal or self.is_background))
 
-    def assume(self, subject: str) -> None:
+    @property
+    def has_unknown_effects(self) -> bool:
+        """Whether a program that is not simulated may have changed files or started other programs."""
+        return any(entry.hides_effects for entry in self.assumed)
+
+    def assume(self, subject: str, kind: Kind = Kind.STEP) -> None:
         """Record that *subject* is assumed to succeed. Raises UnsupportedScriptError unless `may_assume` is set."""
         if not self.may_assume:
             raise UnsupportedScriptError(subject)
-        if subject not in self.assumed:
-            self.assumed.append(subject)
+        self.record(kind, subject)
+
+    def record(self, kind: Kind, subject: str) -> None:
+        """Record something that is not simulated, so that the user gets a note about it."""
+        if (entry := Assumed(kind, subject)) not in self.assumed:
+            self.assumed.append(entry)
 
     # The file operations accept relative paths, charge the budget and raise OSError.
 
@@ -192,7 +218,7 @@ class Machine:
         if self.files.find(self.path(path)) is not None:
             return False
         # A package or a program that is not simulated may have created it.
-        is_complete = self.lacks is not None and not self.assumed
+        is_complete = self.lacks is not None and not self.has_unknown_effects
         return is_complete and self.is_absent(self.path(path))
 
     def require_listing(self, path: str) -> None:
@@ -231,7 +257,8 @@ class Machine:
             self.container_log.append(text)
         elif path != "/dev/null":
             with self._access(path, writes=True) as full:
-                if self.files.find(full, follow=False) is None and self.knows_modes(full):
+                is_new = self.files.find(full, follow=False) is None
+                if is_new and (self.knows_modes(full) or (self.disks() and not self.is_unlisted(full))):
                     self.files.create(full, File("", 0, 0o644, self.files.owner))
                 self.files.write(full, text, append=append)
 
@@ -255,6 +282,8 @@ class Machine:
         full = self.path(path)
         if writes and (reason := self.write_error(full, replaces=replaces)):
             raise file_error(reason, path)
+        if writes and _KERNEL_FILES.match(full) and self.is_unlisted(full):
+            raise UnsupportedScriptError(f"writing to {path}")
         if writes and self.is_missing(dirname(full)):
             raise file_error(NOT_FOUND, path)
         try:
@@ -279,7 +308,9 @@ class Machine:
         return None if self.identity.may(WRITE, node) or not self.knows_modes(path) else (path, node)
 
     def read(self) -> str:
-        """Consume and return the remaining standard input."""
+        """Consume and return the remaining standard input. Raises EndlessScriptError if it has not ended."""
+        if self.input is OPEN_INPUT:
+            raise EndlessScriptError("waiting for input")
         text, self.input = self.input, ""
         return text
 

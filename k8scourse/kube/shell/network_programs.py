@@ -10,6 +10,7 @@ import re
 from collections.abc import Sequence
 from urllib.parse import quote, urlencode
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.machine import (
     CLOSED,
@@ -34,7 +35,7 @@ _CONNECT_TIMEOUT = 127
 """The Linux TCP connect timeout in seconds (tcp_syn_retries 6)."""
 _RESOLVER_TIMEOUT = 10
 """The total resolver timeout in seconds for two attempts (resolv.conf(5): timeout, attempts)."""
-_REASONS = {
+REASONS = {
     200: "OK",
     201: "Created",
     301: "Moved Permanently",
@@ -46,19 +47,21 @@ _REASONS = {
     401: "Unauthorized",
     403: "Forbidden",
     404: "Not Found",
+    405: "Not Allowed",
     500: "Internal Server Error",
     502: "Bad Gateway",
     503: "Service Temporarily Unavailable",
     504: "Gateway Time-out",
 }
+"""The reason phrases of HTTP status codes, in the wording of nginx."""
+_CONDITIONAL_HEADERS = {"if-match", "if-modified-since", "if-none-match", "range"}
+_PROXY_VARIABLES = {"http_proxy", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"}
 _NO_SERVERS = ";; connection timed out; no servers could be reached\n\n"
 _USER_AGENTS = {"curl": "curl/8.14.1", "wget": "Wget"}
 _UNTRUSTED = "SSL certificate problem: unable to get local issuer certificate"
 _ACCOUNT_FILES = "/var/run/secrets/kubernetes.io/serviceaccount"
 KUBECTL = "kubectl://"
 """The start of the internal URL with which a container asks its network to run a kubectl command."""
-RESPONSE = "the response from "
-"""The start of an entry in `Machine.assumed` that stands for an HTTP response."""
 _MIN_ERROR_STATUS = 400
 """The lowest HTTP error status."""
 _WGET_OPTIONS = (
@@ -73,54 +76,31 @@ _CURL_OPTIONS = (
 """The simulated options. Any other option is reported as not simulated."""
 
 
-class _Options:
-    """The parsed short and long options of a command line."""
-
-    def __init__(self, argv: Sequence[str], with_value: str, long_with_value: Sequence[str] = ()) -> None:
-        self.words: list[str] = []
-        self.found: dict[str, str] = {}
-        rest = list(argv[1:])
-        while rest:
-            word = rest.pop(0)
-            if word.startswith("--"):
-                name, mark, value = word[2:].partition("=")
-                # `--timeout=5` or `--timeout 5`, where the option takes a value.
-                self.found[name] = value if mark else rest.pop(0) if name in long_with_value and rest else ""
-            elif word.startswith("-") and len(word) > 1:
-                self._short(word[1:], with_value, rest)
-            else:
-                self.words.append(word)
-
-    def _short(self, letters: str, with_value: str, rest: list[str]) -> None:
-        for index, letter in enumerate(letters):
-            # `-T5`, `-T 5` and `-qT5`: the first letter that takes a value takes the rest of the word.
-            if letter in with_value:
-                self.found[letter] = letters[index + 1 :] or (rest.pop(0) if rest else "")
-                return
-            self.found[letter] = ""
-
-    def get(self, *names: str) -> str | None:
-        """Return the value of the first of *names* that is present, or None."""
-        return next((self.found[name] for name in names if name in self.found), None)
-
-    def has(self, *names: str) -> bool:
-        """Return whether any of the options is present."""
-        return self.get(*names) is not None
-
-    def seconds(self, *names: str) -> int | None:
-        """Parse an option in seconds and return it in nanoseconds, or None."""
-        return _seconds(self.get(*names) or "")
-
-
 def _send_request(machine: Machine, url: str, elapsed: int) -> NetworkReply:
     # Only the etcd programs may use their internal scheme.
     if machine.network is None or url.startswith(SNAPSHOT):
         # The result cannot be determined without a network.
         raise UnsupportedScriptError(f"a request to {url}")
+    _check_resolver_files(_host_and_port(url.partition("#")[0])[0], machine)
     reply = machine.network.ask(url, machine.now + elapsed)
     if reply.missing:
         raise UnsupportedScriptError(reply.missing)
     return reply
+
+
+def _check_resolver_files(host: str, machine: Machine) -> None:
+    """Raise UnsupportedScriptError if a change to /etc/hosts or /etc/resolv.conf may affect the name *host*."""
+    for path, original in () if re.fullmatch(r"[\d.]*", host) else machine.resolver_files.items():
+        current = machine.files.get(path, "")
+        changed_lines = set(current.splitlines()) ^ set(original.splitlines())
+        if any(host in line.split() if path == "/etc/hosts" else host != "localhost" for line in changed_lines):
+            raise UnsupportedScriptError(f"resolving {host} after a change to {path}")
+
+
+def _hosts_entry(host: str, machine: Machine) -> NetworkReply | None:
+    """Look *host* up in /etc/hosts, as the C library does before it asks a DNS server."""
+    entries = (line.split() for line in machine.files.get("/etc/hosts", "").splitlines() if not line.startswith("#"))
+    return next((NetworkReply(OPEN, words[1], (words[0],)) for words in entries if host in words[1:]), None)
 
 
 def _host_and_port(url: str) -> tuple[str, str]:
@@ -164,7 +144,6 @@ def _request_details(options: Options, headers: dict[str, str], machine: Machine
     return {
         "agent": headers["user-agent"],
         "method": options.get("X") or ("HEAD" if "I" in options else "POST" if body else ""),
-        "authorization": headers.get("authorization", ""),
         "type": headers.get("content-type", ""),
         "body": machine.read_file(body[1:]) if body.startswith("@") else body,
     }
@@ -173,6 +152,10 @@ def _request_details(options: Options, headers: dict[str, str], machine: Machine
 def _http_request(program: str, url: str, options: Options, machine: Machine, elapsed: int) -> NetworkReply:
     """Send a request. Raise UnsupportedScriptError if the result depends on credentials or on a redirect's target."""
     headers = _request_headers(program, options)
+    if unsupported := sorted(_CONDITIONAL_HEADERS & headers.keys() | _PROXY_VARIABLES & machine.variables.keys()):
+        raise UnsupportedScriptError(f"{program} with {unsupported[0]}")
+    if not re.match(r"https?://[^/:?#]*(@|(:\d{1,5})?([/?#]|$)|:[^/]*@)", url):
+        raise UnsupportedScriptError(f"{program} {url}")
     target, name = url.partition("#")[0], headers.get("host", "").partition(":")[0]
     host, port = _host_and_port(url)
     for entry in options.all("resolve"):
@@ -186,9 +169,11 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
     is_discarded = "spider" in options or "/dev/null" in (options.get("o"), options.get("O"))
     if reply.is_placeholder and is_discarded and "w" not in options:
         # The command only tests the connection, which is simulated.
-        machine.assumed.append(f"{RESPONSE}{url.partition('#')[0]}")
+        machine.record(Kind.RESPONSE, f"the response from {url.partition('#')[0]}")
     elif reply.is_placeholder:
         _assume_response(url.partition("#")[0], machine)
+    if code and any(name in options for name in ("Iiv" if program == "curl" else "S")):
+        machine.record(Kind.OMISSION, "some HTTP headers")
     if reply.has_cluster_certificate:
         return reply
     if reply.is_placeholder and machine.is_piped:
@@ -204,11 +189,11 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
 
 
 def _assume_response(server: str, machine: Machine) -> None:
-    machine.assume(f"{RESPONSE}{server} (the request reached the host)")
+    machine.assume(f"the response from {server} (the request reached the host)", Kind.RESPONSE)
 
 
 def _status_line(reply: NetworkReply) -> str:
-    return f"HTTP/1.1 {reply.code} {_REASONS.get(reply.code or 0, '')}".rstrip()
+    return f"HTTP/1.1 {reply.code} {REASONS.get(reply.code or 0, '')}".rstrip()
 
 
 def _connect_error(reply: NetworkReply, machine: Machine) -> str:
@@ -276,6 +261,9 @@ def curl(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         error = tls_error
         reply = reply._replace(code=None)
     code, text = error or (0, "")
+    is_transient = code in (6, 28) or (code == 7 and "retry-connrefused" in options) or (reply.code or 0) >= 500
+    if is_transient and options.number("retry"):
+        raise UnsupportedScriptError("repeating a failed request with curl --retry")
     page = "" if error or "I" in options else reply.page
     if ("I" in options or "i" in options) and not error:
         page = f"{_status_line(reply)}\r\n{reply.headers}\r\n{page}"
@@ -353,17 +341,36 @@ def nslookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResu
     # Since 1.29, BusyBox uses the search list only for a name without a dot.
     is_absolute = "." in words[0] and machine.lacks is not None and machine.lacks("dig") and not machine.has_old_busybox
     name = f"{words[0].rstrip('.')}." if is_absolute and not re.fullmatch(r"[\d.]+", words[0]) else words[0]
-    reply = _query(argv, [name, *words[1:]], machine, elapsed)
+    listed = _hosts_entry(name, machine) if machine.has_old_busybox else None
+    reply = listed or _query(argv, [name, *words[1:]], machine, elapsed)
     # BusyBox prints this to stdout, not stderr.
     if reply.outcome == DNS_TIMEOUT:
         return ProgramResult(1, _NO_SERVERS, _wait_time(reply, None))
+    configured = re.search(r"^nameserver (\S+)", machine.files.get("/etc/resolv.conf", ""), re.MULTILINE)
+    server = words[1] if len(words) > 1 else configured[1] if configured else "(unknown)"
+    if server != DNS_SERVER:
+        machine.record(Kind.STEP, f"the connection to the DNS server {server}")
+    if machine.has_old_busybox:
+        return _old_nslookup(words[0], server, reply)
     # BusyBox separates the port with a colon, whereas other implementations use #.
-    server = words[1] if len(words) > 1 else DNS_SERVER
     head = f"Server:\t\t{server}\nAddress:\t{server}:53\n\n"
+    if reply.alias:
+        head += f"{reply.alias}\tcanonical name = {reply.name}\n"
     if not reply.addresses:
         return ProgramResult(1, f"{head}** server can't find {reply.name or words[0]}: NXDOMAIN\n\n")
     found = "".join(f"Name:\t{reply.name}\nAddress: {address}\n" for address in reply.addresses)
     return ProgramResult(output=f"{head}{found}\n")
+
+
+def _old_nslookup(host: str, server: str, reply: NetworkReply) -> ProgramResult:
+    """Format a result as BusyBox 1.28 does. Of the names after the addresses, only a Service's is known."""
+    server_name = " kube-dns.kube-system.svc.cluster.local" if server == DNS_SERVER else ""
+    head = f"Server:    {server}\nAddress 1: {server}{server_name}\n\n"
+    if not reply.addresses:
+        return ProgramResult(1, head, errors=f"nslookup: can't resolve '{host}'\n")
+    name = f" {reply.name}" if len(reply.addresses) == 1 else ""
+    lines = (f"Address {number}: {address}{name}\n" for number, address in enumerate(reply.addresses, 1))
+    return ProgramResult(output=f"{head}Name:      {host}\n{''.join(lines)}")
 
 
 def lookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
@@ -381,7 +388,10 @@ def lookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
         words = [word for word in words if word.upper() != "A"] or words
         words[0] = words[0] if "+search" in argv else f"{words[0].rstrip('.')}."
         words += [word[1:] for word in argv if word.startswith("@")]
-    reply = _query(argv, words, machine, elapsed)
+    if argv[0] == "dig" and "+short" not in argv:
+        machine.record(Kind.OMISSION, "everything that dig prints besides the addresses")
+    listed = _hosts_entry(words[0], machine) if argv[0] == "getent" else None
+    reply = listed or _query(argv, words, machine, elapsed)
     if reply.outcome == DNS_TIMEOUT and argv[0] != "getent":
         return ProgramResult(9 if argv[0] == "dig" else 1, _NO_SERVERS, _wait_time(reply, None))
     if argv[0] == "host":
@@ -396,40 +406,39 @@ def lookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
 
 def netcat(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate `nc HOST PORT`, which checks whether the port is open."""
-    options = _Options(argv, "wpseiog")
-    # Other options, such as the listening mode, are not simulated.
-    if options.found.keys() - set("zvwunN4"):
-        raise UnsupportedScriptError(" ".join(argv))
-    if len(options.words) < 2:
+    options = Options(argv, "z v w= u n N 4")
+    if len(options.operands) < 2:
         return ProgramResult(1, errors="BusyBox v1.36.1 multi-call binary.\n")
-    host, port = options.words[:2]
+    host, port = options.operands[:2]
     if not port.isalnum():
         return ProgramResult(1, errors=f"nc: bad port '{port}'\n")
-    reply = _send_request(machine, f"{'udp' if options.has('u') else 'tcp'}://{host}:{port}", elapsed)
+    reply = _send_request(machine, f"{'udp' if 'u' in options else 'tcp'}://{host}:{port}", elapsed)
     if reply.outcome in (UNKNOWN, DNS_TIMEOUT):
         return ProgramResult(1, duration=_wait_time(reply, None), errors=f"nc: bad address '{host}'\n")
     place = f"{host} ({reply.addresses[0] if reply.addresses else host}:{port})"
     if reply.outcome == OPEN:
-        if not options.has("z") and (machine.read().strip() or machine.has_terminal):
+        if "z" not in options and (machine.read().strip() or machine.has_terminal):
             _assume_response(f"{host}:{port}", machine)
-        return ProgramResult(errors=f"{place} open\n" if options.has("v") else "")
+        return ProgramResult(errors=f"{place} open\n" if "v" in options else "")
     why = _connect_error(reply, machine)
     # -z only checks the port and prints nothing without -v.
-    prints_error = options.has("v") or not options.has("z")
+    prints_error = "v" in options or "z" not in options
     return ProgramResult(
-        1, duration=_wait_time(reply, options.seconds("w")), errors=f"nc: {place}: {why}\n" if prints_error else ""
+        1,
+        duration=_wait_time(reply, _seconds(options.get("w"))),
+        errors=f"nc: {place}: {why}\n" if prints_error else "",
     )
 
 
 def ping(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate `ping -c`. Pods respond, but Service IPs do not."""
-    options = _Options(argv, "cWwiIst")
-    if not options.words or options.found.keys() - set("cWwq4"):
+    options = Options(argv, "c= W= w= q 4")
+    if not options.operands:
         raise UnsupportedScriptError(" ".join(argv))
     # The result then depends on the image's ping and on the runtime's net.ipv4.ping_group_range.
     if "NET_RAW" not in machine.identity.capabilities:
         raise UnsupportedScriptError("ping without the NET_RAW capability")
-    host, count = options.words[0], int(options.get("c") or 0)
+    host, count = options.operands[0], options.number("c")
     # A cluster IP has forwarding rules only for the Service's ports, not for ICMP.
     reply = _send_request(machine, f"icmp://{host}", elapsed)
     if not reply.addresses:
@@ -460,7 +469,12 @@ _CLIENT_ERRORS = {
     DNS_TIMEOUT: ("Temporary failure in name resolution", -3, "getaddrinfo EAI_AGAIN"),
 }
 """The glibc message, error number and Node.js message for each failure."""
-
+_PING_OPTIONS = {
+    "pg_isready": "h,host= p,port= U,username= d,dbname= t,timeout= q,quiet",
+    "mysqladmin": "h,host= P,port= u,user= p,password= s,silent",
+    "redis-cli": "h= p= u= a= raw no-auth-warning",
+}
+"""The options that do not change the result of a health check."""
 
 _DOWNLOADS = (
     (r"apk add (\S+)", "dl-cdn.alpinelinux.org:443", 1, "ERROR: unable to select packages:\n  {} (no such package)"),
@@ -496,6 +510,12 @@ def download_error(argv: Sequence[str], machine: Machine, elapsed: int) -> Progr
     return None
 
 
+def _option(argv: Sequence[str], short: str, long: str) -> str | None:
+    """Return the value of an option of a program whose other options are not known, or None."""
+    match = re.search(rf"\0(?:-{short}\0?|--{long}[=\0])([^\0]*)", "\0".join(argv))
+    return match[1] if match else None
+
+
 def _database_client(port: int, letter: str, code: int, success_output: str, failed: str, unknown: str = "") -> Program:
     """Create a database client that only checks connectivity to *port*, or to the port in option *letter*.
 
@@ -503,27 +523,29 @@ def _database_client(port: int, letter: str, code: int, success_output: str, fai
     """
 
     def run(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
-        options = _Options(argv, "hpUudPecainDt", ("host", "port", "user", "username", "password", "dbname", "eval"))
         variables = machine.variables if argv[0].startswith(("psql", "pg_")) else {}
         url = re.search(r"\b(?:postgres|redis|mongo)\w*://(?:\S{0,256}@)?([\w.-]+)(?::(\d+))?", " ".join(argv))
-        host = url[1] if url else options.get("h", "host") or variables.get("PGHOST") or "localhost"
+        host = url[1] if url else _option(argv, "h", "host") or variables.get("PGHOST") or "localhost"
         # `-h` means help without a value and host with one.
-        if options.has("help") or (options.get("h") == "" and not options.words):
+        if {"--help", "--version", "-V"}.intersection(argv) or argv[-1] == "-h":
             raise UnsupportedScriptError(" ".join(argv))
         # A non-numeric value may be a password (`-pSECRET`).
-        ports = (url[2] if url else None, options.get(letter, "port"), variables.get("PGPORT"))
+        ports = (url[2] if url else None, _option(argv, letter, "port"), variables.get("PGPORT"))
         number = next((value for value in ports if value and value.isdigit()), str(port))
         reply = _send_request(machine, f"tcp://{host}:{number}", elapsed)
         names = {"host": host, "port": number}
         if reply.outcome == OPEN:
-            if argv[0].endswith("redis-cli") and [word.lower() for word in options.words] not in ([], ["ping"]):
-                raise UnsupportedScriptError(" ".join(argv))
+            if argv[0] in _PING_OPTIONS:
+                command = [word.lower() for word in Options(argv, _PING_OPTIONS[argv[0]]).operands]
+                if command != ([] if argv[0] == "pg_isready" else ["ping"]):
+                    raise UnsupportedScriptError(" ".join(argv))
             # A client without a fixed output runs queries, which need credentials and data.
             if not success_output:
                 machine.assume(argv[0])
             elif reply.needs_password:
                 _assume_response(f"{host}:{number}", machine)
-            return ProgramResult(output=success_output.format(**names))
+            is_quiet = argv[0] == "pg_isready" and {"-q", "--quiet"}.intersection(argv)
+            return ProgramResult(output="" if is_quiet else success_output.format(**names))
         why, errno, symbol = _CLIENT_ERRORS.get(reply.outcome, _CLIENT_ERRORS[REFUSED])
         text = (unknown or failed) if reply.outcome in (UNKNOWN, DNS_TIMEOUT) else failed
         errors = text.format(**names, why=why, errno=errno, symbol=symbol)

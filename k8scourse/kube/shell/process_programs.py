@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from getopt import GetoptError, getopt
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.formatting import human_size
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult, operands
 from k8scourse.kube.shell.paths import absolute, is_within
@@ -14,6 +15,7 @@ from k8scourse.kube.shell.tree import File
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
 _STANDARD_NAMES = {0: "root", 65534: "nobody"}
+_CHILDLESS = re.compile(r"/pause|(\S*/)?((ba)?sh -c )?(sleep|ps|tail)\b[^;&|\n]*|(\S*/)?(ba)?sh")
 _BYTES = {"": 1, "b": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86_400}
 
@@ -61,6 +63,8 @@ def _ps(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if set("".join(argv[1:])) - set("-auxefAw"):
         raise UnsupportedScriptError(" ".join(argv))
     rows = list(machine.processes())
+    if not all(_CHILDLESS.fullmatch(command) for _, command in rows):
+        machine.record(Kind.OMISSION, "the processes that a container's main process has started")
     # The container's main process may be this command.
     if (own := (machine.identity.user, " ".join(argv))) not in rows[-1:]:
         rows.append(own)

@@ -14,6 +14,7 @@ from fnmatch import fnmatchcase
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.shell import etcd_programs, file_programs, network_programs, process_programs, text_programs
 from k8scourse.kube.shell.arithmetic import arithmetic
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.awk import awk
 from k8scourse.kube.shell.formatting import format_values
 from k8scourse.kube.shell.jq import jq
@@ -66,7 +67,7 @@ def _printf(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResul
     form, parts = unescape(words.popleft()), list[str]()
     while True:  # Reuse the format until all arguments are consumed.
         before = len(words)
-        parts.append(format_values(form, words))
+        parts.append(format_values(form, words, converts_text=False))
         machine.budget.allocate(len(form) + len(parts[-1]))
         if len(words) in (0, before):
             return ProgramResult(output=join(parts))
@@ -176,7 +177,9 @@ def _environment(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
 def _hostname(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     lines = (line.split() for line in machine.files.get("/etc/hosts", "").splitlines())
     entry = next((words for words in lines if machine.hostname in words[1:]), ())
-    known = {"": machine.hostname, "-s": machine.hostname} | dict(zip(("-i", "-f"), entry, strict=False))
+    known = {"": machine.hostname, "-s": machine.hostname.partition(".")[0]} | dict(
+        zip(("-i", "-f"), entry, strict=False)
+    )
     if " ".join(argv[1:]) not in known:
         raise UnsupportedScriptError(" ".join(argv))
     return ProgramResult(output=f"{known[' '.join(argv[1:])]}\n")
@@ -206,12 +209,19 @@ def _constant_exit(code: int) -> Program:
     return lambda argv, machine, elapsed: ProgramResult(code)
 
 
-def _run_forever(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
+def _serve(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     # `nginx -t` only tests its configuration and ends.
     if {"-T", "-v", "-V", "--version", "--help"}.intersection(argv[1:2]):
         raise UnsupportedScriptError(" ".join(argv))
     if {"-t", "-s"}.intersection(argv[1:2]):
         machine.assume(" ".join(argv[:2]))
+        return ProgramResult()
+    if not machine.is_main:
+        raise UnsupportedScriptError(f"starting {argv[0]} in a running container")
+    line = " ".join(argv)
+    detaches = "daemon off" not in line if argv[0] == "nginx" else "--daemonize yes" in line
+    # A replaced configuration file may keep the server in the foreground.
+    if detaches and machine.disks() and "-c" not in argv and "/etc/nginx/nginx.conf" not in machine.files:
         return ProgramResult()
     return ProgramResult(duration=FOREVER)
 
@@ -224,7 +234,7 @@ def _part_of_path(argv: Sequence[str], machine: Machine, elapsed: int) -> Progra
     folder, _, name = words[0].rstrip("/").rpartition("/")
     if argv[0] == "dirname":
         return ProgramResult(output=f"{folder or ('/' if words[0].startswith('/') else '.')}\n")
-    return ProgramResult(output=f"{name.removesuffix(words[1]) if len(words) > 1 else name}\n")
+    return ProgramResult(output=f"{name.removesuffix(words[1]) if words[1:] else name or words[0][:1]}\n")
 
 
 def _expression(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
@@ -249,11 +259,9 @@ _SERVERS = (
     "memcached",
     "rabbitmq-server",
 )
-"""Programs that always keep running."""
+"""Programs that keep running and accept connections."""
 PACKAGE_MANAGERS = ("apk", "apt-get", "apt", "yum", "dnf", "microdnf", "pip", "pip3", "npm", "yarn", "git", "gem")
 _SYSTEM_TOOLS = (*PACKAGE_MANAGERS, "mount", "umount", "sysctl")
-ASSUMED_TO_SUCCEED = (*_SYSTEM_TOOLS, "mongosh", "mysql", "psql", "tar", "nginx -t", "nginx -s")
-"""Programs that end quickly, so that a script can continue on the assumption that they succeed."""
 _INSTALLING = frozenset({"add", "ci", "i", "install", "update", "upgrade"})
 """Subcommands that may be assumed even in a terminal, because users run them for their effect and not their output."""
 _PACKAGE_DATABASES = {
@@ -288,8 +296,8 @@ def _assume_success(argv: Sequence[str], machine: Machine, elapsed: int) -> Prog
         return ProgramResult(1, errors=f"{name}: permission denied (are you root?)\n")
     if name not in PACKAGE_MANAGERS or not _INSTALLING.intersection(words[:1]):
         machine.assume(name)
-    elif name not in machine.assumed:
-        machine.assumed.append(name)
+    else:
+        machine.record(Kind.STEP, name)
     return ProgramResult()
 
 
@@ -318,11 +326,11 @@ KNOWN_PROGRAMS: dict[str, Program] = {
     **network_programs.PROGRAMS,
     **etcd_programs.PROGRAMS,
     "kubectl": network_programs.kubectl,
-    **dict.fromkeys(_SERVERS, _run_forever),
+    **dict.fromkeys(_SERVERS, _serve),
     **dict.fromkeys(_SYSTEM_TOOLS, _assume_success),
     **INTERPRETERS,
     "tar": file_programs.tar,
-    "pause": _run_forever,
+    "pause": _serve,
     "date": _date,
     "hostname": _hostname,
     **process_programs.PROGRAMS,

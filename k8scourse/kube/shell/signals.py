@@ -47,7 +47,7 @@ def exit_after_sigterm(
     else:
         # The rest of the script is unknown, and may still install a handler or replace the shell.
         is_script = len(argv) < 3 or not re.fullmatch(r"-\w*c", argv[-2])
-        if machine.assumed and (is_script or re.search(r"\b(exec|trap)\b", argv[-1])):
+        if machine.has_unknown_effects and (is_script or re.search(r"\b(exec|trap)\b", argv[-1])):
             return handled
     if kernel.sigterm_trap is not None or (is_init and kernel.main_program in _WITHOUT_HANDLER):
         return None

@@ -13,7 +13,14 @@ from k8scourse.kube.shell.expansion import Expander
 from k8scourse.kube.shell.kernel import Kernel
 from k8scourse.kube.shell.limits import MAX_DEPTH, ScriptLimitError, join
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine
-from k8scourse.kube.shell.words import ShellError
+from k8scourse.kube.shell.words import ShellError, UnsupportedScriptError
+
+_OTHER_PID = 99
+"""The process ID of every shell that is not the first process of a container."""
+_UNSIMULATED_VARIABLES = frozenset({"LINENO", "PPID"})
+_BASH_VARIABLES = frozenset(
+    {"BASH_REMATCH", "BASH_SOURCE", "BASH_VERSION", "BASHPID", "EPOCHSECONDS", "EUID", "PIPESTATUS", "SECONDS", "UID"}
+)
 
 
 class Exit(Exception):
@@ -112,7 +119,8 @@ class ShellState(Expander):
     @property
     def environment(self) -> dict[str, str]:
         """The exported variables."""
-        return {name: value for name, value in self.machine.variables.items() if name not in self.unexported}
+        variables = {name: value for name, value in self.machine.variables.items() if name not in self.unexported}
+        return {**variables, "PWD": self.machine.directory} if "PWD" in variables else variables
 
     def lookup(self, name: str) -> str | None:
         if name == "PWD":
@@ -123,13 +131,16 @@ class ShellState(Expander):
             return self.parameters[int(name)] if int(name) < len(self.parameters) else None
         if name in ("@", "*"):
             return join(self.parameters[1:], " ")
-        if name == "RANDOM":
+        if name in _UNSIMULATED_VARIABLES or (name in _BASH_VARIABLES and "posix" not in self.options):
+            raise UnsupportedScriptError(f"the variable {name}")
+        if name == "RANDOM" and not self.is_dash:
             # Seeded by the host name and the time, so that Pods differ but runs are reproducible.
             self.machine.reads_clock = True
             seed = sum(map(ord, self.machine.hostname)) + (self.machine.now + self.kernel.elapsed) // SECOND
             self._random = (self._random + seed) * 48271 % (2**31 - 1)
             return str(self._random % 32768)
-        special = {"?": self.code, "#": len(self.parameters) - 1, "$": 1, "!": self.kernel.last_pid}
+        pid = 1 if self.machine.is_main else _OTHER_PID
+        special = {"?": self.code, "#": len(self.parameters) - 1, "$": pid, "!": self.kernel.last_pid}
         return str(special[name]) if name in special else None
 
     def assign(self, name: str, value: str) -> None:

@@ -80,6 +80,8 @@ class Function:
 
     name: str
     body: object
+    has_keyword: bool = False
+    """Whether the definition starts with `function`."""
 
 
 @dataclass(slots=True)
@@ -225,7 +227,7 @@ class _Parser:
             return None
         self.position += 3 if has_parentheses else 1
         self.skip_lines()
-        return Function(token.keyword, self.command())
+        return Function(token.keyword, self.command(), has_keyword)
 
     def block(self, *ends: str, closes: bool = False) -> list[object]:
         self.position += 1

@@ -97,6 +97,8 @@ def _grep(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     paths = options.operands
     if "e" not in options and not paths:
         return ProgramResult(2, errors="Usage: grep [OPTION]... PATTERNS [FILE]...\n")
+    if "P" in options and machine.has_minimal_sh and not machine.gnu:
+        return ProgramResult(2, errors="grep: invalid option -- 'P'\n")
     is_extended = "E" in options or argv[0] == "egrep"
     convert = str if "P" in options else partial(translate, extended=is_extended, has_escapes=False)
     sources = "\n".join(options.all("e") or [paths.pop(0)]).split("\n")

@@ -103,7 +103,7 @@ class Workstation(Kernel):
         variables = {"HOME": "/", "PATH": "/usr/bin", "SHELL": "/bin/bash"}
         self.shell = Shell(Machine(variables, self._files, access.hostname, network=self, listed=True, gnu=True), self)
         self.shell.machine.is_unlisted = lambda path: path == _KUBECONFIG
-        self.shell.machine.may_assume = False
+        self.shell.machine.may_assume = self.shell.machine.is_main = False
         self.shell.aliases["k"] = "kubectl"
 
     def connect(self, access: ClusterAccess) -> None:
@@ -125,9 +125,9 @@ class Workstation(Kernel):
     def take_notes(self) -> tuple[str, ...]:
         """Return the simulator notes that this shell has not shown yet."""
         assumed = self.shell.machine.assumed
-        responses = [f"{name} is not simulated; it is assumed to succeed." for name in assumed]
+        own = [entry.note for entry in assumed]
         assumed.clear()
-        candidates = dict.fromkeys((*self.access.container_notes(), *self.notes, *responses))
+        candidates = dict.fromkeys((*self.access.container_notes(), *self.notes, *own))
         notes = tuple(note for note in candidates if note not in self._shown_notes)
         self.notes.clear()
         self._shown_notes.update(note for note in notes if not isinstance(note, FailureNote))
