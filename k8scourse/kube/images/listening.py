@@ -113,9 +113,8 @@ def has_page(container: Container, path: str, images: Images) -> bool:
 def _is_reconfigured(container: Container, image: Image) -> bool:
     """Return whether a mounted configuration, or one that a script writes, may define any location."""
     folders = [dirname(path) for path in image.server.config] if image.server else []
-    if any(
-        folder in word for word in (*container.get("command", ()), *container.get("args", ())) for folder in folders
-    ):
+    line = " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
+    if any(folder in line for folder in folders):
         return True
     return any(is_within(mount["mountPath"], one) for mount in container.get("volumeMounts") or () for one in folders)
 

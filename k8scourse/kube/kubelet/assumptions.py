@@ -169,7 +169,7 @@ def _unchecked_fields(pod: Object, container: Object, runtime: PodRuntime) -> It
             yield f"the sysctl {name} is assumed to be allowed; by default, a kubelet rejects the pod (SysctlForbidden)"
     for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):
         if _SYSTEM_DIRECTORY.fullmatch(path):
-            yield f"a volume hides the image's files in {path}; container {container['name']} is assumed not to need them"
+            yield f"a volume hides the image's {path}; container {container['name']} is assumed not to need it"
     mounted = {mount["name"] for mount in container.get("volumeMounts") or ()}
     for volume in (one for one in spec.get("volumes") or () if one["name"] in mounted):
         start, source = f"volume {volume['name']}", volume
@@ -188,7 +188,7 @@ def _unchecked_settings(pod: Object, container: Object, image: Image, variables:
     argv, server, name = process_of(container, image), image.server, container["name"]
     if server is not None and not server.is_started_by(argv):
         if any(server.command[0] in re.split(r"[\s;/]", word) for word in argv):
-            yield f"a script starts {server.command[0]} in container {name}; it is assumed to start at once and without errors"
+            yield f"a script starts {server.command[0]} in container {name}; it is assumed to be up at once"
         return
     folders = [dirname(path) for path in server.config] if server else []
     for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.runtime import (
+    CREATING,
     RUNNING,
     TERMINATED,
     ContainerRuntime,
@@ -59,6 +60,8 @@ class Logs:
             if state.last is None or not state.last.container_id:
                 raise bad_request(messages.NO_PREVIOUS.format(**names))
             return self._terminated_span(state.last, names)
+        if state.post_start is not None:
+            raise bad_request(messages.WAITING_FOR.format(reason=CREATING, **names))
         if state.state == RUNNING:
             return state.started_at, self._tools.now
         if state.state == TERMINATED and state.termination is not None:

@@ -190,6 +190,8 @@ def make_directory(argv: Sequence[str], machine: Machine, elapsed: int) -> Progr
 def make_temporary(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate mktemp, with reproducible names."""
     options, taken = Options(argv, "d"), set(machine.listdir("/tmp"))
+    if options.operands:
+        raise UnsupportedScriptError("mktemp with a template")
     name = next(name for number in range(len(taken) + 1) if (name := f"tmp.{number:06}") not in taken)
     owner = machine.files.owner
     machine.create(f"/tmp/{name}", Directory({}, 0o700, owner) if "d" in options else File("", 0, 0o600, owner))

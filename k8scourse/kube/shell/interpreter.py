@@ -644,6 +644,13 @@ class Shell(ShellState):
                 else:
                     self.machine.write_file(target, event.text, append=True)
 
+    def _redirection_error(self, path: str, reason: str) -> Write:
+        if self.kernel.shell_name == "bash":
+            return self.fail(f"{path}: {reason}")
+        if self.is_dash:
+            return self.fail(f"cannot create {path}: {'Directory nonexistent' if reason == NOT_FOUND else reason}", 2)
+        return self.fail(f"can't create {path}: {'nonexistent directory' if reason == NOT_FOUND else reason}")
+
     @contextmanager
     def _noting_unsupported(self, *, is_hidden: bool) -> Iterator[None]:
         """Add a note if the user may not see the error message about something that is not simulated."""

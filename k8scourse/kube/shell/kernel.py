@@ -24,6 +24,8 @@ MAX_JOBS = 64
 PACKAGE_LOG = "/var/log/packages.log"
 """A file whose presence shows later commands that the container may have more programs than its image."""
 BUILT_IN_PROGRAMS = ("echo", "printf", "test", "[", "[[", "true", "false", ":", "pwd", "ulimit")
+_WITHOUT_LONG_OPTIONS = frozenset({"base64", "cut", "grep", "head", "ls", "rm", "sort", "tail", "tee", "wc"})
+_LONG_OPTION = re.compile("--(?!color)[a-z]")
 _DECIDES_ON_TEXT = ("grep", "egrep", "jq", "diff", "cmp", "test", "[", "[[")
 
 
@@ -225,6 +227,9 @@ class Kernel:
         """Call *program*. Raises UnsupportedScriptError if it is None or cannot interpret its arguments."""
         if program is None:
             raise UnsupportedScriptError(" ".join(argv))
+        is_busybox = machine.has_minimal_sh and not machine.gnu and machine.lacks is not None
+        if is_busybox and basename(argv[0]) in _WITHOUT_LONG_OPTIONS and any(map(_LONG_OPTION.match, argv)):
+            raise UnsupportedScriptError(f"a long option of {argv[0]} in BusyBox")
         try:
             return program([basename(argv[0]), *argv[1:]], machine, self.elapsed)
         except UnsupportedScriptError:

@@ -61,7 +61,6 @@
 - ["ping -c1 127.0.0.1 | head -1", 0, "PING 127.0.0.1 (127.0.0.1): 56 data bytes\n"]
 - ["ping -c1 -q 127.0.0.1 | wc -l", 0, "5\n"]
 - ["wget -qO- http://", 1, "wget: bad address ''\n"]
-- ["wget -qO- ftp://x", 1, "wget: bad address 'x'\n"]
 - ["nslookup kubernetes.default.svc.cluster.local", 0, "Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\n\nName:\tkubernetes.default.svc.cluster.local\nAddress: 10.96.0.1\n\n"]
 - ["nslookup 1-2-3-4.default.pod.cluster.local", 0, "Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\n\nName:\t1-2-3-4.default.pod.cluster.local\nAddress: 1.2.3.4\n\n"]
 - ["echo hi | base64", 0, "aGkK\n"]

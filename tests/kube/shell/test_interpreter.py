@@ -94,7 +94,7 @@ def test_an_unknown_program_runs_on_unless_its_place_demands_an_end():
     script = ["sh", "-c", "./migrate up && echo done"]
     machine = Machine(ends=True)
     assert (predict_exit(script), predict_exit(script, machine)) == (None, (0, 0, ""))
-    assert machine.assumed == ["./migrate"]
+    assert [entry.subject for entry in machine.assumed] == ["./migrate"]
 
 
 def test_a_loop_prints_as_long_as_it_is_watched():
