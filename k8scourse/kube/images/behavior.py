@@ -14,7 +14,7 @@ from typing import Any
 from k8scourse.kube.images.builder.bases import BaseImage
 from k8scourse.kube.images.builder.config import Config
 from k8scourse.kube.images.builder.known_images import known_image
-from k8scourse.kube.images.catalog import CATALOG, for_version, missing_programs
+from k8scourse.kube.images.catalog import CATALOG, WITHOUT_UTILITIES, for_version, missing_programs
 from k8scourse.kube.images.image import Image, Ports
 from k8scourse.kube.images.published import is_missing_tag, suggest_image_name
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
@@ -161,6 +161,8 @@ def _from_catalog(name: str) -> Image:
         found = replace(found, page=found.page.replace("1.0.0", "2.0.0"))
     if lacks := missing_programs(short, reference.tag):
         found = replace(found, lacks=lacks)
+    if short in WITHOUT_UTILITIES:
+        found = replace(found, lacks=installed_programs("busybox") | {"bash", "curl"})
     # Registries return different errors for a missing repository and a missing tag.
     if suggest_image_name(reference):
         return replace(found, pulls=False, exists=False)

@@ -322,6 +322,8 @@ CATALOG: Mapping[str, Image] = {
 }
 """Images by repository, without docker.io/library/."""
 _DEBUGGING_TOOLS = frozenset({"dig", "host", "ip", "nc", "netstat", "nslookup", "ping", "ps", "telnet", "wget"})
+WITHOUT_UTILITIES = ("hashicorp/http-echo", "hello-world", "registry.k8s.io/kubectl", "registry.k8s.io/pause")
+"""The images that contain only their own program, without a shell."""
 _MINIMAL_SERVERS = ("nginx", "nginxinc/nginx-unprivileged", "httpd", "redis", "memcached")
 
 

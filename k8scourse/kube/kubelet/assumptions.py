@@ -149,7 +149,7 @@ def _unchecked_responses(
             is_assumed = trace.outcome in (REACHED, LEFT) and trace.code is None
         else:
             is_assumed = reply.is_placeholder or processes.servers.ports(trace.server[1]) is None
-            if _reaches_several_workloads(processes.network(pod, runtime, state), url):
+            if _has_different_backends(processes.network(pod, runtime, state), url):
                 yield f"this container's requests to {target} all reach one Pod; only kubectl exec is balanced"
         if is_assumed:
             yield f"the response from {target} is not simulated; the request is assumed to succeed"
@@ -219,7 +219,10 @@ def _unchecked_settings(pod: Object, container: Object, image: Image, variables:
         yield f"these settings of container {name} are assumed to be valid: {', '.join(dict.fromkeys(settings))}"
 
 
-def _reaches_several_workloads(network: PodNetwork, url: str) -> bool:
-    """Return whether repeated requests would reach Pods of different controllers, as in a canary release."""
-    servers = filter(None, (network.trace(url, attempt).server for attempt in range(_SAMPLED_REQUESTS)))
-    return len({pod["metadata"].get("generateName") for pod, _ in servers}) > 1
+def _has_different_backends(network: PodNetwork, url: str) -> bool:
+    """Return whether repeated requests would get different pages or reach Pods of different controllers."""
+    attempts = range(_SAMPLED_REQUESTS)
+    servers = filter(None, (network.trace(url, attempt).server for attempt in attempts))
+    if len({pod["metadata"].get("generateName") for pod, _ in servers}) > 1:
+        return True
+    return len({reply.page for attempt in attempts if not (reply := network.reply(url, attempt)).is_placeholder}) > 1

@@ -85,8 +85,8 @@ class FileUpdates:
 
     def exits(self, writer: Target) -> None:
         """Record the writes of a container that is about to exit, after which they can no longer be computed."""
-        readers = self.neighbors(writer) if self.is_script(writer[1]) and not self.is_crowded(writer) else ()
-        if readers:
+        readers = self.neighbors(writer) if self.is_script(writer[1]) else ()
+        if readers and sum(reader[3].state == RUNNING for reader in readers) <= MAX_WRITERS:
             now = self._context.engine.now
             writes = [update for update in takewhile(lambda one: one.at <= now, self._writes(writer)) if update.changes]
             for reader in readers:

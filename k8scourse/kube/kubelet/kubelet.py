@@ -42,6 +42,7 @@ from k8scourse.kube.kubelet.runtime import (
     PodRuntime,
     SourceKey,
     all_containers,
+    find_container,
 )
 from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS
 from k8scourse.kube.kubelet.starting import ContainerStarter
@@ -576,12 +577,15 @@ class Kubelet(Component):
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
         text = self.queries.log(pod, container, query)
         if not text:
-            self.notes.note_empty_log(next(one for one in all_containers(pod) if one["name"] == container))
+            self.notes.note_empty_log(find_container(pod, container))
         return text
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:
         """Open a connection to a running container that can start *command*. Raises ApiError."""
-        return self.queries.connect(pod, container, command)
+        connection = self.queries.connect(pod, container, command)
+        if command:
+            self.notes.note_exec(find_container(pod, container))
+        return connection
 
     def execute(self, pod: Object, container: str, command: Sequence[str]) -> Object:
         """Run *command* in a container and return stdout, stderr and exitCode. Raises ApiError."""

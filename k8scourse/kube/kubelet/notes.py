@@ -9,6 +9,7 @@ from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.servers import may_listen
 
 _MAX_LENGTH = 400
 _POD_FIELDS = ("restartPolicy", "securityContext", *UNSIMULATED_FIELDS)
@@ -44,17 +45,27 @@ class ContainerNotes:
             state.is_noted = True
             key = _key(pod, container)
             if key not in self._by_container:
-                notes = self._by_container[key] = self._notes(pod, container)
-                self.history = tuple(dict.fromkeys((*self.history, *notes)))
+                self._by_container[key] = self._notes(pod, container)
+                self._add(*self._by_container[key])
 
     def note_empty_log(self, container: Object) -> None:
         """Record that a log is empty only because the output of the container's program is not simulated."""
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
-        is_server = image.server.is_started_by(argv) if image.server is not None else not argv
+        is_server = image.server.is_started_by(argv) if image.server is not None else not argv or may_listen((*argv,))
         if is_server and not (image.has_access_log or image.reads_commands or processes.servers.is_declared(container)):
-            note = f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real container writes its own."
-            self.history = tuple(dict.fromkeys((*self.history, note)))
+            self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
+
+    def note_exec(self, container: Object) -> None:
+        """Record that a command runs in an image whose programs are not known."""
+        processes = self._tools.processes
+        image = processes.image(container)
+        is_known = image.tree is not None or image.lacks or image.programs or image.server or image.cmd
+        if not (is_known or image.reads_commands or processes.servers.is_declared(container)):
+            self._add(f"{container['image'][:_MAX_LENGTH]} is assumed to contain a shell and the usual programs.")
+
+    def _add(self, *notes: str) -> None:
+        self.history = tuple(dict.fromkeys((*self.history, *notes)))
 
     def of(self, pod: Object) -> list[str]:
         """Return the notes about a pod's containers."""

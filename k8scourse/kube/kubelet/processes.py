@@ -46,6 +46,7 @@ from k8scourse.kube.kubelet.runtime import (
     PodRuntime,
     Target,
     all_containers,
+    find_container,
 )
 from k8scourse.kube.kubelet.users import identity_of, owner_of_process, security_context, with_volume_groups
 from k8scourse.kube.kubelet.volumes import mounted_files, with_data_links
@@ -202,7 +203,7 @@ class Processes:
     def _is_unlisted(self, pod: Object, container: Object, lists_target: bool, path: str) -> bool:
         """Return whether a real container probably has *path*. *lists_target* is about the files of process 1."""
         if lists_target and is_within(path, _TARGET_ROOT):
-            target = next(one for one in all_containers(pod) if one["name"] == container["targetContainerName"])
+            target = find_container(pod, container["targetContainerName"])
             return comes_from_volume(target, [path.removeprefix(_TARGET_ROOT)])
         return image_files.is_unlisted(self.image(container), pod, container, path)
 

@@ -70,6 +70,7 @@ class ImagePuller:
         name = container["image"]
         if state.pull is not None:
             return self._poll_pull(pod, container, state, state.pull, image, now)
+        self._report_missing_secrets(pod)
         try:
             # An invalid name can never be pulled, but the kubelet still retries.
             reference = str(parse_image(name))
@@ -114,7 +115,7 @@ class ImagePuller:
             return self._poll_pull(pod, container, state, state.pull, image, now)
         error = (messages.PULL_ERROR if image.exists else messages.PULL_DENIED).format(reference=reference)
         if not is_authorized:
-            error = self._unauthorized(pod, name)
+            error = self._unauthorized(name)
         self._fail(pod, container, state, PULL, "Failed", error, messages.PULL_FAILED.format(image=name, error=error))
         state.pull_failures += 1
         state.pull_error = error
@@ -125,13 +126,15 @@ class ImagePuller:
     def _is_authorized(self, pod: Object, name: str, image: Image) -> bool:
         return not image.is_private or has_credentials(pod, parse_image(name), self._tools.informers)
 
-    def _unauthorized(self, pod: Object, name: str) -> str:
-        """Return the registry's error, and record an event if some of the pod's Secrets do not exist."""
+    def _report_missing_secrets(self, pod: Object) -> None:
         if missing := [secret for secret, found in pull_secrets(pod, self._tools.informers).items() if found is None]:
             text = messages.NO_PULL_SECRETS.format(names=", ".join(missing))
             self._tools.recorder.event(
                 pod, "Warning", "FailedToRetrieveImagePullSecret", text, host=pod["spec"]["nodeName"]
             )
+
+    def _unauthorized(self, name: str) -> str:
+        """Return the registry's error."""
         reference = parse_image(name)
         path = quote(reference.path, safe="")
         return messages.PULL_UNAUTHORIZED.format(reference=reference, domain=reference.domain, path=path)

@@ -14,7 +14,7 @@ from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.logs import Logs
 from k8scourse.kube.kubelet.namespaces import block_file_system
 from k8scourse.kube.kubelet.processes import runs_to_completion
-from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, all_containers
+from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, find_container
 from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
 from k8scourse.kube.kubelet.writable import write_obstacles
@@ -41,27 +41,27 @@ class Queries:
 
     def log(self, pod: Object, container: str, query: Mapping[str, str]) -> str:
         """Return a container's log. *query* contains the API's log options. Raises ApiError."""
-        return self._logs.log(pod, _find_container(pod, container), self._runtime(pod), query)
+        return self._logs.log(pod, find_container(pod, container), self._runtime(pod), query)
 
     def execute(self, pod: Object, container: str, command: Sequence[str]) -> Object:
         """Run *command* in a container and return stdout, stderr and exitCode. Raises ApiError."""
-        return self._logs.execute(pod, _find_container(pod, container), self._runtime(pod), command)
+        return self._logs.execute(pod, find_container(pod, container), self._runtime(pod), command)
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:
         """Open a connection to a running container that can start *command*. Raises ApiError."""
-        target = pod, _find_container(pod, container), self._runtime(pod)
+        target = pod, find_container(pod, container), self._runtime(pod)
         self._logs.check_executable(*target, command)
         return ContainerConnection(self._tools, *target)
 
     def argv(self, pod: Object, container: str) -> list[str]:
         """Return a container's expanded command line, or an empty list if the image's default is unknown."""
         runtime, state = self._container_state(pod, container)
-        return self._tools.processes.argv(pod, _find_container(pod, container), runtime, state)
+        return self._tools.processes.argv(pod, find_container(pod, container), runtime, state)
 
     def variables(self, pod: Object, container: str) -> dict[str, str]:
         """Return a container's environment variables. Raises LookupError if it is not on a node."""
         runtime, state = self._container_state(pod, container)
-        return self._tools.processes.variables(pod, _find_container(pod, container), runtime, state)
+        return self._tools.processes.variables(pod, find_container(pod, container), runtime, state)
 
     def failed_requests(self, pod: Object, container: str) -> list[str]:
         """Return the targets of the container's failing network requests, newest first."""
@@ -77,7 +77,7 @@ class Queries:
         runtime = self._runtime(pod)
         if runtime is None or container not in runtime.containers:
             return
-        processes, spec, state = self._tools.processes, _find_container(pod, container), runtime.containers[container]
+        processes, spec, state = self._tools.processes, find_container(pod, container), runtime.containers[container]
         error = error[:_MAX_ERROR_LENGTH]
         newest = {one.url: one.reply for one in state.responses if not one.url.startswith(SNAPSHOT)}
         for url in [url for url, reply in newest.items() if reply.outcome != OPEN or (reply.code or 0) >= 400][-1:]:
@@ -140,7 +140,7 @@ class Queries:
         state = runtime.containers.get(container) if runtime is not None else None
         if runtime is None or state is None or not state.serial:
             return
-        spec, tools = _find_container(pod, container), self._tools
+        spec, tools = find_container(pod, container), self._tools
         files = mounted_files(pod, spec, runtime, state, tools.informers, tools.engine)
         for mount in spec.get("volumeMounts") or ():
             if mount.get("subPath") and f"{mount['mountPath'].rstrip('/')}/" in files:
@@ -168,7 +168,7 @@ class Queries:
             return []
         return [
             *unchecked(
-                self._tools.processes, pod, _find_container(pod, container), runtime, runtime.containers[container]
+                self._tools.processes, pod, find_container(pod, container), runtime, runtime.containers[container]
             )
         ]
 
@@ -177,7 +177,7 @@ class Queries:
         runtime = self._runtime(pod)
         if runtime is None or container not in runtime.containers:
             return ""
-        spec = _find_container(pod, container)
+        spec = find_container(pod, container)
         return self._tools.processes.startup_cause(pod, spec, runtime, runtime.containers[container])
 
     def assumptions(self, pod: Object, container: str) -> list[str]:
@@ -192,7 +192,7 @@ class Queries:
             return []
         if state.state != RUNNING and (end := state.termination or state.last) and end.reason == "StartError":
             return []
-        spec = _find_container(pod, container)
+        spec = find_container(pod, container)
         sentences: list[str] = []
         completes = runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING)
         for kind, subject in self._tools.processes.assumptions(pod, spec, runtime, state):
@@ -207,7 +207,7 @@ class Queries:
     def files(self, pod: Object, container: str) -> dict[str, str]:
         """Return the known files from a container's image, volumes and process, keyed by path."""
         runtime, state = self._container_state(pod, container)
-        files = self._tools.processes.files(pod, _find_container(pod, container), runtime, state)
+        files = self._tools.processes.files(pod, find_container(pod, container), runtime, state)
         return {_DATA_FOLDER.sub("/", path): text for path, text in files.items()}
 
     def token(self, namespace: str, name: str) -> str | None:
@@ -232,7 +232,3 @@ class Queries:
         if runtime is None or container not in runtime.containers:
             raise LookupError(f"container {container} of pod {pod['metadata']['name']} is not on a node")
         return runtime, runtime.containers[container]
-
-
-def _find_container(pod: Object, container: str) -> Object:
-    return next(item for item in all_containers(pod) if item["name"] == container)

@@ -262,3 +262,8 @@ def all_containers(pod: Object) -> list[Object]:
     if not inits and not ephemeral:
         return spec["containers"]
     return [*(inits or ()), *spec["containers"], *(ephemeral or ())]
+
+
+def find_container(pod: Object, name: str) -> Object:
+    """Return the container of *pod* that has this name."""
+    return next(container for container in all_containers(pod) if container["name"] == name)

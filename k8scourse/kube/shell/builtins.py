@@ -122,8 +122,10 @@ def _cd(shell: ShellState, argv: list[str]) -> Events:
     path = machine.path(shell.lookup("OLDPWD") or "." if target == "-" else target or ".")
     node = machine.files.find(path)
     # A directory is assumed to exist if the image's contents are unknown.
-    if not machine.files.is_directory(path) and (node is not None or machine.listed or machine.is_missing(path)):
-        reason = NOT_DIRECTORY if node else NOT_FOUND
+    is_missing = node is None and (machine.listed or machine.is_missing(path))
+    is_wrong = is_missing or not (node is None or machine.files.is_directory(path))
+    if is_wrong or machine.is_unreachable(path):
+        reason = "Permission denied" if not is_wrong else NOT_DIRECTORY if node else NOT_FOUND
         is_bash = shell.kernel.shell_name == "bash"
         yield shell.fail(f"cd: {target}: {reason}") if is_bash else shell.fail(f"cd: can't cd to {target}: {reason}", 2)
         return

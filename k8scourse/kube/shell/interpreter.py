@@ -624,14 +624,7 @@ class Shell(ShellState):
                     # The file is truncated before the command runs, so `sort f > f` loses everything.
                     self.machine.write_file(text, "", append=">>" in sign)
                 except OSError as error:
-                    verb = "" if self.kernel.shell_name == "bash" else "can't create "
-                    reason = "nonexistent directory" if verb and error.strerror == NOT_FOUND else error.strerror
-                    if self.is_dash:
-                        verb, reason = (
-                            "cannot create ",
-                            reason.replace("nonexistent directory", "Directory nonexistent"),
-                        )
-                    yield self.fail(f"{verb}{text}: {reason}", 2 if self.is_dash else 1)
+                    yield self._redirection_error(text, error.strerror or "")
                     return
                 target = self.machine.path(text)
             targets |= dict.fromkeys({"&": "12", ">": "1"}.get(sign[0], sign[0]), target)

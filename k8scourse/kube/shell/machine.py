@@ -13,8 +13,8 @@ from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute
-from k8scourse.kube.shell.process import READ, WRITE, Demand, Identity, MountedDisk
-from k8scourse.kube.shell.tree import File, Node
+from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk
+from k8scourse.kube.shell.tree import Directory, File, Node
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
 
@@ -221,6 +221,14 @@ class Machine:
         is_complete = self.lacks is not None and not self.has_unknown_effects
         return is_complete and self.is_absent(self.path(path))
 
+    def is_unreachable(self, folder: str) -> bool:
+        """Return whether the process lacks the permission to enter the absolute *folder* or one of its parents."""
+        while "DAC_OVERRIDE" not in self.identity.capabilities and folder != "/":
+            if isinstance(node := self.files.find(folder), Directory) and not self.identity.may(SEARCH, node):
+                return True
+            folder = dirname(folder)
+        return False
+
     def require_listing(self, path: str) -> None:
         """Raise UnsupportedScriptError if a real directory has entries that `listdir` omits."""
         if self.is_partly_listed(self.path(path)):
@@ -229,6 +237,8 @@ class Machine:
     def listdir(self, path: str) -> list[str]:
         """Return the names in a directory."""
         with self._access(path) as full:
+            if isinstance(node := self.files.find(full), Directory) and not self.identity.may(READ, node):
+                raise file_error("Permission denied", path)
             names = self.files.listdir(full)
         self.budget.spend(20 + len(names) / 10)
         return names
@@ -280,6 +290,8 @@ class Machine:
         """Yield the absolute path. Errors name the path as it was given, never a path on the host."""
         self.budget.spend()
         full = self.path(path)
+        if self.is_unreachable(dirname(full)):
+            raise file_error("Permission denied", path)
         if writes and (reason := self.write_error(full, replaces=replaces)):
             raise file_error(reason, path)
         if writes and _KERNEL_FILES.match(full) and self.is_unlisted(full):

@@ -423,11 +423,8 @@ def netcat(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
     why = _connect_error(reply, machine)
     # -z only checks the port and prints nothing without -v.
     prints_error = "v" in options or "z" not in options
-    return ProgramResult(
-        1,
-        duration=_wait_time(reply, _seconds(options.get("w"))),
-        errors=f"nc: {place}: {why}\n" if prints_error else "",
-    )
+    waited = _wait_time(reply, _seconds(options.get("w")))
+    return ProgramResult(1, duration=waited, errors=f"nc: {place}: {why}\n" if prints_error else "")
 
 
 def ping(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:

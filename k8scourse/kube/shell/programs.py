@@ -177,9 +177,8 @@ def _environment(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
 def _hostname(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     lines = (line.split() for line in machine.files.get("/etc/hosts", "").splitlines())
     entry = next((words for words in lines if machine.hostname in words[1:]), ())
-    known = {"": machine.hostname, "-s": machine.hostname.partition(".")[0]} | dict(
-        zip(("-i", "-f"), entry, strict=False)
-    )
+    known = {"": machine.hostname, "-s": machine.hostname.partition(".")[0]}
+    known |= zip(("-i", "-f"), entry, strict=False)
     if " ".join(argv[1:]) not in known:
         raise UnsupportedScriptError(" ".join(argv))
     return ProgramResult(output=f"{known[' '.join(argv[1:])]}\n")

@@ -139,7 +139,7 @@ class ShellState(Expander):
             seed = sum(map(ord, self.machine.hostname)) + (self.machine.now + self.kernel.elapsed) // SECOND
             self._random = (self._random + seed) * 48271 % (2**31 - 1)
             return str(self._random % 32768)
-        pid = 1 if self.machine.is_main else _OTHER_PID
+        pid = 1 if name == "$" and self.machine.is_main and not self.machine.processes()[1:] else _OTHER_PID
         special = {"?": self.code, "#": len(self.parameters) - 1, "$": pid, "!": self.kernel.last_pid}
         return str(special[name]) if name in special else None
 
