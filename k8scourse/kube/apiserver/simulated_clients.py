@@ -38,6 +38,8 @@ def http_reply(url: str, send: Send) -> NetworkReply:
         user=ANONYMOUS,
         headers={name: value for name, value in headers.items() if name.startswith(_IDENTITY_HEADERS)},
     )
+    if details.get("method") == "HEAD" and request.info.is_resource_request:
+        return NetworkReply(OPEN, missing="a HEAD request for an API resource")
     if request.info.verb == "watch" or request.info.subresource in ("exec", "attach", "portforward"):
         return NetworkReply(OPEN, missing=f"streaming from {parts.path} with an HTTP client")
     response = send(request)

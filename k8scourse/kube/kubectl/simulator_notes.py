@@ -24,7 +24,6 @@ _IGNORED_FIELDS: Mapping[str, Callable[[Any], object]] = {
     "os": lambda os: os != {"name": "linux"},
     "recursiveReadOnly": lambda mode: mode != "Disabled",
     "sessionAffinityConfig": lambda config: config != {"clientIP": {"timeoutSeconds": _DEFAULT_AFFINITY_SECONDS}},
-    "setHostnameAsFQDN": bool,
     "supplementalGroupsPolicy": lambda policy: policy != "Merge",
     "trafficDistribution": bool,
 }

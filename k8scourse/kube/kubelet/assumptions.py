@@ -163,13 +163,16 @@ def _unchecked_fields(pod: Object, container: Object, runtime: PodRuntime) -> It
     fields = [name for name in UNSIMULATED_FIELDS if name in spec]
     fields += [name for name in ("seccompProfile", "appArmorProfile") if "localhostProfile" in context.get(name, ())]
     for name in fields:
-        yield f"{name} is not simulated; the node is assumed to support it"
+        yield f"{name} is not simulated and has no effect; the node is assumed to support it"
     for name in (one["name"] for one in context.get("sysctls") or ()):
         if name.replace("/", ".") not in SAFE_SYSCTLS:
             yield f"the sysctl {name} is assumed to be allowed; by default, a kubelet rejects the pod (SysctlForbidden)"
     for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):
         if _SYSTEM_DIRECTORY.fullmatch(path):
             yield f"a volume hides the image's {path}; container {container['name']} is assumed not to need it"
+    whole = [mount["name"] for mount in container.get("volumeMounts") or () if not mount.get("subPath")]
+    if container.get("command") and len(whole) > len(set(whole)):
+        yield f"container {container['name']} mounts a volume twice; a process sees its own writes at only one path"
     mounted = {mount["name"] for mount in container.get("volumeMounts") or ()}
     for volume in (one for one in spec.get("volumes") or () if one["name"] in mounted):
         start, source = f"volume {volume['name']}", volume

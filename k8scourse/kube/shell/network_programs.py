@@ -56,6 +56,7 @@ REASONS = {
 """The reason phrases of HTTP status codes, in the wording of nginx."""
 _CONDITIONAL_HEADERS = {"if-match", "if-modified-since", "if-none-match", "range"}
 _PROXY_VARIABLES = {"http_proxy", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"}
+_MAX_SEARCH_DOMAINS = 32
 _NO_SERVERS = ";; connection timed out; no servers could be reached\n\n"
 _USER_AGENTS = {"curl": "curl/8.14.1", "wget": "Wget"}
 _UNTRUSTED = "SSL certificate problem: unable to get local issuer certificate"
@@ -335,31 +336,45 @@ def _query(argv: Sequence[str], words: Sequence[str], machine: Machine, elapsed:
 
 def nslookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     """Simulate BusyBox nslookup, which prints the DNS server and the resolved addresses."""
-    words = operands(argv)
-    if not words:
+    if not (words := operands(argv)):
         return ProgramResult(1, errors="Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]\n")
-    # Since 1.29, BusyBox uses the search list only for a name without a dot.
-    is_absolute = "." in words[0] and machine.lacks is not None and machine.lacks("dig") and not machine.has_old_busybox
-    name = f"{words[0].rstrip('.')}." if is_absolute and not re.fullmatch(r"[\d.]+", words[0]) else words[0]
-    listed = _hosts_entry(name, machine) if machine.has_old_busybox else None
-    reply = listed or _query(argv, [name, *words[1:]], machine, elapsed)
+    host, *chosen_server = words
+    listed = _hosts_entry(host, machine) if machine.has_old_busybox else None
+    replies = [listed or _query(argv, [name, *chosen_server], machine, elapsed) for name in _queried(host, machine)]
     # BusyBox prints this to stdout, not stderr.
-    if reply.outcome == DNS_TIMEOUT:
-        return ProgramResult(1, _NO_SERVERS, _wait_time(reply, None))
-    configured = re.search(r"^nameserver (\S+)", machine.files.get("/etc/resolv.conf", ""), re.MULTILINE)
-    server = words[1] if len(words) > 1 else configured[1] if configured else "(unknown)"
+    if replies[0].outcome == DNS_TIMEOUT:
+        return ProgramResult(1, _NO_SERVERS, _wait_time(replies[0], None))
+    server = (*chosen_server, *_resolver_setting("nameserver", machine), "of the node")[0]
     if server != DNS_SERVER:
         machine.record(Kind.STEP, f"the connection to the DNS server {server}")
     if machine.has_old_busybox:
-        return _old_nslookup(words[0], server, reply)
+        return _old_nslookup(host, server, replies[0])
     # BusyBox separates the port with a colon, whereas other implementations use #.
-    head = f"Server:\t\t{server}\nAddress:\t{server}:53\n\n"
-    if reply.alias:
-        head += f"{reply.alias}\tcanonical name = {reply.name}\n"
-    if not reply.addresses:
-        return ProgramResult(1, f"{head}** server can't find {reply.name or words[0]}: NXDOMAIN\n\n")
-    found = "".join(f"Name:\t{reply.name}\nAddress: {address}\n" for address in reply.addresses)
-    return ProgramResult(output=f"{head}{found}\n")
+    text = f"Server:\t\t{server}\nAddress:\t{server}:53\n\n"
+    for reply in replies:
+        if reply.alias:
+            text += f"{reply.alias}\tcanonical name = {reply.name}\n"
+        answers = "".join(f"Name:\t{reply.name}\nAddress: {address}\n" for address in reply.addresses)
+        text += f"{answers}\n" if answers else f"** server can't find {reply.name or host}: NXDOMAIN\n\n"
+    return ProgramResult(int(not all(reply.addresses for reply in replies)), text)
+
+
+def _resolver_setting(keyword: str, machine: Machine) -> list[str]:
+    lines = (line.split() for line in machine.files.get("/etc/resolv.conf", "").splitlines())
+    return [word for words in lines if words[:1] == [keyword] for word in words[1:]]
+
+
+def _queried(host: str, machine: Machine) -> list[str]:
+    """Return the names that nslookup asks for. One without a final dot is subject to the search list.
+
+    Since 1.29, BusyBox tries every search domain for a name without a dot, and fails unless all of them resolve. It
+    does not use the search list for other names.
+    """
+    is_new_busybox = machine.lacks is not None and machine.lacks("dig") and not machine.has_old_busybox
+    if not is_new_busybox or re.fullmatch(r"[\d.]+", host):
+        return [host]
+    domains = _resolver_setting("search", machine)[:_MAX_SEARCH_DOMAINS] if "." not in host else []
+    return [f"{host}.{domain}." for domain in domains] or [f"{host.rstrip('.')}."]
 
 
 def _old_nslookup(host: str, server: str, reply: NetworkReply) -> ProgramResult:
