@@ -14,6 +14,7 @@ NOT_SIMULATED: Mapping[str, str] = {
     "probe and hook targets": (
         "an image without declared behavior is ready and responds on every port and path; an unknown command succeeds"
     ),
+    "child processes": "`ps` lists only the main process of each container, and adds a note if there may be others",
     "usage in loops": "stress, dd and fallocate do not count inside an endless loop; a busy shell loop uses no CPU",
     "large files": (
         "files from dd and fallocate cannot be read; their size counts only until their container restarts; removing "
@@ -51,7 +52,7 @@ NOT_SIMULATED: Mapping[str, str] = {
     "sysctls": "have no effect, and a pod with an unsafe one is not rejected",
     "fileKeyRef": "a variable from a file in a volume is empty",
     "in-place resize": "the resources of running containers do not change",
-    "terminationMessagePath": "is read only if the container's main process wrote it and then exited by itself",
+    "terminationMessagePath": "is read only if the container's script has exited by itself or through a trap",
     "stopSignal": "is ignored: every container receives SIGTERM",
     "node events": "NodeHasSufficientMemory and other node startup events are not recorded",
     "node.status.daemonEndpoints": "is not reported",

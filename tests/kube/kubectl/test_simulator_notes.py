@@ -23,7 +23,7 @@ def deployed() -> Cluster:
 @pytest.mark.parametrize(
     ("command", "subject"),
     [
-        (run_pod({"setHostnameAsFQDN": True}), "setHostnameAsFQDN"),
+        (run_pod({"securityContext": {"supplementalGroupsPolicy": "Strict"}}), "supplementalGroupsPolicy"),
         ("""kubectl patch deploy app -p '{"spec":{"template":{"spec":{"os":{"name":"windows"}}}}}'""", "field os"),
         ("""kubectl patch svc app -p '{"spec":{"trafficDistribution":"PreferSameNode"}}'""", "trafficDistribution"),
         ("kubectl annotate svc app service.kubernetes.io/topology-mode=Auto", "topology-mode"),

@@ -281,3 +281,16 @@ def test_a_pod_with_a_given_status_is_held_in_it():
     cluster.run("1h")
     assert cluster.get("pod", "p")["status"]["phase"] == "Failed"
     assert "containerStatuses" not in cluster.get("pod", "p")["status"]
+
+
+def test_an_extended_resource_in_the_capacity_of_a_node_becomes_allocatable():
+    cluster = Cluster(nodes=1)
+    node = cluster.list("nodes")[0]["metadata"]["name"]
+
+    def allocatable_after(amount: str) -> str | None:
+        patch = f'{{"status": {{"capacity": {{"example.com/dongle": {amount}}}}}}}'
+        cluster.shell(f"kubectl patch node {node} --subresource=status --type=merge -p '{patch}'")
+        return cluster.get("node", node)["status"]["allocatable"].get("example.com/dongle")
+
+    assert allocatable_after('"4"') == "4"
+    assert allocatable_after("null") is None

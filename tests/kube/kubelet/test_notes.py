@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 
 import pytest
 
@@ -125,3 +126,74 @@ def test_an_init_container_with_unsupported_syntax_completes_as_its_note_says():
     output = cluster.shell(f"kubectl run app --image=nginx:1.27 --overrides='{overrides}'")
     assert any("assumed to exit successfully" in note for note in output.notes)
     assert cluster.get("pod", "app")["status"]["phase"] == "Running"
+
+
+def run_script(script: str, image: str = "busybox:1.37") -> str:
+    """Return the command that starts a Pod named app with this script."""
+    return f"kubectl run app --image={image} --command -- sh -c {shlex.quote(script)}"
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "while true; do httpd -f; sleep 1; done",
+        "sleep 1h; while true; do sleep 5; httpd -f; done",
+        "httpd -f & wait",
+        "timeout 5 httpd -f; sleep 1d",
+    ],
+)
+def test_an_unknown_program_is_noted_wherever_a_script_runs_it(script: str):
+    assert any(note.startswith("httpd ") for note in Cluster(nodes=1).shell(run_script(script)).notes)
+
+
+def test_a_simulated_loop_needs_no_note():
+    assert Cluster(nodes=1).shell(run_script("while true; do date >> /tmp/log; sleep 5; done")).notes == ()
+
+
+def test_pods_with_the_same_container_get_the_notes_about_their_own_volumes():
+    cluster = Cluster(nodes=1)
+    notes = []
+    for name, source in (("first", {"emptyDir": {}}), ("second", {"nfs": {"server": "nas", "path": "/"}})):
+        container = {"name": "app", "image": "nginx:1.27", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+        overrides = json.dumps({"spec": {"containers": [container], "volumes": [{"name": "data", **source}]}})
+        notes.append(cluster.shell(f"kubectl run {name} --image=nginx:1.27 --overrides='{overrides}'").notes)
+    assert notes[0] == ()
+    assert any("nfs" in note for note in notes[1])
+
+
+@pytest.mark.parametrize("command", ["ps", "cp -v /etc/hosts /tmp", "wget -qS -O /dev/null localhost"])
+def test_incomplete_output_is_noted_and_the_command_succeeds(command: str):
+    output = Cluster(nodes=1).shell(f"kubectl run web --image=nginx:1.27-alpine; kubectl exec web -- {command}")
+    assert output.ok
+    assert any("omits" in note for note in output.notes)
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "nginx",
+        "echo $PPID",
+        "echo a &> /tmp/log",
+        "echo a > /dev/full",
+        "printf %d abc",
+        "sleep 5 & kill -STOP $!",
+        "http_proxy=http://proxy curl localhost",
+        "curl --retry 5 --retry-connrefused localhost:81",
+        "echo '127.0.0.1 shop' >> /etc/hosts; curl shop",
+    ],
+)
+def test_a_command_that_would_get_a_wrong_result_fails_as_not_simulated(script: str):
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run web --image=nginx:1.27")
+    output = cluster.shell(f"kubectl exec web -- sh -c {shlex.quote(script)}")
+    assert (output.ok, bool(output.missing)) == (False, True)
+
+
+def test_the_pause_image_has_no_shell():
+    output = Cluster(nodes=1).shell("kubectl run app --image=registry.k8s.io/pause:3.10; kubectl exec app -- sh")
+    assert "executable file not found" in output.stderr
+
+
+def test_the_empty_log_of_a_system_component_is_noted():
+    output = Cluster(addons=["minikube"]).shell("kubectl logs -n kube-system -l k8s-app=kube-dns")
+    assert any("the log of" in note for note in output.notes)
