@@ -177,7 +177,7 @@ class Processes:
             has_old_busybox="busybox:1.28" in container["image"],
             is_absent=partial(self._is_absent, pod, container, runtime),
             is_unlisted=partial(self._is_unlisted, pod, container, bool(target_files)),
-            is_partly_listed=partial(image_files.is_partly_listed, image, pod, container),
+            is_partly_listed=partial(self._is_partly_listed, pod, container, bool(target_files)),
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
             processes=partial(visible_processes, pod, container, runtime, self._images),
             disks=partial(mounted_disks, pod, container, runtime, self._informers),
@@ -206,6 +206,10 @@ class Processes:
             target = find_container(pod, container["targetContainerName"])
             return comes_from_volume(target, [path.removeprefix(_TARGET_ROOT)])
         return image_files.is_unlisted(self.image(container), pod, container, path)
+
+    def _is_partly_listed(self, pod: Object, container: Object, lists_target: bool, folder: str) -> bool:
+        is_listed = lists_target and is_within(folder, _TARGET_ROOT)
+        return not is_listed and image_files.is_partly_listed(self.image(container), pod, container, folder)
 
     def _lacks_document(self, pod: Object, container: Object, path: str) -> bool:
         runtime = self.pods.get(key_of(pod))

@@ -389,9 +389,10 @@ class Shell(ShellState):
         change = min((time for time in (network, self.kernel.updates.next_time) if time is not None), default=None)
         if change is None or not period:
             yield InfiniteLoop()
-            raise EndlessScriptError("an infinite loop")
-        # Skip whole iterations to preserve the loop's timing.
-        yield from self.kernel.sleep(max(change - now, 0) // period * period)
+            yield from self.kernel.sleep(FOREVER)
+        else:
+            # Skip whole iterations to preserve the loop's timing.
+            yield from self.kernel.sleep(max(change - now, 0) // period * period)
 
     # Simple commands
 

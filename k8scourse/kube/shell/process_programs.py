@@ -64,7 +64,7 @@ def _ps(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         raise UnsupportedScriptError(" ".join(argv))
     rows = list(machine.processes())
     if not all(_CHILDLESS.fullmatch(command) for _, command in rows):
-        machine.record(Kind.OMISSION, "the processes that a container's main process has started")
+        machine.record(Kind.OMISSION, "any child processes")
     # The container's main process may be this command.
     if (own := (machine.identity.user, " ".join(argv))) not in rows[-1:]:
         rows.append(own)

@@ -1175,3 +1175,300 @@ probes:
     0 1234
   expect:
   - ^0 1234
+- id: fqdn
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      hostname: h
+      subdomain: s
+      setHostnameAsFQDN: true
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "hostname; hostname -f; echo $HOSTNAME; cat /etc/hostname; uname -n"]
+    END
+    until kubectl get pod w -o jsonpath='{.status.phase}' | grep -qE 'Succeeded|Failed'; do sleep 3; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.terminated.exitCode} {.status.containerStatuses[0].state.terminated.reason}'; echo
+    kubectl logs w
+  real: |
+    Succeeded 0 Completed
+    h.s.default.svc.cluster.local
+    h.s.default.svc.cluster.local
+    h.s.default.svc.cluster.local
+    h.s.default.svc.cluster.local
+    h.s.default.svc.cluster.local
+  expect:
+  - ^Succeeded +0 +Completed\s*$
+  - ^h\.s\.default\.svc\.cluster\.local\s*$
+- id: cm-binary
+  script: |
+    printf '\000\377\200a' > b; kubectl create cm a --from-file=b; kubectl get cm a -o jsonpath='{.binaryData}'; echo
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      volumes: [{name: v, configMap: {name: a}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "wc -c < /d/b; base64 /d/b; md5sum < /d/b; echo [$b]"]
+        volumeMounts: [{name: v, mountPath: /d}]
+        envFrom: [{configMapRef: {name: a}}]
+    END
+    until kubectl get pod w -o jsonpath='{.status.phase}' | grep -qE 'Succeeded|Failed'; do sleep 3; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.terminated.exitCode} {.status.containerStatuses[0].state.terminated.reason}'; echo
+    kubectl logs w
+  real: |
+    configmap/a created
+    {"b":"AP+AYQ=="}
+    Succeeded 0 Completed
+    4
+    AP+AYQ==
+    e8a37916d8663b7ced242d0fb34028d6  -
+    []
+  expect:
+  - ^configmap/a +created\s*$
+  - ^\{"b":"AP\+AYQ=="\}\s*$
+  - ^Succeeded +0 +Completed\s*$
+  - ^4\s*$
+  - ^AP\+AYQ==\s*$
+  - ^e8a37916d8663b7ced242d0fb34028d6 +-\s*$
+  - ^\[\]\s*$
+- id: probe-grpc
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: nginx:1.27
+        readinessProbe: {grpc: {port: 80}, periodSeconds: 3}
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Running --timeout=400s >/dev/null
+    sleep 25
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].ready}'; echo
+  real: |
+    false
+  expect:
+  - ^false\s*$
+- id: probe-writes
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+        readinessProbe: {exec: {command: [sh, -c, 'echo x >> /tmp/n; [ $(wc -l < /tmp/n) -ge 3 ]']}, periodSeconds: 3, timeoutSeconds: 20}
+    END
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Running --timeout=400s >/dev/null
+    sleep 50
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].ready}'; echo
+    kubectl exec w -- test -f /tmp/n; echo rc=$?
+  real: |
+    true
+    rc=0
+  expect:
+  - ^true\s*$
+  - ^rc=0\s*$
+- id: probe-date
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, 'date +%s > /tmp/t; sleep 3600']
+        readinessProbe: {exec: {command: [sh, -c, '[ $(( $(date +%s) - $(cat /tmp/t) )) -lt 40 ]']}, periodSeconds: 3, timeoutSeconds: 20, failureThreshold: 1}
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    sleep 70
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].ready}'; echo
+  real: |
+    false
+  expect:
+  - ^false\s*$
+- id: args-only
+  script: |
+    kubectl run w --image=nginx:1.27 --restart=Never -- sh -c 'echo $NGINX_VERSION | wc -c >/dev/null; whoami; pwd; echo {1..2}; [[ a ]]; echo $?; echo -e a'
+    kubectl wait pod/w --for=jsonpath='{.status.phase}'=Succeeded --timeout=400s >/dev/null
+    kubectl logs w
+  real: |
+    pod/w created
+    root
+    /
+    {1..2}
+    127
+    -e a
+    sh: 1: [[: not found
+  expect:
+  - ^pod/w +created\s*$
+  - ^root\s*$
+  - ^/\s*$
+  - ^\{1\.\.2\}\s*$
+  - ^127\s*$
+  - ^-e +a\s*$
+- id: stdin-attach
+  script: |
+    kubectl run w --image=busybox:1.37 --restart=Never --stdin --attach=false -- cat
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl get pod w --no-headers
+  real: |
+    pod/w created
+    w     1/1   Running   0     22s
+  expect:
+  - ^pod/w +created\s*$
+  - ^w +1/1 +Running +0 +\S+\s*$
+- id: tty-only
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        tty: true
+    END
+    sleep 45; kubectl get pod w --no-headers
+  real: |
+    w     1/1   Running   0     45s
+  expect:
+  - ^w +1/1 +Running +0 +\S+\s*$
+- id: script-page
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: nginx:1.27
+        command: [sh, -c, 'echo "from $HOSTNAME" > /usr/share/nginx/html/index.html; exec nginx -g "daemon off;"']
+        readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 3}
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl exec w -- curl -s localhost; echo rc=$?
+  real: |
+    from w
+    rc=0
+  expect:
+  - ^from +w\s*$
+  - ^rc=0\s*$
+- id: nginx-detaches
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      containers:
+      - name: c
+        image: nginx:1.27
+        command: [sh, -c, "nginx 2>/dev/null; echo started"]
+    END
+    until kubectl get pod w -o jsonpath='{.status.phase}' | grep -qE 'Succeeded|Failed'; do sleep 3; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.terminated.exitCode} {.status.containerStatuses[0].state.terminated.reason}'; echo
+    kubectl logs w
+  real: |
+    Succeeded 0 Completed
+    started
+  expect:
+  - ^Succeeded +0 +Completed\s*$
+  - ^started\s*$
+- id: bad-path
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "sleep 1; echo $PATH"]
+        env: [{name: PATH, value: '/opt:$PATH'}]
+    END
+    until kubectl get pod w -o jsonpath='{.status.phase}' | grep -qE 'Succeeded|Failed'; do sleep 3; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.terminated.exitCode} {.status.containerStatuses[0].state.terminated.reason}'; echo
+    kubectl logs w
+  real: |
+    Failed 128 StartError
+  expect:
+  - ^Failed +128 +StartError\s*$
+- id: hook-slow
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: busybox:1.37
+        lifecycle: {postStart: {exec: {command: [sleep, '60']}}}
+        command: [sleep, '3600']
+    END
+    sleep 40; kubectl get pod w --no-headers; kubectl logs w
+  real: |
+    w     0/1   ContainerCreating   0     40s
+    Error from server (BadRequest): container "c" in pod "w" is waiting to start: ContainerCreating
+  expect:
+  - ^w +0/1 +ContainerCreating +0 +\S+\s*$
+  - '^Error +from +server +\(BadRequest\): +container +"c" +in +pod +"w" +is +waiting +to +start: +ContainerCreating\s*$'
+- id: nginx-rm-index
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers:
+      - name: c
+        image: nginx:1.27
+        readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 3}
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl exec w -- rm /usr/share/nginx/html/index.html; echo rc=$?
+    kubectl exec w -- curl -s -m 8 -o /dev/null -w '%{http_code}\n' localhost; echo rc=$?
+    kubectl exec w -- sh -c 'ls /usr/share/nginx/html'; echo rc=$?
+    kubectl logs w | grep -o 'directory index of.*forbidden'
+  real: |
+    rc=0
+    403
+    rc=0
+    rc=0
+    directory index of "/usr/share/nginx/html/" is forbidden
+  expect:
+  - ^rc=0\s*$
+  - ^403\s*$
+  - ^directory +index +of +"/usr/share/nginx/html/" +is +forbidden\s*$

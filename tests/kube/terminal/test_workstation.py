@@ -44,9 +44,10 @@ def test_a_command_that_is_not_simulated_is_refused(script: str):
     assert output.missing
 
 
-def test_port_forward_reports_the_requested_address():
-    script = "kubectl run web --image=nginx; kubectl port-forward --address 0.0.0.0 web 8080:80"
-    assert Cluster(nodes=1).shell(script).stdout.endswith("created\nForwarding from 0.0.0.0:8080 -> 80\n")
+@pytest.mark.parametrize(("option", "addresses"), [("--address 0.0.0.0", ["0.0.0.0"]), ("", ["127.0.0.1", "[::1]"])])
+def test_port_forward_reports_its_addresses(option: str, addresses: list[str]):
+    output = Cluster(nodes=1).shell(f"kubectl run web --image=nginx; kubectl port-forward {option} web 8080:80")
+    assert output.stdout.splitlines()[1:] == [f"Forwarding from {address}:8080 -> 80" for address in addresses]
 
 
 def test_a_failed_download_says_why(monkeypatch: pytest.MonkeyPatch):

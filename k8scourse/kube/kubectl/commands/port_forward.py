@@ -34,7 +34,8 @@ def run(session: Session) -> Events:
         connection = session.connect("POST", path)
     except ApiError as error:
         raise KubectlError(f"error upgrading connection: unable to upgrade connection: {error.message}") from error
-    addresses = ",".join(session.flag("address")).replace("localhost", "127.0.0.1,[::1]").split(",")
+    requested = ",".join(session.flag("address")) or "localhost"
+    addresses = requested.replace("localhost", "127.0.0.1,[::1]").split(",")
     mappings: dict[int, int] = {}
     for word in session.words[1:]:
         local, remote = _parse_ports(word, infos[0].obj or {}, pod)
