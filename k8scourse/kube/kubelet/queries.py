@@ -70,7 +70,7 @@ class Queries:
         # Keep the latest response for each URL.
         newest = {one.url: one.reply for one in state.responses} if state is not None else {}
         failed = [url for url, reply in reversed(newest.items()) if reply.outcome != OPEN]
-        return [url.removeprefix("dns://").partition("#")[0] for url in failed]
+        return [url.removeprefix("dns://").partition("#")[0].rstrip(".") for url in failed]
 
     def causes(self, pod: Object, container: str, error: str) -> Iterator[str]:
         """Yield the reasons for a container's *error*: requests that fail, and paths in it that are inaccessible."""

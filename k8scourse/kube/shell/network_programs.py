@@ -340,7 +340,9 @@ def nslookup(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResu
         return ProgramResult(1, errors="Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]\n")
     host, *chosen_server = words
     listed = _hosts_entry(host, machine) if machine.has_old_busybox else None
-    replies = [listed or _query(argv, [name, *chosen_server], machine, elapsed) for name in _queried(host, machine)]
+    # The name in the Pod's own namespace goes last, because explanations name the latest failure.
+    names = reversed(_queried(host, machine))
+    replies = [listed or _query(argv, [name, *chosen_server], machine, elapsed) for name in names][::-1]
     # BusyBox prints this to stdout, not stderr.
     if replies[0].outcome == DNS_TIMEOUT:
         return ProgramResult(1, _NO_SERVERS, _wait_time(replies[0], None))

@@ -185,7 +185,7 @@ spec:
     headline = cluster.explain("pod/app").headline
     assert (
         "pod default/app is on n1 but not ready: init container wait is still running and gets no response "
-        "from db; later containers are waiting for it to complete." in headline
+        "from db.default.svc.cluster.local; later containers are waiting for it to complete." in headline
     )
 
 

@@ -89,7 +89,7 @@ def test_the_official_client_runs_commands(api: ApiClient, cluster: Cluster) -> 
     assert stream(connect, "web", "default", command=["hostname"], stdout=True, stderr=True) == "web\n"
     socket = stream(connect, "web", "default", command=["cat", "/no"], stdout=True, stderr=True, _preload_content=False)
     socket.run_forever(timeout=10)
-    assert (socket.returncode, socket.read_stderr()) == (1, "cat: can't open '/no': No such file or directory\n")
+    assert (socket.returncode, socket.read_stderr()) == (1, "cat: /no: No such file or directory\n")
 
 
 def test_the_official_client_finds_kinds_by_discovery(api: ApiClient, cluster: Cluster) -> None:

@@ -47,7 +47,7 @@ def test_an_init_container_waits_for_a_response(cluster: Cluster, script: str):
 
 
 def test_the_log_reports_each_response_and_its_time(cluster: Cluster):
-    cluster.apply(WAITS % "until nslookup db; do echo waiting; sleep 2; done")
+    cluster.apply(WAITS % "until nslookup db.default.svc.cluster.local; do echo waiting; sleep 2; done")
     cluster.run("5s")
     cluster.kubectl("create service clusterip db --tcp=5432")
     cluster.run("1m")
@@ -57,7 +57,7 @@ def test_the_log_reports_each_response_and_its_time(cluster: Cluster):
 
 
 def test_a_fork_waits_on_its_own(cluster: Cluster):
-    cluster.apply(WAITS % "until nslookup db; do sleep 2; done")
+    cluster.apply(WAITS % "until nslookup db.default.svc.cluster.local; do sleep 2; done")
     fork = cluster.fork()
     fork.kubectl("create service clusterip db --tcp=5432")
     for one in (cluster, fork):

@@ -50,3 +50,11 @@ def test_a_log_has_the_trace_of_a_shell_but_not_the_runtime_error(arguments: str
     cluster = Cluster(nodes=1)
     cluster.shell(f"kubectl run app --image=busybox:1.37 --restart=Never {arguments}")
     assert cluster.shell("kubectl logs app").terminal == log
+
+
+def test_busybox_nslookup_finds_a_short_name_but_fails_for_the_other_search_domains():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create service clusterip db --tcp=80; kubectl run box --image=busybox:1.37 -- sleep 1d")
+    output = cluster.shell("kubectl exec box -- nslookup db")
+    assert "Name:\tdb.default.svc.cluster.local" in output.stdout
+    assert output.exit_code == 1
