@@ -6,6 +6,7 @@ image can be pulled, keeps running, is ready immediately, and stops immediately 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -137,7 +138,7 @@ def process_of(container: Container, image: Image) -> list[str]:
     if command:
         # `command` replaces both the image's ENTRYPOINT and its CMD.
         return [*command, *args]
-    if args and image.default_program and (args[0].startswith("-") or "://" in args[0]):
+    if args and image.default_program and re.search(r"^-|://|\.conf$", args[0]):
         return [image.default_program, *args]
     if args:
         return [*(image.entrypoint or ()), *args]

@@ -223,6 +223,7 @@ CATALOG: Mapping[str, Image] = {
         6379,
         size=52,
         workdir="/data",
+        default_program="redis-server",
         server=Server(
             ("redis-server",),
             ("docker-entrypoint.sh",),

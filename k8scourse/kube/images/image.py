@@ -68,7 +68,7 @@ class Image:
     cmd: tuple[str, ...] | None = None
     """If both `entrypoint` and `cmd` are None, the image runs an unspecified default command."""
     default_program: str = ""
-    """The program that the image's entrypoint script runs if the arguments start with an option or a URL."""
+    """The program that the image's entrypoint script runs if the first argument is an option, URL or .conf file."""
     env: tuple[tuple[str, str], ...] = ()
     user: str = ""
     """The user and optional group, as in a Dockerfile's USER. Empty means root."""

@@ -71,6 +71,11 @@ class Server:
             return False
         return not argv or argv[0].startswith("-") or basename(argv[0]) == basename(self.command[0])
 
+    def writes_to(self, folder: str) -> bool:
+        """Return whether the server keeps files in *folder* by default. /var/run is a link to /run."""
+        paths = [*(path for path, _ in self.writes), *filter(None, [self.data_directory({})])]
+        return any(is_within(path.replace("/var/run", "/run"), folder.replace("/var/run", "/run")) for path in paths)
+
     def data_directory(self, variables: Mapping[str, str]) -> str:
         """Return the directory in which it stores data, or ""."""
         return variables.get(self.data[0], self.data[1]).rstrip("/") if self.data else ""

@@ -5,6 +5,7 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go, pkg/polymo
 
 from __future__ import annotations
 
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminating
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.pod_templates import go_type
 from k8scourse.kube.kubectl.resource_builder import Info
@@ -46,7 +47,7 @@ def invalid_container_error(pod: Object, name: str) -> KubectlError:
 
 
 def pods_of(session: Session, info: Info, timeout: int) -> list[Object]:
-    """Return the pod, or wait for the pods of a workload or Service. Raises KubectlError."""
+    """Return the pod, or wait for the pods of a workload or Service, best first. Raises KubectlError."""
     obj = info.obj or {}
     if (obj["apiVersion"], obj["kind"]) == ("v1", "Pod"):
         return [obj]
@@ -60,7 +61,14 @@ def pods_of(session: Session, info: Info, timeout: int) -> list[Object]:
 
     if not session.clock.run_until(found, timeout):
         raise KubectlError("timed out waiting for the condition")
-    return pods
+    return sorted(pods, key=_preference)
+
+
+def _preference(pod: Object) -> tuple[bool, bool, bool, bool, str]:
+    """Order pods so that the most useful one is first (kubectl's pkg/util/podutils, ByLogging and ActivePods)."""
+    metadata, status = pod["metadata"], pod.get("status") or {}
+    is_unassigned, is_pending = not pod["spec"].get("nodeName"), status.get("phase") == "Pending"
+    return is_unassigned, is_pending, not is_pod_ready(pod), is_terminating(pod), metadata["creationTimestamp"]
 
 
 def _selector(obj: Object) -> str:

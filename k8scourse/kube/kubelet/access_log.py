@@ -89,11 +89,11 @@ class AccessLogs:
     def _probe_lines(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, end: int
     ) -> Iterator[tuple[int, str]]:
-        """Yield the lines for the HTTP probes of the running container, with the status that they get now."""
+        """Yield the lines for the container's HTTP probes, with the status that they get now."""
         servers, root = self._processes.servers, self._processes.image(container).root
         client = host_ip(self._context.informers.get("nodes", runtime.node))
         named_ports = {port.get("name"): port["containerPort"] for port in container.get("ports") or ()}
-        for kind, run in (state.probes or {}).items():
+        for kind, run in (state.probes or {}).items() if state.state == RUNNING else state.stopped_probes:
             probe = container[f"{kind.lower()}Probe"]
             action = probe.get("httpGet") or {}
             port = named_ports.get(action.get("port"), action.get("port"))

@@ -577,7 +577,7 @@ class Kubelet(Component):
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
         text = self.queries.log(pod, container, query)
         if not text:
-            self.notes.note_empty_log(find_container(pod, container))
+            self.notes.note_empty_log(pod, find_container(pod, container))
         return text
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:

@@ -40,7 +40,9 @@ def visible_processes(pod: Object, container: Object, runtime: PodRuntime, image
         argv = process_of(one, image) or (
             image.server.command if image.server else (f"(the command of {one['image']} is not simulated)",)
         )
-        found.append((owner_of_process(pod, one, image).user, " ".join(argv)))
+        # nginx changes its own title.
+        title = "nginx: master process " if argv[0] == "nginx" else ""
+        found.append((owner_of_process(pod, one, image).user, title + " ".join(argv)))
     return found
 
 

@@ -9,7 +9,6 @@ from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.shell.servers import may_listen
 
 _MAX_LENGTH = 400
 _POD_FIELDS = ("restartPolicy", "securityContext", *UNSIMULATED_FIELDS)
@@ -48,11 +47,12 @@ class ContainerNotes:
                 self._by_container[key] = self._notes(pod, container)
                 self._add(*self._by_container[key])
 
-    def note_empty_log(self, container: Object) -> None:
+    def note_empty_log(self, pod: Object, container: Object) -> None:
         """Record that a log is empty only because the output of the container's program is not simulated."""
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
-        is_server = image.server.is_started_by(argv) if image.server is not None else not argv or may_listen((*argv,))
+        is_server = image.server.is_started_by(argv) if image.server is not None else not argv
+        is_server = is_server or _is_component(pod, container)
         if is_server and not (image.has_access_log or image.reads_commands or processes.servers.is_declared(container)):
             self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
 
@@ -73,9 +73,7 @@ class ContainerNotes:
 
     def _notes(self, pod: Object, container: Object) -> tuple[str, ...]:
         processes = self._tools.processes
-        # The components of Kubernetes itself are simulated, but not as containers.
-        is_component = pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_OWN_REGISTRY)
-        if is_component or processes.servers.is_declared(container):
+        if _is_component(pod, container) or processes.servers.is_declared(container):
             return ()
         sentences = self._queries.assumptions(pod, container["name"])
         image, name = processes.image(container), container["image"]
@@ -86,6 +84,11 @@ class ContainerNotes:
         elif not is_known:
             sentences.insert(0, f"the image {name} is not known; it is assumed to exist")
         return tuple(f"{sentence[:_MAX_LENGTH]}." for sentence in sentences)
+
+
+def _is_component(pod: Object, container: Object) -> bool:
+    """Return whether a container belongs to Kubernetes itself, whose components are simulated in another way."""
+    return pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_OWN_REGISTRY)
 
 
 def _key(pod: Object, container: Object) -> str:

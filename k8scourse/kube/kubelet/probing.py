@@ -163,6 +163,8 @@ class ProbeManager:
 
     def stop(self, state: ContainerRuntime) -> None:
         """Stop the probes of a terminated container."""
+        runs = (state.probes or {}).items()
+        state.stopped_probes = tuple((kind, run) for kind, run in runs if kind != STARTUP or not state.started)
         state.probes = None
         # This removes the pod from Service endpoints.
         state.ready = state.started = False

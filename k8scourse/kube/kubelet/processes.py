@@ -239,6 +239,21 @@ class Processes:
                 return one["image"]
         return ""
 
+    def _volume_writer(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> str:
+        """Return the image of a started program that has files in the volume at *path* which are not simulated."""
+        volume = volume_at(pod, container, path)
+        for writer in all_containers(pod) if volume else ():
+            state, server = runtime.containers.get(writer["name"]), self.image(writer).server
+            if state is None or not state.serial or self.servers.is_declared(writer):
+                continue
+            for mount in writer.get("volumeMounts") or ():
+                if mount["name"] != volume["name"] or is_read_only(mount, volume):
+                    continue
+                is_unknown = state.has_assumptions or not (self.image(writer).is_described or writer.get("command"))
+                if is_unknown or (server is not None and server.writes_to(mount["mountPath"])):
+                    return writer["image"]
+        return ""
+
     def _target_files(self, pod: Object, container: Object) -> dict[str, str]:
         """Return the files of an ephemeral container's target, under /proc/1/root."""
         target = container.get("targetContainerName")
@@ -618,6 +633,7 @@ class Processes:
             ends=False,
             is_main=False,
             input="",
+            volume_writer=partial(self._volume_writer, pod, container, runtime),
             sigterm_at=FOREVER,
             updates=tuple,
             container_log=[],

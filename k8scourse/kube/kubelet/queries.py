@@ -195,7 +195,8 @@ class Queries:
         spec = find_container(pod, container)
         sentences: list[str] = []
         completes = runs_to_completion(pod, spec, state) and (state.ending is not None or state.state != RUNNING)
-        for kind, subject in self._tools.processes.assumptions(pod, spec, runtime, state):
+        for assumed in self._tools.processes.assumptions(pod, spec, runtime, state):
+            kind, subject = assumed.kind, assumed.short_subject
             if kind is Kind.OMISSION:
                 sentences.append(f"the output of container {container} omits {subject}")
             # `unchecked` has its own sentence for a response.

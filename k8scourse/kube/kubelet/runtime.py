@@ -131,6 +131,8 @@ class ContainerRuntime:
     kill_at: int | None = None
     """When it is killed because a probe failed or its definition changed."""
     probes: dict[str, ProbeRun] | None = None
+    stopped_probes: tuple[tuple[str, ProbeRun], ...] = ()
+    """The probes that were running when the container exited, whose requests are part of its log."""
     # Kept by reference: stored objects never change.
     metadata: Object | None = None
     """The pod's metadata at the last start, used for downward API environment variables."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
@@ -105,10 +106,13 @@ class ContainerConnection:
         if stdin is None or not container.get("stdin") or not reads_input:
             return (yield from self.follow({}))
         code = yield from self.execute(argv, stdin, terminal=terminal)
-        if self.is_open and (terminal or container.get("stdinOnce")):
+        # Without stdinOnce, the end of a client's input does not reach the process.
+        if self.is_open and (terminal or container.get("stdinOnce") or re.search(r"^exit\b", stdin, re.MULTILINE)):
             state.ending = ProcessExit(code, self._tools.now - state.started_at)
             self._tools.call(self._tools.now, "container_ends", pod, container, state, state.ending)
-            yield Wait(self._tools.now)
+            # With --rm, kubectl deletes the pod before the kubelet has restarted the container.
+            if pod["spec"]["restartPolicy"] != "Always":
+                yield Wait(self._tools.now)
         return 0
 
     def follow(self, options: Mapping[str, str]) -> Process:

@@ -33,8 +33,13 @@ class Assumed(NamedTuple):
         return self.kind in (Kind.PROGRAM, Kind.STEP)
 
     @property
+    def short_subject(self) -> str:
+        """The subject, cut so that the rest of a note remains visible."""
+        return self.subject if len(self.subject) <= _MAX_SUBJECT_LENGTH else f"{self.subject[:_MAX_SUBJECT_LENGTH]}..."
+
+    @property
     def note(self) -> str:
         """The simulator note for a command that a user has entered."""
         if self.kind is Kind.OMISSION:
-            return f"the output omits {self.subject[:_MAX_SUBJECT_LENGTH]}, which the simulator does not know."
-        return f"{self.subject[:_MAX_SUBJECT_LENGTH]} is not simulated; it is assumed to succeed."
+            return f"the output omits {self.short_subject}, which the simulator does not know."
+        return f"{self.short_subject} is not simulated; it is assumed to succeed."

@@ -84,6 +84,8 @@ def _copy_tree(machine: Machine, source: str, target: str, *, keeps_owner: bool,
         raise file_error("Invalid argument", target)
     for path, found in list(walk(machine, source)):
         destination = join_path(target, path[len(source) :].lstrip("/")) if path != source else target
+        if any(demand.file and demand.file[0] == machine.path(path) for demand in machine.demands):
+            raise UnsupportedScriptError("copying or moving a file from dd or fallocate")
         if follows and isinstance(found, Link):
             original = resolve(files.root, machine.path(path))
             is_broken = files.find(original) is None or isinstance(files.find(original, follow=False), Link)

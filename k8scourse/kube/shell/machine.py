@@ -158,6 +158,8 @@ class Machine:
     """The path and printed length of each file that `tail -f` waits on. Shared between subshells."""
     unknown_writer: Callable[[str], str] = lambda _: ""
     """Returns the image of an unsimulated program in the pod that may have written to a path, or ""."""
+    volume_writer: Callable[[str], str] = lambda _: ""
+    """Like `unknown_writer`, but for a command in a running container, and including the servers of the catalog."""
     processes: Callable[[], Sequence[tuple[int, str]]] = tuple
     """Returns the UID and command line of the other visible processes."""
     disks: Callable[[], Sequence[MountedDisk]] = tuple
@@ -211,6 +213,8 @@ class Machine:
         node = self.files.find(self.path(path), follow=follow)
         if node is None and self.is_unlisted(self.path(path)):
             raise UnsupportedScriptError(f"reading {path}")
+        if node is None:
+            self._note_other_files(path)
         return node
 
     def is_missing(self, path: str) -> bool:
@@ -233,6 +237,11 @@ class Machine:
         """Raise UnsupportedScriptError if a real directory has entries that `listdir` omits."""
         if self.is_partly_listed(self.path(path)):
             raise UnsupportedScriptError(f"listing {path}")
+        self._note_other_files(path)
+
+    def _note_other_files(self, path: str) -> None:
+        if image := self.volume_writer(self.path(path)):
+            self.record(Kind.OMISSION, f"the files that {image} writes to its volumes")
 
     def listdir(self, path: str) -> list[str]:
         """Return the names in a directory."""
