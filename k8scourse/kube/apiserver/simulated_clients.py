@@ -26,7 +26,8 @@ def http_reply(url: str, send: Send) -> NetworkReply:
     parts = urlsplit(url)
     entries = parse_qsl(parts.fragment)
     details = dict(entries)
-    headers = dict(value.partition(":")[::2] for key, value in entries if key == "header")
+    lines = (value.partition(":") for key, value in entries if key == "header")
+    headers = {name: value for name, _, value in lines}
     if headers.get("accept", JSON) not in (JSON, "*/*"):
         return NetworkReply(OPEN, missing=f"a response in the format {headers['accept']}")
     request = Request(

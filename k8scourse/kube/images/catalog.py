@@ -10,7 +10,10 @@ from typing import Any
 
 from k8scourse.kube.images.image import Image, Ports
 from k8scourse.kube.images.server import Server
+from k8scourse.kube.images.starting import installed_programs
+from k8scourse.kube.shell.builtins import BUILTINS, COMMAND_RUNNERS
 from k8scourse.kube.shell.commands import ProcessExit
+from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.kube.shell.tree import tree_of
 
 _INDEX = frozenset({"/", "/index.html"})
@@ -322,10 +325,17 @@ CATALOG: Mapping[str, Image] = {
     ),
 }
 """Images by repository, without docker.io/library/."""
-_DEBUGGING_TOOLS = frozenset({"dig", "host", "ip", "nc", "netstat", "nslookup", "ping", "ps", "telnet", "wget"})
+_COMMON_TOOLS = ("bash", "free", "ifconfig", "ip", "nano", "netstat", "pgrep", "ss", "tcpdump", "top", "vi", "vim")
 WITHOUT_UTILITIES = ("hashicorp/http-echo", "hello-world", "registry.k8s.io/kubectl", "registry.k8s.io/pause")
 """The images that contain only their own program, without a shell."""
-_MINIMAL_SERVERS = ("nginx", "nginxinc/nginx-unprivileged", "httpd", "redis", "memcached")
+_OWN_PROGRAMS = {
+    **dict.fromkeys(("nginx", "nginxinc/nginx-unprivileged"), ("curl", "envsubst", "nginx")),
+    "httpd": ("httpd-foreground",),
+    "redis": ("docker-entrypoint.sh", "gosu", "redis-cli", "redis-server"),
+    "memcached": ("docker-entrypoint.sh", "memcached"),
+    "curlimages/curl": ("curl",),
+}
+"""The simulated programs that a minimal image adds to Debian or Alpine."""
 
 
 def for_version(name: str, tag: str, server: Server) -> Server:
@@ -352,9 +362,8 @@ def for_version(name: str, tag: str, server: Server) -> Server:
 
 
 def missing_programs(name: str, tag: str) -> frozenset[str]:
-    """Return the common programs that a minimal image lacks. Alpine has BusyBox instead of Debian's tools."""
-    is_curl = name == "curlimages/curl"
-    if name not in _MINIMAL_SERVERS and not is_curl:
+    """Return the simulated and the common programs that a minimal image lacks."""
+    if name not in _OWN_PROGRAMS:
         return frozenset()
-    lacking = frozenset({"apt", "apt-get", "bash"}) if "alpine" in tag or is_curl else _DEBUGGING_TOOLS | {"apk"}
-    return lacking | {"kubectl"}
+    base = installed_programs("alpine" if "alpine" in tag or name == "curlimages/curl" else "debian")
+    return frozenset({*KNOWN_PROGRAMS, *BUILTINS, *COMMAND_RUNNERS, *_COMMON_TOOLS} - base - {*_OWN_PROGRAMS[name]})

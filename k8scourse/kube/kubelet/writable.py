@@ -125,4 +125,6 @@ def _may_write(image: Image, who: Identity, path: str) -> bool:
     # A server with its own user has prepared its directories for that user.
     if not is_standard or not who.user or (image.user and image.server is not None and not image.listed):
         return True
+    if image.programs and image.tree is None:
+        return dirname(path).startswith("/home/")
     return dirname(path) not in _ROOT_OWNED_PARENTS and not any(is_within(path, one) for one in _ROOT_OWNED)

@@ -67,6 +67,8 @@ from k8scourse.kube.shell.words import (
 
 _MAX_ITERATIONS = 2000
 """The number of iterations after which a container's loop is treated as infinite."""
+_PIPE_DELAY = 3 * SECOND
+"""The time after which a user may miss the output of a pipeline, whose commands run one after another."""
 _NO_INTERPRETER = 255
 _ASSIGNMENT = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(\+?)=")
 # Containers use these paths to redirect log files to stdout and stderr.
@@ -255,7 +257,10 @@ class Shell(ShellState):
                 child.machine.input, child.machine.has_terminal = text, False
             events = child.command(command) if child is self else child.until_exit(child.command(command))
             if index < len(item.commands) - 1:
+                start = self.kernel.elapsed
                 text = yield from child._capture(events)
+                if self.machine.is_main and text.count("\n") > 1 and self.kernel.elapsed - start > _PIPE_DELAY:
+                    self.machine.record(Kind.OMISSION, "the lines of a pipeline until its first command has ended")
             else:
                 yield from events
             if not index:
@@ -419,7 +424,9 @@ class Shell(ShellState):
             yield from self._flush_errors()
             if argv and "x" in self.options and (self.kernel.reports_unsupported or self.machine.disks()):
                 yield Write(f"+ {join(argv, ' ')}\n", is_error=True)
-            if argv == ["exec"] and item.redirections and self.kernel.reports_unsupported:
+            # A container's log has both streams anyway.
+            is_harmless = self.machine.is_main and all(each.operator == "2>&1" for each in item.redirections)
+            if argv == ["exec"] and item.redirections and not is_harmless:
                 raise UnsupportedScriptError("exec with only redirections")
             is_final = item is self._final_command and self.kernel.sigterm_trap is None and not self.exit_trap
             if is_final and argv and argv[0] not in BUILTINS and argv[0] not in self.functions:

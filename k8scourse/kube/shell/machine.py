@@ -12,8 +12,8 @@ from typing import NamedTuple, Protocol
 from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
-from k8scourse.kube.shell.paths import absolute
-from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk
+from k8scourse.kube.shell.paths import absolute, is_within
+from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk, file_sizes
 from k8scourse.kube.shell.tree import Directory, File, Node
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
@@ -276,10 +276,31 @@ class Machine:
             self.container_log.append(text)
         elif path != "/dev/null":
             with self._access(path, writes=True) as full:
+                self._check_space(full, text, append=append)
                 is_new = self.files.find(full, follow=False) is None
                 if is_new and (self.knows_modes(full) or (self.disks() and not self.is_unlisted(full))):
                     self.files.create(full, File("", 0, 0o644, self.files.owner))
                 self.files.write(full, text, append=append)
+
+    def _check_space(self, path: str, text: str, *, append: bool) -> None:
+        """Raise OSError if files from dd or fallocate leave no room for *text* on the disk of *path*."""
+        if not text or not any(demand.file for demand in self.demands):
+            return
+        if append and isinstance(node := self.files.find(path), File) and node.content is None:
+            raise UnsupportedScriptError("appending to a file from dd or fallocate")
+        disk = self.disk_of(path)
+        if disk.size and sum(self.file_sizes_on(disk, FOREVER).values()) + len(text) > disk.size:
+            raise file_error("No space left on device", path)
+
+    def disk_of(self, path: str) -> MountedDisk:
+        """Return the file system that holds *path* in a container."""
+        disks = (disk for disk in self.disks() if is_within(self.path(path), disk.path))
+        return max(disks, key=lambda disk: len(disk.path))
+
+    def file_sizes_on(self, disk: MountedDisk, elapsed: int) -> dict[str, int]:
+        """Return the size in bytes of each file on *disk*, *elapsed* nanoseconds after the start."""
+        sizes = file_sizes(self.files, self.demands, self.now + elapsed)
+        return {path: size for path, size in sizes.items() if self.disk_of(path) == disk}
 
     def create(self, path: str, node: Node) -> None:
         """Create or replace a file, directory or link."""

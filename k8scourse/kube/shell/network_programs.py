@@ -209,6 +209,8 @@ def wget(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     options = Options(argv, _WGET_OPTIONS)
     if not options.operands:
         return ProgramResult(1, errors="wget: missing URL\n")
+    if options.operands[1:]:
+        raise UnsupportedScriptError("wget with several URLs")
     url = options.operands[0] if "://" in options.operands[0] else f"http://{options.operands[0]}"
     host, port = _host_and_port(url)
     limit = _seconds(options.get("T"))
@@ -241,6 +243,8 @@ def wget(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
             output=reply.page, errors=start if quiet else f"{start}writing to stdout\nwritten to stdout\n"
         )
     target = target or "index.html"
+    if "O" not in options and "c" not in options and machine.disks() and machine.path(target) in machine.files:
+        return ProgramResult(1, errors=f"{start}wget: can't open '{target}': File exists\n")
     progress = start if quiet else f"{start}saving to '{target}'\n'{target}' saved\n"
     return ProgramResult(files=((target, reply.page),), errors=progress)
 
@@ -426,7 +430,9 @@ def netcat(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
     options = Options(argv, "z v w= u n N 4")
     if len(options.operands) < 2:
         return ProgramResult(1, errors="BusyBox v1.36.1 multi-call binary.\n")
-    host, port = options.operands[:2]
+    host, port, *others = options.operands
+    if others or re.fullmatch(r"\d+-\d+", port):
+        raise UnsupportedScriptError("nc with several ports")
     if not port.isalnum():
         return ProgramResult(1, errors=f"nc: bad port '{port}'\n")
     reply = _send_request(machine, f"{'udp' if 'u' in options else 'tcp'}://{host}:{port}", elapsed)

@@ -10,7 +10,7 @@ from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.formatting import human_size
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult, operands
 from k8scourse.kube.shell.paths import absolute, is_within
-from k8scourse.kube.shell.process import Demand, MountedDisk, file_sizes
+from k8scourse.kube.shell.process import Demand
 from k8scourse.kube.shell.tree import File
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
@@ -75,15 +75,6 @@ def _ps(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     return ProgramResult(output="PID   USER     TIME  COMMAND\n" + "".join(lines))
 
 
-def _disk_of(disks: Sequence[MountedDisk], path: str) -> MountedDisk:
-    return max((disk for disk in disks if is_within(absolute(path), disk.path)), key=lambda disk: len(disk.path))
-
-
-def _files_on(disk: MountedDisk, machine: Machine, elapsed: int) -> dict[str, int]:
-    sizes, disks = file_sizes(machine.files, machine.demands, machine.now + elapsed), machine.disks()
-    return {path: size for path, size in sizes.items() if _disk_of(disks, path) == disk}
-
-
 def _parse_size(text: str, argv: Sequence[str]) -> int:
     match = re.fullmatch(r"(\d+)(?:([kmg])(ib|b)?)?", text.lower())
     if match is None:
@@ -96,8 +87,9 @@ def _allocate(name: str, size: int, machine: Machine, elapsed: int, *, error: st
     path, disks = absolute(name, machine.directory), machine.disks()
     if not disks or (is_within(path, "/dev") and not is_within(path, "/dev/shm")):
         raise UnsupportedScriptError(f"writing to {name}")
-    disk = _disk_of(disks, path)
-    free = (disk.size or FOREVER) - sum(used for one, used in _files_on(disk, machine, elapsed).items() if one != path)
+    disk = machine.disk_of(path)
+    sizes = machine.file_sizes_on(disk, elapsed)
+    free = (disk.size or FOREVER) - sum(used for other, used in sizes.items() if other != path)
     machine.write_file(name, "")
     machine.create(name, File(None, min(size, free), owner=machine.files.owner))
     # A file in a tmpfs counts toward the memory of the container that writes it.
@@ -121,7 +113,7 @@ def _dd(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if options["of"] == "/dev/null" and count == FOREVER:
         machine.demands.append(Demand(machine.now + elapsed, FOREVER, 1000, block))
         return ProgramResult(duration=FOREVER)
-    report = f"{count}+0 records in\n{count}+0 records out\n"
+    report = "" if options.get("status") == "none" else f"{count}+0 records in\n{count}+0 records out\n"
     return _allocate(options["of"], block * count, machine, elapsed, error="dd: error writing", report=report)
 
 
@@ -139,8 +131,8 @@ def _df(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if missing := next(filter(machine.is_missing, operands(argv)), ""):
         return ProgramResult(1, errors=f"df: {missing}: can't find mount point\n")
     text = f"Filesystem           {'Size' if 'h' in flags else '1K-blocks':>9}      Used Available Use% Mounted on\n"
-    for disk in [_disk_of(disks, absolute(word, machine.directory)) for word in operands(argv)] or disks:
-        used = sum(_files_on(disk, machine, elapsed).values())
+    for disk in [machine.disk_of(word) for word in operands(argv)] or disks:
+        used = sum(machine.file_sizes_on(disk, elapsed).values())
         sizes = (
             human_size(size) if "h" in flags else str(-(-size // 1024))
             for size in (disk.size, used, max(disk.size - used, 0))

@@ -260,3 +260,42 @@ def test_a_phase_that_others_wrote_ends_the_pod():
     status = cluster.get("pod", "p")["status"]
     assert (status["phase"], status["reason"]) == ("Failed", "Evicted")
     assert "terminated" in container(cluster)["state"]
+
+
+@pytest.mark.parametrize("command", ["cd /tmp", "export MODE=test", "jq .", "sudo id", "less /etc/hostname"])
+def test_nginx_has_neither_shell_builtins_nor_other_tools_as_programs(command: str):
+    output = Cluster(nodes=1).shell(f"kubectl run web --image=nginx:1.27; kubectl exec web -- {command}")
+    assert "executable file not found" in output.stderr
+
+
+def test_exec_and_logs_choose_a_ready_pod_of_a_deployment():
+    for name in ("web", "shop", "api"):
+        cluster = Cluster(nodes=1)
+        cluster.shell(f"kubectl create deployment {name} --image=nginx:1.27")
+        cluster.shell(f"kubectl set image deployment/{name} nginx=nginx:1.277; sleep 5")
+        assert cluster.shell(f"kubectl exec deployment/{name} -- true && kubectl logs deployment/{name}").ok
+
+
+def test_the_previous_log_of_nginx_has_the_probes_that_failed():
+    probe = '{"name": "web", "image": "nginx:1.27", "livenessProbe": {"httpGet": {"path": "/healthz", "port": 80}}}'
+    cluster = Cluster(nodes=1)
+    cluster.shell(f"""kubectl run web --image=nginx:1.27 --overrides='{{"spec": {{"containers": [{probe}]}}}}'""")
+    assert cluster.shell("sleep 25; kubectl logs web --previous").stdout.count('"GET /healthz HTTP/1.1" 404') == 3
+
+
+def test_a_disk_that_dd_has_filled_has_no_room_for_other_files():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run box --image=busybox:1.37 -- sleep 1d")
+    output = cluster.shell("kubectl exec box -- sh -c 'fallocate -l 64M /dev/shm/big; echo a > /dev/shm/small'")
+    assert "No space left on device" in output.stderr
+
+
+def test_the_name_of_a_pod_from_run_with_rm_is_free_after_exit():
+    command = "echo exit | kubectl run box --rm -i --image=busybox:1.37 -- sh"
+    assert Cluster.from_config({"nodes": 1, "start_delays": True}).shell(f"{command}; sleep 1; {command}").ok
+
+
+def test_a_script_from_kubectl_cp_can_be_run():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run box --image=busybox:1.37 -- sleep 1d; printf '#!/bin/sh\\necho hi\\n' > run.sh")
+    assert cluster.shell("kubectl cp run.sh box:/tmp; kubectl exec box -- /tmp/run.sh").stdout == "hi\n"

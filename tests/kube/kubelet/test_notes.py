@@ -197,3 +197,11 @@ def test_the_pause_image_has_no_shell():
 def test_the_empty_log_of_a_system_component_is_noted():
     output = Cluster(addons=["minikube"]).shell("kubectl logs -n kube-system -l k8s-app=kube-dns")
     assert any("the log of" in note for note in output.notes)
+
+
+def test_a_file_that_a_server_may_have_written_to_its_volume_is_noted():
+    container = {"name": "web", "image": "nginx:1.27", "volumeMounts": [{"name": "run", "mountPath": "/var/run"}]}
+    overrides = json.dumps({"spec": {"containers": [container], "volumes": [{"name": "run", "emptyDir": {}}]}})
+    cluster = Cluster(nodes=1)
+    assert cluster.shell(f"kubectl run web --image=nginx:1.27 --overrides='{overrides}'").notes == ()
+    assert cluster.shell("kubectl exec web -- cat /var/run/nginx.pid").notes

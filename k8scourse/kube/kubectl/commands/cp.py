@@ -66,6 +66,9 @@ def _copy_in(session: Session, path: str, target: _FileSpec) -> None:
     if _execute(session, target, ["test", "-d", inside]).get("exitCode", 0) == 0:
         inside = f"{inside.rstrip('/')}/{PurePosixPath(path).name}"
     _check(_execute(session, target, ["sh", "-c", 'printf "%s" "$1" > "$0"', inside, text]))
+    if text.startswith("#!"):
+        _execute(session, target, ["chmod", "+x", inside])
+        session.console.notes.append(f"local files have no modes; {path} is assumed to be executable.")
 
 
 def _copy_out(session: Session, source: _FileSpec, path: str) -> None:
