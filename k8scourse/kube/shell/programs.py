@@ -22,6 +22,7 @@ from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.limits import join
 from k8scourse.kube.shell.machine import FOREVER, SECOND, Machine, Program, ProgramResult, operands
 from k8scourse.kube.shell.options import Options
+from k8scourse.kube.shell.process import READ
 from k8scourse.kube.shell.regex import pattern
 from k8scourse.kube.shell.sed import sed
 from k8scourse.kube.shell.tree import Directory, File, Link, Node
@@ -110,6 +111,7 @@ def _evaluate_test(words: list[str], machine: Machine, *, globs: bool = False) -
     if len(words) == 2 and words[0] in _FILE_TESTS:
         node = machine.find(words[1], follow=words[0] != "-L") if words[1] else None
         is_denied = node is not None and words[0] == "-w" and machine.write_error(machine.path(words[1]))
+        is_denied = is_denied or (node is not None and words[0] == "-r" and not machine.identity.may(READ, node))
         return node is not None and not is_denied and _FILE_TESTS[words[0]](node)
     if len(words) == 3 and words[1] in ("<", ">"):
         return words[0] < words[2] if words[1] == "<" else words[0] > words[2]

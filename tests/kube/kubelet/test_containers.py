@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -295,7 +296,16 @@ def test_the_name_of_a_pod_from_run_with_rm_is_free_after_exit():
     assert Cluster.from_config({"nodes": 1, "start_delays": True}).shell(f"{command}; sleep 1; {command}").ok
 
 
-def test_a_script_from_kubectl_cp_can_be_run():
+def test_a_script_from_kubectl_cp_can_be_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.chdir(tmp_path)
     cluster = Cluster(nodes=1)
     cluster.shell("kubectl run box --image=busybox:1.37 -- sleep 1d; printf '#!/bin/sh\\necho hi\\n' > run.sh")
     assert cluster.shell("kubectl cp run.sh box:/tmp; kubectl exec box -- /tmp/run.sh").stdout == "hi\n"
+
+
+def test_a_file_without_read_permission_is_not_readable_for_test():
+    cluster = Cluster(nodes=1)
+    overrides = '{"spec": {"securityContext": {"runAsUser": 1001}}}'
+    cluster.shell(f"kubectl run box --image=busybox:1.37 --overrides='{overrides}' -- sleep 1d")
+    script = "cd /tmp; touch a; test -r a; echo $?; chmod 200 a; test -r a; echo $?"
+    assert cluster.shell(f"kubectl exec box -- sh -c '{script}'").stdout == "0\n1\n"
