@@ -37,7 +37,8 @@ def test_a_restart_loop_is_an_error_in_every_phase(container: dict[str, Any], ca
 
 
 def test_a_container_that_outlives_its_previous_run_has_recovered():
-    cluster, pod = deploy(livenessProbe={"exec": {"command": ["nslookup", "db"]}}, image="nginx:1.27-alpine")
+    probe = {"exec": {"command": ["nslookup", "db.default.svc.cluster.local"]}}
+    cluster, pod = deploy(livenessProbe=probe, image="nginx:1.27-alpine")
     assert cluster.explain(pod).result == "error"
     cluster.kubectl("create service clusterip db --tcp=80")
     cluster.run("10m")
