@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
+from itertools import dropwhile
 from posixpath import basename
 
 from k8scourse.kube.shell import network_programs, process_programs
@@ -23,14 +24,15 @@ _NEVER_LISTEN = frozenset(
 @lru_cache(maxsize=1024)
 def may_listen(argv: tuple[str, ...]) -> bool:
     """Return False if the process *argv* consists only of programs that never accept connections."""
+    argv = tuple(dropwhile(lambda word: basename(word) in ("exec", "env"), argv))
+    if not argv:
+        return False
     name = basename(argv[0])
     if name in SHELLS and len(argv) > 1:
         try:
             return not argv[-2].endswith("c") or _script_may_listen(parse(argv[-1]))
         except UnsupportedScriptError:
             return True
-    if name in ("exec", "env"):
-        return len(argv) > 1 and may_listen(argv[1:])
     if name in _NETCATS:
         return any(word.startswith("-") and "l" in word for word in argv)
     return name not in _NEVER_LISTEN and name not in SHELLS

@@ -24,3 +24,7 @@ from k8scourse.kube.shell.servers import may_listen
 )
 def test_only_a_script_of_known_clients_and_utilities_opens_no_port(script: str, expected: bool):
     assert may_listen(("/bin/sh", "-ec", script)) == expected
+
+
+def test_a_long_chain_of_wrappers_does_not_overflow_the_stack():
+    assert may_listen(("env",) * 5000 + ("httpd",))
