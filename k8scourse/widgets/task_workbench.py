@@ -193,7 +193,9 @@ class TaskWorkbench(BaseWorkbench):
     # Answer cells
 
     def _cell_signature(self) -> object:
-        return self._work_signature(), self.attempt.signature
+        # A command that changes nothing is part of the log too.
+        entries = sum(action.kind != "wait" for action in self.attempt.journal.actions)
+        return self._work_signature(), self.attempt.signature, entries
 
     def _update_answer(self) -> None:
         """Prepare the answer cells for the views. A cell keeps its starter until the learner does something."""

@@ -103,6 +103,9 @@ def test_answer_cells_follow_the_work_without_a_request_for_them(tmp_path: Path)
     view.run("kubectl label node n1 pool=gpu")
     view.wait_until_current()
     assert view.state["answer"]["cells"][0].endswith("$ kubectl get nodes\n$ kubectl label node n1 pool=gpu")
+    view.run("echo done")
+    view.wait_until_current()
+    assert view.state["answer"]["cells"][0].endswith("$ echo done")
 
 
 def test_a_choice_is_judged_only_on_request(tmp_path: Path) -> None:
