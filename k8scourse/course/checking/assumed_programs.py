@@ -67,9 +67,11 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
         if state is None or not state.serial or isinstance(declared_image(name, kubelet.tools.images), Image):
             continue
         image = processes.image(container)
+        # The body of an endless loop is not interpreted when the container starts.
+        may_assume = state.has_assumptions or state.ending is None
         if name in own and not (image.is_described or image.tree is not None or image.lacks or image.reads_commands):
             yield Assumption(name, f"the image `{name}`")
-        elif state.has_assumptions and (container.get("command") or container.get("args")):
+        elif may_assume and (container.get("command") or container.get("args")):
             for assumed in processes.assumptions(pod, container, runtime, state):
                 program = assumed.subject.partition(" ")[0]
                 is_unknown = assumed.kind is Kind.PROGRAM and basename(program) not in _STANDARD_TOOLS

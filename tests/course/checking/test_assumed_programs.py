@@ -28,6 +28,8 @@ def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         (f"{CREATE}acme/shop:1", True),
         (f"{CREATE}registry.example/made-up:1", True),
         (f"{CREATE}python:3.12 -- python -c serve", True),
+        (f"{CREATE}python:3.12 -- sh -c 'while true; do python -c serve; sleep 5; done'", True),
+        (f"{CREATE}busybox -- sh -c 'while true; do date; sleep 5; done'", False),
         (f"{CREATE}nginx", False),
         (f"{CREATE}busybox -- sleep 3600", False),
         (f"kubectl run test --image=acme/tools\n{CREATE}nginx", False),
