@@ -6,7 +6,9 @@ of containers are computed when the log is read.
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterator
+from operator import itemgetter
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urlsplit
 
@@ -89,7 +91,7 @@ class AccessLogs:
     def _probe_lines(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, end: int
     ) -> Iterator[tuple[int, str]]:
-        """Yield the lines for the container's HTTP probes, with the status that they get now."""
+        """Yield the lines for the container's HTTP probes."""
         servers, root = self._processes.servers, self._processes.image(container).root
         client = host_ip(self._context.informers.get("nodes", runtime.node))
         named_ports = {port.get("name"): port["containerPort"] for port in container.get("ports") or ()}
@@ -97,17 +99,19 @@ class AccessLogs:
             probe = container[f"{kind.lower()}Probe"]
             action = probe.get("httpGet") or {}
             port = named_ports.get(action.get("port"), action.get("port"))
-            if not action or port not in (servers.ports(container) or (port,)):
+            if not run.statuses or port not in (servers.ports(container) or (port,)):
                 continue
             path = action.get("path") or "/"
-            code = servers.status(container, path, pod)
-            trace = RequestTrace("", "", REACHED, "", (), code, (pod, container), path)
-            reply = reply_of(trace, servers)
+            replies = {
+                code: reply_of(RequestTrace("", "", REACHED, "", (), code, (pod, container), path), servers)
+                for code in dict.fromkeys(code for _, code in run.statuses)
+            }
             url = f"http://{runtime.ip}:{port}{path}#agent={_PROBE_AGENT}"
             # A startup probe ends with its first success.
             last = run.first if kind == "Startup" and state.started else end
             for time in range(run.first, last + 1, probe.get("periodSeconds", 10) * SECOND)[:_MAX_PROBES]:
-                yield from ((time, line) for line in _format(url, reply, client, root, time))
+                _, code = run.statuses[max(bisect_right(run.statuses, time, key=itemgetter(0)) - 1, 0)]
+                yield from ((time, line) for line in _format(url, replies[code], client, root, time))
 
     def _running(self) -> Iterator[Target]:
         for (namespace, name), runtime in self._processes.pods.items():

@@ -16,7 +16,7 @@ from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.runtime import PodRuntime, SourceKey, all_containers
-from k8scourse.kube.kubelet.sources import volumes_with
+from k8scourse.kube.kubelet.sources import used_by_volume, volumes_with
 from k8scourse.kube.machinery.objects import Object
 
 SYNC_PERIOD = 60
@@ -56,10 +56,11 @@ class SourceChanges:
         return runtime.started_at + ((self._tools.now - runtime.started_at) // period + 1) * period
 
     def refresh_volumes(self, pod: Object, runtime: PodRuntime, source: SourceKey) -> None:
-        """Update the pod's volumes from *source*, unless it has been deleted."""
-        resource, name = source
-        # The kubelet keeps the existing files if it cannot fetch the source.
-        if self._tools.informers.get(resource, name, pod["metadata"]["namespace"]) is not None:
+        """Update the pod's volumes from *source*, unless it has been deleted and is required."""
+        uses = (use for volume in pod["spec"].get("volumes") or () for use in used_by_volume(volume))
+        is_optional = all(part.get("optional") for key, part in uses if key == source)
+        # The kubelet keeps the existing files if it cannot fetch a required source.
+        if is_optional or self._tools.informers.get(*source, pod["metadata"]["namespace"]) is not None:
             previous = runtime.copy()
             runtime.pinned.pop(source, None)
             self._update_files(pod, previous, pod, runtime)

@@ -25,7 +25,7 @@ from k8scourse.kube.machinery.fieldpath import get_path, parse_path
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
-from k8scourse.kube.networking.dns import ZONE
+from k8scourse.kube.networking.dns import host_name
 
 # $$ is an escape and $(NAME) is a reference. Everything else is literal.
 _REFERENCE = re.compile(r"\$(?:\$|\(([^)]*)\))")
@@ -169,26 +169,6 @@ def resource_value(reference: Object, pod: Object, container: Object, node: Obje
     measure = Quantity.milli_value if resource == "cpu" else Quantity.value
     # Round up: 250m CPU with a divisor of 1 is "1".
     return str(-(-measure(amount) // measure(divisor)))
-
-
-def host_name(pod: Object) -> str:
-    """Return the host name that the pod's containers see."""
-    return full_host_name(pod) if pod["spec"].get("setHostnameAsFQDN") else short_host_name(pod)
-
-
-def full_host_name(pod: Object) -> str:
-    """Return the pod's fully qualified domain name, or its short name if it has no subdomain."""
-    name, subdomain = short_host_name(pod), pod["spec"].get("subdomain")
-    return f"{name}.{subdomain}.{pod['metadata']['namespace']}.svc.{ZONE}" if subdomain else name
-
-
-def short_host_name(pod: Object) -> str:
-    """Return the pod's host name without a domain."""
-    spec = pod["spec"]
-    if spec.get("hostNetwork"):
-        return spec.get("nodeName", "")
-    # Truncate to 63 characters without leaving a trailing dash or dot.
-    return (spec.get("hostnameOverride") or spec.get("hostname") or pod["metadata"]["name"])[:63].rstrip("-.")
 
 
 def linked_services(pod: Object, informers: Informers) -> list[Object]:

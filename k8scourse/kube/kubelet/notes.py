@@ -8,11 +8,12 @@ from k8scourse.kube.kubelet.assumptions import UNSIMULATED_FIELDS
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
 from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, key_of
+from k8scourse.kube.shell.assumed import Kind
 
 _MAX_LENGTH = 400
 _POD_FIELDS = ("restartPolicy", "securityContext", *UNSIMULATED_FIELDS)
-_OWN_REGISTRY = "registry.k8s.io/"
+_COMPONENT_IMAGES = tuple(f"registry.k8s.io/{name}" for name in ("kube-", "etcd:", "coredns/", "metrics-server/"))
 
 
 class ContainerNotes:
@@ -52,9 +53,20 @@ class ContainerNotes:
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
         is_server = image.server.is_started_by(argv) if image.server is not None else not argv
-        is_server = is_server or _is_component(pod, container)
-        if is_server and not (image.has_access_log or image.reads_commands or processes.servers.is_declared(container)):
+        if processes.servers.is_declared(container):
+            return
+        if argv and not is_server and self._runs_unknown_program(pod, container):
+            self._add(f"the log of container {container['name']} lacks the output of what is not simulated.")
+        elif (is_server or _is_component(pod, container)) and not (image.has_access_log or image.reads_commands):
             self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
+
+    def _runs_unknown_program(self, pod: Object, container: Object) -> bool:
+        processes = self._tools.processes
+        runtime = processes.pods.get(key_of(pod))
+        state = runtime.containers.get(container["name"]) if runtime is not None else None
+        if runtime is None or state is None or _is_component(pod, container):
+            return False
+        return any(one.kind is Kind.PROGRAM for one in processes.assumptions(pod, container, runtime, state))
 
     def note_exec(self, container: Object) -> None:
         """Record that a command runs in an image whose programs are not known."""
@@ -88,7 +100,7 @@ class ContainerNotes:
 
 def _is_component(pod: Object, container: Object) -> bool:
     """Return whether a container belongs to Kubernetes itself, whose components are simulated in another way."""
-    return pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_OWN_REGISTRY)
+    return pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_COMPONENT_IMAGES)
 
 
 def _key(pod: Object, container: Object) -> str:

@@ -5,10 +5,9 @@ Sources: pkg/kubelet/kubelet_pods.go managedHostsFileContent, pkg/kubelet/networ
 
 from __future__ import annotations
 
-from k8scourse.kube.kubelet.environment import full_host_name, host_name, short_host_name
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.dns import CLUSTER_DNS, resolver_of
+from k8scourse.kube.networking.dns import CLUSTER_DNS, full_host_name, host_name, resolver_of, short_host_name
 
 _HOSTS = """# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost

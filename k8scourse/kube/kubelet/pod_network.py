@@ -17,11 +17,11 @@ from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers
-from k8scourse.kube.kubelet.environment import host_name
 from k8scourse.kube.kubelet.etcd_access import call_etcd
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, ObservedResponse, PodRuntime
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace as outcomes
+from k8scourse.kube.networking.dns import host_name
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.filesystem import encode
@@ -91,9 +91,11 @@ class PodNetwork:
         """Repeat all recorded requests and return whether any response changed."""
         # Keep the latest response per URL. Snapshot requests have side effects and are never repeated.
         newest = {one.url: one.reply for one in self._state.responses if not one.url.startswith(SNAPSHOT)}
+        # A process that was already running has had its turn at this instant, and its log may have been read.
+        since = now + 1 if now > self._state.started_at else now
         # Record only changes, to bound memory use.
         changed = [
-            ObservedResponse(url, now, reply) for url, old in newest.items() if (reply := self.reply(url)) != old
+            ObservedResponse(url, since, reply) for url, old in newest.items() if (reply := self.reply(url)) != old
         ]
         self._state.responses = (*self._state.responses, *changed)
         return bool(changed)

@@ -30,6 +30,8 @@ class ProbeResult(NamedTuple):
     text: str = ""
     changes_at: int | None = None
     """The earliest time (ns since the Unix epoch) at which the result may change on its own, or None."""
+    status: int | None = None
+    """The first HTTP status that the server sent, before any redirect."""
 
 
 class _UnreachableError(Exception):
@@ -98,15 +100,15 @@ class Prober:
         # 404 is a failure: everything from 200 to 399 is a success.
         # A file in a volume can appear or disappear at any time.
         is_mounted = any(is_within(mount["mountPath"], image.root) for mount in listener.get("volumeMounts") or ())
-        code = self._tools.processes.servers.status(listener, path, pod)
+        code = first = self._tools.processes.servers.status(listener, path, pod)
         # The kubelet follows a redirect to the same host.
         if code == 301:
             code = self._tools.processes.servers.status(listener, f"{path}/", pod)
         if is_mounted and (code != 200 or not has_page(listener, path, self._tools.images)):
             volatile = self._tools.now
         if code != 200:
-            return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=code), volatile)
-        return ProbeResult(SUCCESS, "", volatile)
+            return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=code), volatile, first)
+        return ProbeResult(SUCCESS, "", volatile, first)
 
     def _unreachable(self, probe: Object, address: str, error: str) -> str:
         if probe.get("grpc"):

@@ -117,6 +117,8 @@ class ProbeManager:
         needed = probe.get("failureThreshold", 3) if verdict == FAILURE else probe.get("successThreshold", 1)
         decided = streak >= needed
         before = run.result
+        if outcome.status is not None and (not run.statuses or run.statuses[-1][1] != outcome.status):
+            run = run._replace(statuses=(*run.statuses, (self._tools.now, outcome.status)))
         probes[kind] = run._replace(last=verdict, streak=streak, result=verdict if decided else before)
         # Readiness takes a pod out of its Services, the other two restart the container.
         if decided and verdict == FAILURE and kind != READINESS:

@@ -25,7 +25,7 @@ from k8scourse.kube.images.starting import exec_error, missing_program
 from k8scourse.kube.images.traffic import repeated_requests
 from k8scourse.kube.kubelet import image_files, node_files
 from k8scourse.kube.kubelet.access_log import AccessLogs
-from k8scourse.kube.kubelet.environment import expand_command, host_name, variables_of
+from k8scourse.kube.kubelet.environment import expand_command, variables_of
 from k8scourse.kube.kubelet.etcd_access import static_pod_error
 from k8scourse.kube.kubelet.file_updates import FileUpdates
 from k8scourse.kube.kubelet.mounted_programs import (
@@ -67,6 +67,7 @@ from k8scourse.kube.kubelet.written_files import (
     write,
 )
 from k8scourse.kube.machinery.objects import Object, ObjectKey, controller_of, key_of
+from k8scourse.kube.networking.dns import host_name
 from k8scourse.kube.shell.assumed import Assumed
 from k8scourse.kube.shell.builtins import COMMAND_RUNNERS, SHELLS
 from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistory, exec_command, explore_loop, history

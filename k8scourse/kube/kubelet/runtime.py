@@ -64,6 +64,8 @@ class ProbeRun(NamedTuple):
     """A generation counter that invalidates older timers."""
     asleep: bool = False
     """Whether probing is suspended until an input changes."""
+    statuses: tuple[tuple[int, int], ...] = ()
+    """The time and the new value of each change of the HTTP status, for the server's access log."""
 
 
 class ObservedResponse(NamedTuple):

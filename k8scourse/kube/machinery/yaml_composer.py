@@ -20,6 +20,7 @@ from k8scourse.kube.machinery.go_format import go_float, go_quote
 MAX_DEPTH = 200
 MAX_NODES = 300_000
 MAX_ALIAS_NODES = 100_000
+_MAX_ESCAPED_QUOTES = 50
 
 _MERGE_TAG = "tag:yaml.org,2002:merge"
 # Only the loader's event API is used. The C loader is ten times faster and has go-yaml's error messages.
@@ -61,11 +62,27 @@ def compose(text: str, *, as_written: bool = False) -> tuple[Any, PositionTree] 
     (decode.go) and sigs.k8s.io/yaml (convertToJSONableObject).
     """
     try:
-        return _Composer(_PARSER(text), as_written).run()
+        return _compose_with_escaped_quotes(text, as_written)
     except ReaderError as error:
         raise ComposeError("control characters are not allowed", *_control_character(text)) from error
     except yaml.MarkedYAMLError as error:
         raise _syntax_error(error) from error
+
+
+def _compose_with_escaped_quotes(text: str, as_written: bool) -> tuple[Any, PositionTree] | None:
+    r"""Accept `\'` in double-quoted strings, as go-yaml does. Only the parser can tell where these strings are."""
+    for _ in range(_MAX_ESCAPED_QUOTES):
+        try:
+            return _Composer(_PARSER(text), as_written).run()
+        except ScannerError as error:
+            if error.problem_mark is None or not (error.problem or "").startswith("found unknown escape"):
+                raise
+            # The C parser points at the backslash, and the Python parser at the character after it.
+            start = text.find("\\'", error.problem_mark.index - 1, error.problem_mark.index + 2)
+            if start < 0:
+                raise
+            text = text[:start] + text[start + 1 :]
+    return _Composer(_PARSER(text), as_written).run()
 
 
 _TOO_DEEP = "exceeded maximum nesting depth"

@@ -104,10 +104,32 @@ def resolver_of(pod: Object) -> Resolver:
     return Resolver(tuple(searches), ndots, clustered or CLUSTER_DNS in (config.get("nameservers") or ()))
 
 
+def host_name(pod: Object) -> str:
+    """Return the host name that the pod's containers see."""
+    return full_host_name(pod) if pod["spec"].get("setHostnameAsFQDN") else short_host_name(pod)
+
+
+def full_host_name(pod: Object) -> str:
+    """Return the pod's fully qualified domain name, or its short name if it has no subdomain."""
+    name, subdomain = short_host_name(pod), pod["spec"].get("subdomain")
+    return f"{name}.{subdomain}.{pod['metadata']['namespace']}.svc.{ZONE}" if subdomain else name
+
+
+def short_host_name(pod: Object) -> str:
+    """Return the pod's host name without a domain."""
+    spec = pod["spec"]
+    if spec.get("hostNetwork"):
+        return spec.get("nodeName", "")
+    # Truncate to 63 characters without leaving a trailing dash or dot.
+    return (spec.get("hostnameOverride") or spec.get("hostname") or pod["metadata"]["name"])[:63].rstrip("-.")
+
+
 def hosts_entry(pod: Object, host: str) -> str | None:
     """Return the address that the pod's /etc/hosts lists for *host*, or None."""
     if host == "localhost":
         return "127.0.0.1"
+    if host in (short_host_name(pod), full_host_name(pod)):
+        return (pod.get("status") or {}).get("podIP")
     aliases = pod["spec"].get("hostAliases") or ()
     return next((alias["ip"] for alias in aliases if host in (alias.get("hostnames") or ())), None)
 

@@ -162,11 +162,9 @@ class Tracer:
             return self._to_addresses(listed)
         server = url.host_header if url.scheme == "dns" else ""
         resolver = dns.Resolver((), 1, uses_cluster_dns=False) if server else dns.resolver_of(self._pod)
-        own_name = self._pod["spec"].get("hostname") or self._pod["metadata"]["name"]
-        is_own_name = url.scheme != "dns" and url.host == own_name
         dns_failure = self._check_dns_reachable(self._pod, resolver, server)
         if dns_failure is not None:
-            return self._to_addresses(self._client.address) if is_own_name else dns_failure
+            return dns_failure
         found = dns.resolve(self._objects, url.host, resolver)
         for record in found.tried:
             self._record_dns_hop(record)
@@ -175,8 +173,6 @@ class Tracer:
         self._alias = next((tried.name for tried in found.tried if tried.kind == dns.ALIAS), "")
         if record.kind == dns.ADDRESSES:
             return self._note_headless(record, self._to_addresses(*record.addresses))
-        if is_own_name:
-            return self._to_addresses(self._client.address)
         name = record.name if found.alias else url.host.rstrip(".")
         # Outside the cluster, the hosts of Ingresses and Gateways are assumed to resolve to them.
         exists = (bool(found.alias) and record.kind == dns.OUTSIDE) or self._is_public(name)

@@ -1472,3 +1472,259 @@ probes:
   - ^rc=0\s*$
   - ^403\s*$
   - ^directory +index +of +"/usr/share/nginx/html/" +is +forbidden\s*$
+- id: dns-search
+  script: |
+    kubectl create svc clusterip db --tcp=5432; kubectl create svc clusterip hl --clusterip=None --tcp=80
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      hostname: box
+      subdomain: hl
+      dnsConfig: {options: [{name: ndots, value: '1'}]}
+      containers:
+      - name: c
+        image: curlimages/curl:8.11.1
+        command: [sleep, '3600']
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    sleep 10
+    kubectl exec w -- cat /etc/resolv.conf; echo rc=$?
+    kubectl exec w -- hostname; echo rc=$?
+    kubectl exec w -- hostname -f; echo rc=$?
+    kubectl exec w -- curl -s -m 10 db:5432; echo rc=$?
+    kubectl exec w -- curl -s -m 10 db.default.svc.cluster.local.:5432; echo rc=$?
+    kubectl exec w -- curl -s -m 10 db.default.svc.cluster.local:5432; echo rc=$?
+    kubectl exec w -- curl -s -m 10 hl; echo rc=$?
+    kubectl exec w -- curl -s -m 10 DB:5432; echo rc=$?
+    kubectl exec w -- curl -s -m 10 box; echo rc=$?
+    kubectl exec w -- curl -s -m 10 box.hl.default.svc.cluster.local; echo rc=$?
+  real: |
+    service/db created
+    service/hl created
+    search default.svc.cluster.local svc.cluster.local cluster.local
+    nameserver 10.96.0.10
+    options ndots:1
+    rc=0
+    box
+    rc=0
+    box.hl.default.svc.cluster.local
+    rc=0
+    command terminated with exit code 7
+    rc=7
+    command terminated with exit code 7
+    rc=7
+    command terminated with exit code 6
+    rc=6
+    command terminated with exit code 6
+    rc=6
+    command terminated with exit code 7
+    rc=7
+    command terminated with exit code 7
+    rc=7
+    command terminated with exit code 7
+    rc=7
+  expect:
+  - ^service/db +created\s*$
+  - ^service/hl +created\s*$
+  - ^search +default\.svc\.cluster\.local +svc\.cluster\.local +cluster\.local\s*$
+  - ^nameserver +\S+\s*$
+  - ^options +ndots:1\s*$
+  - ^rc=0\s*$
+  - ^box\s*$
+  - ^box\.hl\.default\.svc\.cluster\.local\s*$
+  - ^command +terminated +with +exit +code +7\s*$
+  - ^rc=7\s*$
+  - ^command +terminated +with +exit +code +6\s*$
+  - ^rc=6\s*$
+- id: image-swap
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: v, emptyDir: {}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "echo run >> /d/n; sleep 3600"]
+        volumeMounts: [{name: v, mountPath: /d}]
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl set image pod/w c=busybox:nope-1
+    for i in $(seq 100); do kubectl get pod w | grep -qE 'ErrImage|ImagePull' && break; sleep 3; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].ready} {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].lastState.terminated.exitCode}'; echo
+    kubectl exec w -- true 2>/dev/null; echo rc=$?; kubectl set image pod/w c=busybox:1.37
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl exec w -- cat /d/n; echo rc=$?
+    kubectl get pod w -o jsonpath='{.status.containerStatuses[0].restartCount}'; echo
+  real: |
+    pod/w image updated
+    Running false 0 137
+    rc=1
+    pod/w image updated
+    run
+    run
+    rc=0
+    1
+  expect:
+  - ^pod/w +image +updated\s*$
+  - ^Running +false +0 +137\s*$
+  - ^rc=1\s*$
+  - ^run\s*$
+  - ^rc=0\s*$
+  - ^1\s*$
+- id: cm-optional2
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: v, configMap: {name: a, optional: true}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "while true; do cat /d/k 2>/dev/null || echo none; sleep 2; done"]
+        volumeMounts: [{name: v, mountPath: /d}]
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl exec w -- ls /d; echo rc=$?
+    sleep 3; kubectl create cm a --from-literal=k=$'one\n'; kubectl annotate pod w a=1
+    for i in $(seq 100); do kubectl logs w | grep -qx one && break; sleep 3; done
+    kubectl delete cm a; kubectl annotate pod w b=1; sleep 25; kubectl logs w | uniq
+  real: |
+    rc=0
+    configmap/a created
+    pod/w annotated
+    configmap "a" deleted from default namespace
+    pod/w annotated
+    none
+    one
+    none
+  expect:
+  - ^rc=0\s*$
+  - ^configmap/a +created\s*$
+  - ^pod/w +annotated\s*$
+  - ^configmap +"a" +deleted +from +default +namespace\s*$
+  - ^none\s*$
+  - ^one\s*$
+- id: r-yaml
+  script: |
+    cat > m.yaml <<'E'
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: a}
+    data: {k: "A=\'b\'"}
+    E
+    kubectl apply -f m.yaml; kubectl get cm a -o jsonpath='{.data.k}'
+  real: |
+    configmap/a created
+    A='b'
+  expect:
+  - ^configmap/a +created\s*$
+  - ^A='b'\s*$
+- id: init-wget
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: v, emptyDir: {}}]
+      initContainers:
+      - name: i
+        image: busybox:1.37
+        command: [sh, -c, 'until nslookup db.default.svc.cluster.local >/dev/null; do echo waiting; sleep 2; done; echo found | tee /d/s']
+        volumeMounts: [{name: v, mountPath: /d}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+        volumeMounts: [{name: v, mountPath: /d}]
+    END
+    for i in $(seq 100); do kubectl logs w -c i 2>/dev/null | grep -q waiting && break; sleep 3; done
+    kubectl get pod w --no-headers; kubectl logs w; kubectl exec w -c i -- ls -A /d; echo rc=$?; kubectl create svc clusterip db --tcp=80
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl logs w -c i | uniq
+    kubectl exec w -- cat /d/s; echo rc=$?
+  real: |
+    w     0/1   Init:0/1   0     41s
+    Defaulted container "c" out of: c, i (init)
+    Error from server (BadRequest): container "c" in pod "w" is waiting to start: PodInitializing
+    rc=0
+    service/db created
+    waiting
+    found
+    Defaulted container "c" out of: c, i (init)
+    found
+    rc=0
+  expect:
+  - ^w +0/1 +Init:0/1 +0 +\S+\s*$
+  - '^Defaulted +container +"c" +out +of: +c, +i +\(init\)\s*$'
+  - '^Error +from +server +\(BadRequest\): +container +"c" +in +pod +"w" +is +waiting +to +start: +PodInitializing\s*$'
+  - ^rc=0\s*$
+  - ^service/db +created\s*$
+  - ^found\s*$
+- id: nginx-cm-site
+  script: |
+    echo '<h1>hi</h1>' > index.html; echo '{"a":1}' > d.json; kubectl create cm a --from-file=index.html --from-file=d.json
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: v, configMap: {name: a}}]
+      containers:
+      - name: c
+        image: nginx:1.27
+        readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 3}
+        volumeMounts: [{name: v, mountPath: /usr/share/nginx/html}]
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl expose pod w --port 8080 --target-port 80; sleep 45
+    kubectl exec w -- curl -s w:8080; echo rc=$?
+    kubectl exec w -- curl -s -o /dev/null -w '%{http_code} %{content_type} %{size_download}\n' w:8080/d.json; echo rc=$?
+    kubectl exec w -- curl -fsS localhost/nope; echo rc=$?
+    kubectl exec w -- curl -s -X POST -o /dev/null -w '%{http_code}\n' localhost/index.html; echo rc=$?
+    kubectl exec w -- sh -c 'echo x > /usr/share/nginx/html/index.html'; echo rc=$?
+    kubectl logs w | grep -E 'nope' | grep -oE 'No such file|" 404' | sort
+  real: |
+    configmap/a created
+    service/w exposed
+    command terminated with exit code 7
+    rc=7
+    000  0
+    command terminated with exit code 7
+    rc=7
+    curl: (22) The requested URL returned error: 404
+    command terminated with exit code 22
+    rc=22
+    405
+    rc=0
+    sh: 1: cannot create /usr/share/nginx/html/index.html: Read-only file system
+    command terminated with exit code 2
+    rc=2
+    " 404
+    No such file
+  expect:
+  - ^configmap/a +created\s*$
+  - ^service/w +exposed\s*$
+  - ^command +terminated +with +exit +code +7\s*$
+  - ^rc=7\s*$
+  - '^curl: +\(22\) +The +requested +URL +returned +error: +404\s*$'
+  - ^command +terminated +with +exit +code +22\s*$
+  - ^rc=22\s*$
+  - ^405\s*$
+  - ^rc=0\s*$
+  - ^command +terminated +with +exit +code +2\s*$
+  - ^rc=2\s*$
+  - ^" +404\s*$
+  - ^No +such +file\s*$

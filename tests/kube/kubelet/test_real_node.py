@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 from pathlib import Path
@@ -58,3 +59,35 @@ def test_busybox_nslookup_finds_a_short_name_but_fails_for_the_other_search_doma
     output = cluster.shell("kubectl exec box -- nslookup db")
     assert "Name:\tdb.default.svc.cluster.local" in output.stdout
     assert output.exit_code == 1
+
+
+def test_a_line_stays_in_the_log_if_the_network_changes_in_the_instant_of_its_request():
+    cluster = Cluster(nodes=1)
+    script = "until nslookup db.default.svc.cluster.local >/dev/null; do echo waiting; sleep 2; done; echo found"
+    cluster.shell(f"kubectl run box --image=busybox:1.37 --restart=Never -- sh -c '{script}'; sleep 2")
+    before = cluster.shell("kubectl logs box").stdout
+    after = cluster.shell("kubectl create service clusterip db --tcp=80 >/dev/null; sleep 2; kubectl logs box").stdout
+    assert (before, after) == ("waiting\nwaiting\n", "waiting\nwaiting\nfound\n")
+
+
+def test_the_access_log_keeps_the_status_that_each_probe_got():
+    cluster = Cluster(nodes=1)
+    probe = {"httpGet": {"path": "/up", "port": 80}, "periodSeconds": 10}
+    spec = {"containers": [{"name": "web", "image": "nginx:1.27", "readinessProbe": probe}]}
+    cluster.shell(f"kubectl run web --image=nginx:1.27 --overrides='{json.dumps({'spec': spec})}'; sleep 15")
+    cluster.shell("kubectl exec web -- touch /usr/share/nginx/html/up; sleep 20")
+    assert re.findall(r'HTTP/1.1" (\d+)', cluster.shell("kubectl logs web").stdout) == ["404", "404", "200", "200"]
+
+
+def test_only_the_components_of_kubernetes_run_in_kube_system_without_a_note():
+    output = Cluster(nodes=1).shell("kubectl run scaler -n kube-system --image=registry.k8s.io/cpa/autoscaler:1.8.4")
+    assert "is not known" in output.notes[0]
+
+
+def test_the_empty_log_of_a_program_that_is_not_simulated_has_a_note():
+    cluster = Cluster(nodes=1)
+    cluster.shell(
+        "kubectl create job pi --image=perl:5.34.0 -- perl -e 'print 3'; kubectl run box --image=busybox -- sleep 9"
+    )
+    assert "lacks the output" in cluster.shell("kubectl logs job/pi").notes[0]
+    assert not cluster.shell("kubectl logs box").notes
