@@ -181,6 +181,7 @@ class Processes:
             is_partly_listed=partial(self._is_partly_listed, pod, container, bool(target_files)),
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
             processes=partial(visible_processes, pod, container, runtime, self._images),
+            is_container=True,
             disks=partial(mounted_disks, pod, container, runtime, self._informers),
             sigterm_at=state.sigterm[1] - start if state.sigterm and state.sigterm[0] == start else FOREVER,
             updates=partial(self.updates.of, (pod, container, runtime, state)) if is_script else tuple,

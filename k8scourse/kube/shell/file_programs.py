@@ -120,13 +120,13 @@ def copy_or_move(argv: Sequence[str], machine: Machine, elapsed: int) -> Program
             return
         if node is None:
             is_known = machine.listed or machine.is_missing(source) or machine.knows_modes(machine.path(source))
-            is_unknown = machine.disks() and not (is_known or moves)
+            is_unknown = machine.is_container and not (is_known or moves)
             if is_unknown and (is_recursive or "*" in source):
                 raise UnsupportedScriptError(" ".join(argv))
             # An unexpanded glob means that nothing matched.
             if machine.listed or "*" in source:
                 raise file_error(NOT_FOUND, source)
-            if machine.disks():
+            if machine.is_container:
                 if not machine.is_unlisted(machine.path(source)):
                     raise file_error(NOT_FOUND, source)
                 machine.assume(f"{argv[0]} {source}")
@@ -244,7 +244,7 @@ def change_permissions(argv: Sequence[str], machine: Machine, elapsed: int) -> P
         user, colon, group = (f":{setting}" if argv[0] == "chgrp" else setting).partition(":")
         new = owner_of(f"{user}:{group}" if group else user, files.root)
         # An unknown name resolves to root.
-        if machine.disks() and any(
+        if machine.is_container and any(
             is_name(name) and not number for name, number in zip((user, group), new, strict=True)
         ):
             raise UnsupportedScriptError(" ".join(argv))

@@ -422,7 +422,7 @@ class Shell(ShellState):
             hidden = self.unexported & previous.keys()
             self.unexported -= hidden
             yield from self._flush_errors()
-            if argv and "x" in self.options and (self.kernel.reports_unsupported or self.machine.disks()):
+            if argv and "x" in self.options and (self.kernel.reports_unsupported or self.machine.is_container):
                 yield Write(f"+ {join(argv, ' ')}\n", is_error=True)
             # A container's log has both streams anyway.
             is_harmless = self.machine.is_main and all(each.operator == "2>&1" for each in item.redirections)
@@ -567,7 +567,7 @@ class Shell(ShellState):
         self.parameters = [basename(argv[0])]
         if machine.has_minimal_sh and basename(argv[0]) != "bash":
             self.options.add("posix")
-        if machine.disks():
+        if machine.is_container:
             machine.variables["PWD"] = machine.directory
         if words and "c" in self.options:
             # The first argument after the script is $0, not $1.

@@ -175,7 +175,7 @@ class Kernel:
             yield Write(result.output)
         if result.errors:
             yield Write(result.errors, is_error=True)
-        if result.followed and self.reports_unsupported and (machine.can_be_stopped or machine.disks()):
+        if result.followed and self.reports_unsupported and (machine.can_be_stopped or machine.is_container):
             yield from self._follow(dict(result.followed), machine)
         if result.duration >= FOREVER:
             machine.followed += result.followed
@@ -210,7 +210,12 @@ class Kernel:
                 machine.unknown_output[:] = [argv[0]]
             self.skipped = argv[0]
             return ProgramResult()
-        if name in PACKAGE_MANAGERS and not result.code and machine.disks() and not machine.write_error(PACKAGE_LOG):
+        if (
+            name in PACKAGE_MANAGERS
+            and not result.code
+            and machine.is_container
+            and not machine.write_error(PACKAGE_LOG)
+        ):
             result = result._replace(files=((PACKAGE_LOG, ""),))
         if machine.unknown_output and (name in _DECIDES_ON_TEXT or (result.code and name in FILE_PROGRAMS)):
             self.decided_on = machine.unknown_output[0]

@@ -162,6 +162,7 @@ class Machine:
     """Like `unknown_writer`, but for a command in a running container, and including the servers of the catalog."""
     processes: Callable[[], Sequence[tuple[int, str]]] = tuple
     """Returns the UID and command line of the other visible processes."""
+    is_container: bool = False
     disks: Callable[[], Sequence[MountedDisk]] = tuple
     updates: Callable[[], Iterable[FileUpdate]] = tuple
     """Returns the changes that others make to the files while the process runs, in order of time."""
@@ -263,7 +264,7 @@ class Machine:
                 node = self.find(path)
                 if node is not None and not self.identity.may(READ, node):
                     raise file_error("Permission denied", path)
-                if isinstance(node, File) and node.content is None and node.size and self.disks():
+                if isinstance(node, File) and node.content is None and node.size and self.is_container:
                     raise UnsupportedScriptError(f"the content of {path}")
                 text = self.files.read(full)
         self.budget.allocate(len(text))
@@ -278,7 +279,7 @@ class Machine:
             with self._access(path, writes=True) as full:
                 self._check_space(full, text, append=append)
                 is_new = self.files.find(full, follow=False) is None
-                if is_new and (self.knows_modes(full) or (self.disks() and not self.is_unlisted(full))):
+                if is_new and (self.knows_modes(full) or (self.is_container and not self.is_unlisted(full))):
                     self.files.create(full, File("", 0, 0o644, self.files.owner))
                 self.files.write(full, text, append=append)
 

@@ -243,7 +243,7 @@ def wget(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
             output=reply.page, errors=start if quiet else f"{start}writing to stdout\nwritten to stdout\n"
         )
     target = target or "index.html"
-    if "O" not in options and "c" not in options and machine.disks() and machine.path(target) in machine.files:
+    if "O" not in options and "c" not in options and machine.is_container and machine.path(target) in machine.files:
         return ProgramResult(1, errors=f"{start}wget: can't open '{target}': File exists\n")
     progress = start if quiet else f"{start}saving to '{target}'\n'{target}' saved\n"
     return ProgramResult(files=((target, reply.page),), errors=progress)

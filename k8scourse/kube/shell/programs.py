@@ -222,7 +222,7 @@ def _serve(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
     line = " ".join(argv)
     detaches = "daemon off" not in line if argv[0] == "nginx" else "--daemonize yes" in line
     # A replaced configuration file may keep the server in the foreground.
-    if detaches and machine.disks() and "-c" not in argv and "/etc/nginx/nginx.conf" not in machine.files:
+    if detaches and machine.is_container and "-c" not in argv and "/etc/nginx/nginx.conf" not in machine.files:
         return ProgramResult()
     return ProgramResult(duration=FOREVER)
 
