@@ -1,11 +1,15 @@
 """The license, notices, hooks and links between documents."""
 
+import argparse
+import json
 import re
 import tomllib
 from pathlib import Path
 
 import pytest
 import yaml
+
+from k8scourse.cli import lab
 
 ROOT = Path(__file__).parent.parent.parent
 DOCUMENTS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").glob("*.md")])
@@ -20,6 +24,13 @@ def test_the_licence_is_the_apache_licence_as_the_project_says() -> None:
     assert "Version 2.0, January 2004" in read("LICENSE")
     assert "END OF TERMS AND CONDITIONS" in read("LICENSE")
     assert tomllib.loads(read("pyproject.toml"))["project"]["license"] == "Apache-2.0"
+
+
+def test_the_dev_container_starts_the_course_with_options_that_exist() -> None:
+    container = json.loads((ROOT / ".devcontainer" / "devcontainer.json").read_text(encoding="utf-8"))
+    options = container["postAttachCommand"].removeprefix("python start.py").split()
+    parser = lab.add_parser(argparse.ArgumentParser().add_subparsers())
+    assert [parser.parse_args(options).port] == container["forwardPorts"]
 
 
 def test_the_hooks_use_the_linter_that_the_project_pins() -> None:
