@@ -45,7 +45,8 @@ k8scourse follows Kubernetes {GIT_VERSION.removeprefix("v")}. This page is gener
 `tools/generate_fidelity.py`; a test keeps it up to date. Features that are not simulated either return an error
 or are listed below.
 
-A kind that is *simulated* is defaulted, validated and acted upon as by a real cluster. A kind that is *only stored* is
+A kind that is *simulated* is defaulted and validated as by a real cluster, and is acted upon unless a section below
+says otherwise. A kind that is *only stored* is
 checked against its schema, kept, listed, watched and patched, and nothing acts on it: `cluster.explain` says so, and a
 scenario that asks about one fails as "not simulated yet".
 """
@@ -110,10 +111,9 @@ def _parity_section() -> str:
             "|---|---|---|",
             *rows,
             "",
-            "Known causes: a few errors show `null` where Go prints `{}`; `kubectl explain` lists no allowed values,",
-            "as the published descriptions have none; a message that prints a whole patched object has its fields",
-            "in another order; `rollout restart` writes the time into the template, so the hashes differ where the two",
-            "commands ran in different seconds.",
+            "Known causes: a few errors show `null` where Go prints `{}`; a message that prints a whole patched",
+            "object has its fields in another order; `rollout restart` writes the time into the template, so the",
+            "hashes differ where the two commands ran in different seconds.",
             "",
             *_scenario_parity_lines(),
         ]

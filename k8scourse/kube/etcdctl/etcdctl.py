@@ -45,6 +45,13 @@ REMOVED: Mapping[tuple[str, ...], str] = {
 }
 """Removed commands that older tutorials still use, with their replacements."""
 _DATA_DIR = "etcd 3.6 removed `etcdctl defrag --data-dir`: use `etcdutl defrag --data-dir` instead"
+_LONG_RUNNING: Mapping[tuple[str, ...], str] = {
+    ("watch",): "also prints later changes",
+    ("lease", "keep-alive"): "keeps renewing the lease",
+    ("lock",): "waits for the lock and holds it",
+    ("elect",): "takes part in the election",
+    ("make-mirror",): "also copies later changes",
+}
 _CONNECT_THEMSELVES = ("version", "endpoint", "defrag", "snapshot")
 """Commands that contact each endpoint separately, or none."""
 
@@ -75,9 +82,9 @@ class Etcdctl:
     def run(self, line: str | Sequence[str], stdin: str | None = None) -> Output:
         """Run a command line, without the leading "etcdctl". Errors are reported in the output, not raised."""
         terminal = Terminal()
-        exit_code, self._hints = 0, {}
+        exit_code, self._hints, notes = 0, {}, ()
         try:
-            self._run(line, stdin or "", terminal)
+            notes = self._run(line, stdin or "", terminal)
         except CommandError as failed:
             exit_code = failed.exit_code
             terminal.err(f"Error: {failed}\n" if str(failed) else "")
@@ -91,13 +98,14 @@ class Etcdctl:
             terminal.err(f"Error: {TIMED_OUT if late else refused.message}\n")
         if exit_code:
             terminal.err("".join(f"({hint})\n" for hint in self._hints))
-        return Output(terminal.stdout, terminal.stderr, exit_code, terminal=terminal.text)
+        return Output(terminal.stdout, terminal.stderr, exit_code, terminal=terminal.text, notes=notes)
 
     def _show_usage(self, line: str | Sequence[str], terminal: Terminal) -> None:
         name, _ = find(program("etcdctl"), split(line)[0])
         terminal.err(f"Run 'etcdctl {' '.join([*name, '--help'])}' for usage.\n")
 
-    def _run(self, line: str | Sequence[str], stdin: str, terminal: Terminal) -> None:
+    def _run(self, line: str | Sequence[str], stdin: str, terminal: Terminal) -> tuple[str, ...]:
+        """Run a command and return the simulator's notes about it."""
         words, environment = split(line)
         known = program("etcdctl")
         asks_for_help = words[:1] == ["help"] or "--help" in words or "-h" in words
@@ -105,7 +113,7 @@ class Etcdctl:
         name, rest = find(known, words)
         if asks_for_help:
             terminal.out(help_text(known, name, VERSION))
-            return
+            return ()
         if not name and (place := next_word(rest, known.flags)) is not None:
             raise CommandError(unknown_command(known, rest[place]))
         removal_hint = REMOVED.get(tuple(word for word in words if not word.startswith("-"))[:2], "")
@@ -122,8 +130,11 @@ class Etcdctl:
         if name not in COMMANDS:  # a command group, or no command
             terminal.out(help_text(known, name, VERSION))
             terminal.err(f"({removal_hint})\n" if removal_hint else "")
-            return
+            return ()
         COMMANDS[name](self._session(name, arguments, terminal))
+        if name not in _LONG_RUNNING or arguments.flags.get("once") or (name == ("lock",) and arguments.words[1:]):
+            return ()
+        return (f"etcdctl {' '.join(name)} has ended. The real command {_LONG_RUNNING[name]} until it is interrupted.",)
 
     def _session(self, name: tuple[str, ...], arguments: Arguments, terminal: Terminal) -> Session:
         form = arguments["write-out"]

@@ -25,7 +25,6 @@ from k8scourse.kube.machinery.fieldpath import get_path, parse_path
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity
-from k8scourse.kube.networking.dns import host_name
 
 # $$ is an escape and $(NAME) is a reference. Everything else is literal.
 _REFERENCE = re.compile(r"\$(?:\$|\(([^)]*)\))")
@@ -78,9 +77,8 @@ def variables_of(
     runtime: PodRuntime,
     state: ContainerRuntime,
     informers: Informers,
-    image: Mapping[str, str],
 ) -> dict[str, str]:
-    """Return the container's environment. *image* contains the image's own variables."""
+    """Return the variables that the kubelet sets. Only these can be referenced as $(NAME)."""
     namespace = pod["metadata"]["namespace"]
     own: dict[str, str] = {}
     # Process envFrom first, because env overrides it.
@@ -102,8 +100,7 @@ def variables_of(
             value = _from_source(variable["valueFrom"], pod, container, runtime, state, informers)
         if value is not None:
             own[variable["name"]] = value
-    # Later entries win: the manifest over the links, these over the host name, and all over the image.
-    return {**image, "HOSTNAME": host_name(pod), **links, **own}
+    return {**links, **own}
 
 
 def _from_source(

@@ -576,8 +576,7 @@ class Kubelet(Component):
     def log(self, pod: Object, container: str, query: Mapping[str, str]) -> str:
         """Return a container's log. *query* holds the API's log options. Raises ApiError."""
         text = self.queries.log(pod, container, query)
-        if not text:
-            self.notes.note_empty_log(pod, find_container(pod, container))
+        self.notes.note_log(pod, find_container(pod, container), text)
         return text
 
     def connect(self, pod: Object, container: str, command: Sequence[str] = ()) -> ContainerConnection:

@@ -45,10 +45,7 @@ NOT_SIMULATED: Mapping[str, str] = {
         "curl, wget and kubectl in a container are authenticated and authorized, but a permitted write, a watch or "
         "a wait is reported as not simulated"
     ),
-    "access logs": (
-        "only nginx has one; earlier probes are logged with their current status, and a log file in a volume has "
-        "only the requests from terminals and exec commands"
-    ),
+    "access logs": "only nginx has one; a log file in a volume has only the requests from terminals and exec commands",
     "sysctls": "have no effect, and a pod with an unsafe one is not rejected",
     "fileKeyRef": "a variable from a file in a volume is empty",
     "in-place resize": "the resources of running containers do not change",

@@ -7,9 +7,10 @@ from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.assumptions import UNSIMULATED_FIELDS
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.queries import Queries
-from k8scourse.kube.kubelet.runtime import PodRuntime, all_containers
+from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, all_containers
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.shell.assumed import Kind
+from k8scourse.kube.shell.kernel import ROTATED
 
 _MAX_LENGTH = 400
 _POD_FIELDS = ("restartPolicy", "securityContext", *UNSIMULATED_FIELDS)
@@ -48,25 +49,28 @@ class ContainerNotes:
                 self._by_container[key] = self._notes(pod, container)
                 self._add(*self._by_container[key])
 
-    def note_empty_log(self, pod: Object, container: Object) -> None:
-        """Record that a log is empty only because the output of the container's program is not simulated."""
+    def note_log(self, pod: Object, container: Object, text: str) -> None:
+        """Record why the log *text* may differ from that of a real container."""
+        processes = self._tools.processes
+        runtime = processes.pods.get(key_of(pod))
+        if runtime is None or (state := runtime.containers.get(container["name"])) is None:
+            return
+        if not text:
+            self._note_empty_log(pod, container, runtime, state)
+        if state.state == RUNNING and "tail" in " ".join(process_of(container, processes.image(container))):
+            self._add(*(ROTATED.format(path=path) for path in processes.rotated_files(pod, container, runtime, state)))
+
+    def _note_empty_log(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
         is_server = image.server.is_started_by(argv) if image.server is not None else not argv
         if processes.servers.is_declared(container):
             return
-        if argv and not is_server and self._runs_unknown_program(pod, container):
+        if is_server or _is_component(pod, container):
+            if not (image.has_access_log or image.reads_commands):
+                self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
+        elif any(one.kind is Kind.PROGRAM for one in processes.assumptions(pod, container, runtime, state)):
             self._add(f"the log of container {container['name']} lacks the output of what is not simulated.")
-        elif (is_server or _is_component(pod, container)) and not (image.has_access_log or image.reads_commands):
-            self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
-
-    def _runs_unknown_program(self, pod: Object, container: Object) -> bool:
-        processes = self._tools.processes
-        runtime = processes.pods.get(key_of(pod))
-        state = runtime.containers.get(container["name"]) if runtime is not None else None
-        if runtime is None or state is None or _is_component(pod, container):
-            return False
-        return any(one.kind is Kind.PROGRAM for one in processes.assumptions(pod, container, runtime, state))
 
     def note_exec(self, container: Object) -> None:
         """Record that a command runs in an image whose programs are not known."""

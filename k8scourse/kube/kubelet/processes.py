@@ -115,13 +115,13 @@ class Processes:
 
     def variables(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> dict[str, str]:
         """Return the container's environment variables."""
-        image = dict(self.image(container).env)
-        return variables_of(pod, container, runtime, state, self._informers, image)
+        from_runtime = {**dict(self.image(container).env), "HOSTNAME": host_name(pod)}
+        return from_runtime | variables_of(pod, container, runtime, state, self._informers)
 
     def argv(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> list[str]:
         """Return the container's expanded command line, or an empty list if the image's default is unknown."""
         words = process_of(container, self.image(container))
-        return expand_command(words, lambda: self.variables(pod, container, runtime, state))
+        return expand_command(words, lambda: variables_of(pod, container, runtime, state, self._informers))
 
     def machine(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, start: int
@@ -312,8 +312,9 @@ class Processes:
         lines = [(start + at, line) for at, text in process.lines for line in text.splitlines(keepends=True)]
         others = (*state.log_lines, *self.access_logs.lines(pod, container, runtime, state, end))
         lines += [(at, line) for at, line in others if at >= start]
-        for path, length in process.followed:
+        for path, read in process.followed:
             text = self.files(pod, container, runtime, state).get(path, "")
+            length = len(read) if text.startswith(read) else 0
             growth = self._growth(pod, container, runtime, path)
             for line in text[length:].splitlines(keepends=True):
                 length += len(line)
@@ -321,6 +322,16 @@ class Processes:
                 lines.append((max(growth[index][0], start) if index < len(growth) else end, line))
         is_open = state.state == RUNNING and state.started_at == start and end == self._engine.now
         return _whole_lines(sorted((line for line in lines if line[0] <= end), key=lambda line: line[0]), is_open)
+
+    def rotated_files(
+        self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime
+    ) -> Iterator[str]:
+        """Yield the files that a running container follows with tail, and that have since lost content."""
+        for path, read in self.history(pod, container, runtime, state, state.started_at, self._engine.now).followed:
+            text = self.files(pod, container, runtime, state).get(path, "")
+            lengths = [*(length for _, length in self._growth(pod, container, runtime, path)), len(text)]
+            if not text.startswith(read) or lengths != sorted(lengths):
+                yield path
 
     def _growth(self, pod: Object, container: Object, runtime: PodRuntime, path: str) -> list[tuple[int, int]]:
         """Return the times at which the pod's processes wrote a file of *container*, with its new length."""

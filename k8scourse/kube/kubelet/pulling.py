@@ -188,4 +188,3 @@ class ImagePuller:
         # A real kubelet also records two events: the cause and the resulting container error.
         self._tools.event(pod, container, state, "Warning", "Failed", messages.ERROR.format(reason=reason))
         state.state, state.reason, state.message = WAITING, reason, message
-        state.last = state.termination or state.last

@@ -18,6 +18,7 @@ from k8scourse.kube.kubelet.sources import (
     source_for_volumes,
     used_by_volume,
 )
+from k8scourse.kube.kubelet.users import security_context
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.shell.filesystem import StoredFile
@@ -26,6 +27,7 @@ from k8scourse.kube.shell.tree import File, Link, Owner
 from k8scourse.simulation.engine import Engine
 
 _DEFAULT_MODE = 0o644
+_TOKEN_MODE = 0o600
 
 
 def mounted_files(
@@ -90,10 +92,15 @@ def _with_mode(pod: Object, volume: Object, path: str, text: str) -> StoredFile:
     modes = (item.get("mode") for part in parts for item in part.get("items") or () if item["path"] == path)
     mode = next((one for one in modes if one is not None), source.get("defaultMode", _DEFAULT_MODE))
     group = (pod["spec"].get("securityContext") or {}).get("fsGroup")
-    # The kubelet makes a ServiceAccount token readable by the pod's user.
+    user = None
+    # A ServiceAccount token is private if the kubelet knows who reads it (pkg/volume/projected, collectData).
     if any(part.get("path") == path for part in parts):
-        mode |= 0o444
-    return StoredFile.of(File(text, mode=mode if group is None else mode | 0o440, owner=Owner(0, group or 0)))
+        started_with_pod = (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])
+        users = {security_context(pod, container).get("runAsUser") for container in started_with_pod}
+        user = users.pop() if len(users) == 1 else None
+        mode = mode if user is None and group is None else _TOKEN_MODE
+    owner = Owner(user or 0, group or 0)
+    return StoredFile.of(File(text, mode=mode if group is None else mode | 0o440, owner=owner))
 
 
 def volume_files(

@@ -146,6 +146,9 @@ class Workers:
                 return
         if self._may_start(pod, container, state):
             self._starter.start(pod, container, runtime, state)
+            # A container that cannot be started again keeps the status and the log of its last run.
+            if state.state == WAITING:
+                state.last = state.termination or state.last
 
     def _sync_running_container(
         self, pod: Object, runtime: PodRuntime, container: Object, state: ContainerRuntime

@@ -57,7 +57,7 @@ def _sub_path(pod: Object, container: Object, mount: Object, runtime: PodRuntime
     if not mount.get("subPathExpr"):
         return mount.get("subPath", "")
     state = runtime.containers.get(container["name"]) or ContainerRuntime()
-    return expand(mount["subPathExpr"], variables_of(pod, container, runtime, state, informers, {}))
+    return expand(mount["subPathExpr"], variables_of(pod, container, runtime, state, informers))
 
 
 def _disk(pod: Object, volume: Object, runtime: PodRuntime, informers: Informers) -> str | None:

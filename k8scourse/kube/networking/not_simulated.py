@@ -19,9 +19,8 @@ NOT_SIMULATED: Mapping[str, str] = {
         "client's own address; its admission webhook and ConfigMap are not simulated"
     ),
     "logins": "credentials and cookies are not checked; curl and wget report this if the server asks for them",
-    "HTTP clients": "following a redirect is reported as not simulated; `..` in a path is not resolved; "
-    "server certificates are not verified; servers treat every method as GET; error responses have no body",
-    "API requests from pods": "the Service kubernetes accepts connections, but its responses are placeholders",
+    "HTTP clients": "following a redirect is reported as not simulated; server certificates are not verified; "
+    "servers other than nginx treat every method as GET, and their error responses have no body",
 }
 """Maps each feature to its visible consequence."""
 
@@ -41,7 +40,6 @@ DIFFERENCES: Mapping[str, str] = {
         "names with a common top-level domain are assumed to resolve to 203.0.113.10, which is the address that "
         "ipBlock rules see"
     ),
-    "a pod's own host name": "is tried after DNS instead of before it, so a Service with the same name wins",
     "DNS": (
         "always runs; without a kube-dns Service in kube-system, it is served by an implicit pod labeled "
         "k8s-app=kube-dns"
@@ -49,6 +47,5 @@ DIFFERENCES: Mapping[str, str] = {
     "Ingress controllers and policies": (
         "the controller connects with the namespace and labels of the ingress-nginx pod, or with their defaults"
     ),
-    "nslookup": "always uses the search list, as BusyBox 1.28 does; later versions skip it for a name with a dot",
     "UDP": "a listening port accepts both TCP and UDP",
 }

@@ -65,8 +65,8 @@ class ProcessHistory:
     """The contents of all files at that time."""
     versions: list[tuple[int, Directory]] = field(default_factory=list)
     """The file tree after each change, with the nanoseconds since start."""
-    followed: list[tuple[str, int]] = field(default_factory=list)
-    """The path and printed length of each file that the process follows."""
+    followed: list[tuple[str, str]] = field(default_factory=list)
+    """The path and initial text of each file that the process follows."""
     next_change: int | None = None
     """The time of the next file change in nanoseconds since start, or None."""
     edits: list[tuple[Directory, Directory]] = field(default_factory=list)

@@ -102,6 +102,10 @@ class Shell(ShellState):
             # The kernel's error names the script although the interpreter is missing. The exit code is runc's.
             self.code = _NO_INTERPRETER
             yield Write(f"exec {argv[0]}: no such file or directory\n", is_error=True)
+        elif not interpreter and self._is_script(argv[0]):
+            # Only a shell falls back to interpreting such a file.
+            self.code = _NO_INTERPRETER
+            yield Write(f"exec {argv[0]}: exec format error\n", is_error=True)
         elif basename(argv[0]) in SHELLS:
             yield from self.until_exit(self._main(list(argv)))
         else:
@@ -543,7 +547,13 @@ class Shell(ShellState):
 
     def _shebang(self, program: str) -> list[str]:
         text = self.machine.files.get(self.machine.path(program), "") if "/" in program else ""
-        return text[2:256].partition("\n")[0].split() if text.startswith("#!") else []
+        # The carriage return of a Windows line ending is part of the last word.
+        return re.findall(r"[^ \t]+", text[2:256].partition("\n")[0]) if text.startswith("#!") else []
+
+    def _is_script(self, program: str) -> bool:
+        """Return whether *program* is the path of a script. A single line of text may be a placeholder for a binary."""
+        text = self.machine.files.get(self.machine.path(program), "").strip() if "/" in program else ""
+        return bool(text) and (program.endswith(".sh") or "\n" in text)
 
     def _script_command(self, argv: list[str]) -> list[str]:
         """Return the command line that interprets *argv* if it names a shell script, or an empty list."""

@@ -26,6 +26,10 @@ PACKAGE_LOG = "/var/log/packages.log"
 BUILT_IN_PROGRAMS = ("echo", "printf", "test", "[", "[[", "true", "false", ":", "pwd", "ulimit")
 _WITHOUT_LONG_OPTIONS = frozenset({"base64", "cut", "grep", "head", "ls", "rm", "sort", "tail", "tee", "wc"})
 _LONG_OPTION = re.compile("--(?!color)[a-z]")
+ROTATED = (
+    "{path} was renamed, replaced or truncated, which is not simulated for tail. A real `tail -f` stays with a "
+    "renamed file, and `tail -F` opens the new one."
+)
 _DECIDES_ON_TEXT = ("grep", "egrep", "jq", "diff", "cmp", "test", "[", "[[")
 
 
@@ -182,15 +186,16 @@ class Kernel:
             yield from self.sleep(FOREVER)
         return result.code
 
-    def _follow(self, lengths: dict[str, int], machine: Machine) -> Events:
+    def _follow(self, texts: dict[str, str], machine: Machine) -> Events:
         """Print what is appended to files, checking once a second as tail does."""
         yield InfiniteLoop()
         while True:
             yield from self.sleep(SECOND)
-            for path, length in lengths.items():
-                text = machine.files.get(path, "")
-                lengths[path] = len(text)
-                if appended := text[length:] if length <= len(text) else text:
+            for path, read in texts.items():
+                text = texts[path] = machine.files.get(path, "")
+                if not text.startswith(read) and (note := ROTATED.format(path=path)) not in self.notes:
+                    self.notes.append(note)
+                if appended := text.removeprefix(read):
                     yield Write(appended)
 
     def result_of(self, argv: list[str], machine: Machine) -> ProgramResult:

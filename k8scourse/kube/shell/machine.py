@@ -154,8 +154,8 @@ class Machine:
     """Returns whether a path that `files` lacks probably exists in a real container."""
     is_partly_listed: Callable[[str], bool] = lambda _: False
     """Returns whether a directory has entries in a real container that `files` lacks."""
-    followed: list[tuple[str, int]] = field(default_factory=list)
-    """The path and printed length of each file that `tail -f` waits on. Shared between subshells."""
+    followed: list[tuple[str, str]] = field(default_factory=list)
+    """The path and initial text of each file that `tail -f` waits on. Shared between subshells."""
     unknown_writer: Callable[[str], str] = lambda _: ""
     """Returns the image of an unsimulated program in the pod that may have written to a path, or ""."""
     volume_writer: Callable[[str], str] = lambda _: ""
@@ -367,8 +367,8 @@ class ProgramResult(NamedTuple):
     files: tuple[tuple[str, str | None], ...] = ()
     errors: str = ""
     """What it wrote to standard error."""
-    followed: tuple[tuple[str, int], ...] = ()
-    """The path and current length of each file whose further content the program prints."""
+    followed: tuple[tuple[str, str], ...] = ()
+    """The path and current text of each file whose further content the program prints."""
 
 
 Program = Callable[[Sequence[str], Machine, int], ProgramResult]

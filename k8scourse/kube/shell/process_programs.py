@@ -43,6 +43,7 @@ def _id(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
     if operands(argv) or flags.strip("nr") not in fields:
         raise UnsupportedScriptError(" ".join(argv))
     database, numbers = fields[flags.strip("nr")]
+    numbers = sorted(numbers, key=lambda number: number != who.group)
     words = (("n" in flags and _name(machine, database, number)) or str(number) for number in numbers)
     return ProgramResult(output=" ".join(words) + "\n")
 

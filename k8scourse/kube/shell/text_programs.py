@@ -219,8 +219,8 @@ def _head_or_tail(argv: Sequence[str], machine: Machine, elapsed: int) -> Progra
             return inputs.result(output)
         # Whether the file exists in time is a race between containers.
         machine.assume(f"tail -f for a file that does not exist yet ({paths[0]})")
-    lengths = {path: len(text) for path, text in inputs.files}
-    followed = tuple((machine.path(path), lengths.get(path, 0)) for path in paths if path != "/dev/null")
+    texts = dict(inputs.files)
+    followed = tuple((machine.path(path), texts.get(path, "")) for path in paths if path != "/dev/null")
     return ProgramResult(0, output, FOREVER, followed=followed)
 
 

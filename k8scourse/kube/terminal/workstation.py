@@ -275,6 +275,7 @@ class Workstation(Kernel):
         settings = [f"{key}={value}" for key, value in machine.variables.items() if key.startswith("ETCDCTL_")]
         words = [printable(word) for word in (*settings, name, *argv[1:])]
         output = access.etcd_tool(name, words, printable(machine.input), machine)
+        self.notes += output.notes
         return ProgramResult(output.exit_code, output.stdout, errors=output.stderr)
 
     def _kubectl(self, argv: list[str], machine: Machine, program: ClientProgram | None = None) -> Process:

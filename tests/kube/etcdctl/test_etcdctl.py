@@ -284,3 +284,11 @@ def test_help_has_the_layout_of_the_real_command(cluster: Cluster) -> None:
         "\n\nUSAGE:\n  etcdctl lease grant <ttl> [flags]\n\n"
     )
     assert "\n      --keepalive-time=2s\t\t\tinterval between pings on an idle connection\n" in shown
+
+
+def test_a_command_that_would_keep_running_has_a_note(cluster: Cluster) -> None:
+    lease = str(cluster.etcdctl("lease grant 10")).split()[1]
+    for command in ("watch a", f"lease keep-alive {lease}", "lock a", "elect a me"):
+        assert "has ended" in cluster.shell(f"etcdctl {command}").notes[0]
+    for command in ("get a", f"lease keep-alive --once {lease}", "lock a echo hi"):
+        assert not cluster.shell(f"etcdctl {command}").notes

@@ -1728,3 +1728,150 @@ probes:
   - ^rc=2\s*$
   - ^" +404\s*$
   - ^No +such +file\s*$
+- id: job-ttl-gone
+  script: "kubectl apply -f - >/dev/null <<'END'\napiVersion: batch/v1\nkind: Job\nmetadata: {name: j}\nspec:\n  ttlSecondsAfterFinished: 10\n  template:\n    spec:\n      restartPolicy: Never\n      terminationGracePeriodSeconds:\
+    \ 2\n      \n      containers:\n      - {name: c, image: 'busybox:1.37', command: [echo, $HOME, $(HOSTNAME), '*']}\nEND\nkubectl wait job/j --for=condition=Complete --timeout=400s; kubectl logs job/j;\
+    \ sleep 20; kubectl get jobs,pods; kubectl logs job/j; echo rc=$?\n"
+  real: |
+    job.batch/j condition met
+    $HOME $(HOSTNAME) *
+    No resources found in default namespace.
+    error: error from server (NotFound): jobs.batch "j" not found in namespace "job-ttl-gone"
+    rc=1
+  expect:
+  - ^job\.batch/j +condition +met\s*$
+  - ^\$HOME +\$\(HOSTNAME\) +\*\s*$
+  - ^No +resources +found +in +default +namespace\.\s*$
+  - ^rc=1\s*$
+- id: cm-deleted-running
+  script: |
+    kubectl create cm c --from-literal=k=v1
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: e, emptyDir: {}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "echo \"start $K\"; until [ -f /e/stop ]; do sleep 1; done; rm /e/stop; exit 1"]
+        env: [{name: K, valueFrom: {configMapKeyRef: {name: c, key: k}}}]
+        volumeMounts: [{name: e, mountPath: /e}]
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl delete cm c; sleep 3
+    kubectl exec w -- sh -c 'echo $K'; echo rc=$?
+    kubectl exec w -- touch /e/stop; echo rc=$?
+    kubectl wait pod/w --for=jsonpath='{.status.containerStatuses[0].state.waiting.reason}'=CreateContainerConfigError --timeout=90s >/dev/null
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.waiting.message} {.status.containerStatuses[0].lastState.terminated.exitCode}'; echo
+    kubectl logs w
+  real: |
+    configmap/c created
+    configmap "c" deleted from default namespace
+    v1
+    rc=0
+    rc=0
+    Running configmap "c" not found 1
+    start v1
+  expect:
+  - ^configmap/c +created\s*$
+  - ^configmap +"c" +deleted +from +default +namespace\s*$
+  - ^v1\s*$
+  - ^rc=0\s*$
+  - ^Running +configmap +"c" +not +found +1\s*$
+  - ^start +v1\s*$
+- id: script-crlf
+  script: |
+    printf '#!/bin/sh\r\necho hello\r\n' > win.sh; printf '#!/bin/bash\necho hello\n' > b.sh; printf 'echo plain\n' > p.sh; kubectl create cm c --from-file=win.sh --from-file=b.sh --from-file=p.sh
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      volumes: [{name: c, configMap: {name: c, defaultMode: 0755}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sleep, '3600']
+        volumeMounts: [{name: c, mountPath: /s}]
+    END
+    kubectl wait pod/w --for=condition=Ready --timeout=400s >/dev/null
+    kubectl exec w -- /s/win.sh; echo rc=$?
+    kubectl exec w -- /s/b.sh; echo rc=$?
+    kubectl exec w -- /s/p.sh; echo rc=$?
+    kubectl exec w -- sh -c /s/p.sh; echo rc=$?
+    kubectl exec w -- sh -c /s/b.sh; echo rc=$?
+    kubectl exec w -- sh /s/b.sh; echo rc=$?
+  real: |
+    configmap/c created
+    exec /s/win.sh: no such file or directory
+    command terminated with exit code 1
+    rc=1
+    exec /s/b.sh: no such file or directory
+    command terminated with exit code 1
+    rc=1
+    exec /s/p.sh: exec format error
+    command terminated with exit code 1
+    rc=1
+    plain
+    rc=0
+    sh: /s/b.sh: not found
+    command terminated with exit code 127
+    rc=127
+    hello
+    rc=0
+  expect:
+  - ^configmap/c +created\s*$
+  - '^exec +/s/b\.sh: +no +such +file +or +directory\s*$'
+  - '^exec +/s/p\.sh: +exec +format +error\s*$'
+  - ^plain\s*$
+  - ^rc=0\s*$
+  - '^sh: +/s/b\.sh: +not +found\s*$'
+  - ^command +terminated +with +exit +code +127\s*$
+  - ^rc=127\s*$
+  - ^hello\s*$
+- id: umask-shared
+  script: |
+    kubectl apply -f - >/dev/null <<'END'
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: w, labels: {app: w}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      restartPolicy: Never
+      securityContext: {runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000, supplementalGroups: [4000]}
+      volumes: [{name: d, emptyDir: {}}]
+      containers:
+      - name: c
+        image: busybox:1.37
+        command: [sh, -c, "id -G; umask; touch /d/a; mkdir /d/sub; umask 077; echo s > /d/b; stat -c \"%n %a %u:%g\" /d /d/a /d/b /d/sub; touch /tmp/c; stat -c \"%u:%g\" /tmp/c; chmod 400 /d/b; echo t >> /d/b; echo rc=$?; chgrp 4000 /d/a; echo rc=$?; chgrp 5000 /d/a; echo rc=$?"]
+        volumeMounts: [{name: d, mountPath: /d}]
+    END
+    until kubectl get pod w -o jsonpath='{.status.phase}' | grep -qE 'Succeeded|Failed'; do sleep 2; done
+    kubectl get pod w -o jsonpath='{.status.phase} {.status.containerStatuses[0].state.terminated.exitCode} {.status.containerStatuses[0].state.terminated.reason}'; echo
+    kubectl logs w | sort
+  real: |
+    Succeeded 0 Completed
+    /d 2777 0:2000
+    /d/a 644 1000:2000
+    /d/b 600 1000:2000
+    /d/sub 2755 1000:2000
+    0022
+    1000:3000
+    3000 2000 4000
+    chgrp: /d/a: Operation not permitted
+    rc=0
+    rc=1
+    rc=1
+    sh: can't create /d/b: Permission denied
+  expect:
+  - ^Succeeded +0 +Completed\s*$
+  - ^0022\s*$
+  - ^3000 +2000 +4000\s*$
+  - '^chgrp: +/d/a: +Operation +not +permitted\s*$'
+  - ^rc=0\s*$
+  - ^rc=1\s*$
+  - '^sh: +can''t +create +/d/b: +Permission +denied\s*$'

@@ -91,3 +91,30 @@ def test_the_empty_log_of_a_program_that_is_not_simulated_has_a_note():
     )
     assert "lacks the output" in cluster.shell("kubectl logs job/pi").notes[0]
     assert not cluster.shell("kubectl logs box").notes
+
+
+def test_the_log_of_tail_has_a_note_once_its_file_has_been_rotated():
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run box --image=busybox:1.37 -- sh -c 'echo old > /tmp/log; tail -F /tmp/log'")
+    assert not cluster.shell("kubectl exec box -- sh -c 'echo more >> /tmp/log'; kubectl logs box").notes
+    output = cluster.shell("kubectl exec box -- sh -c 'mv /tmp/log /tmp/1; echo newer > /tmp/log'; kubectl logs box")
+    assert output.stdout.endswith("newer\n")
+    assert "/tmp/log was renamed" in output.notes[0]
+
+
+@pytest.mark.parametrize(
+    ("context", "expected"),
+    [
+        ({}, "-rw-r--r-- 0 0"),
+        ({"runAsUser": 1000}, "-rw------- 1000 0"),
+        ({"fsGroup": 2000}, "-rw-r----- 0 2000"),
+    ],
+)
+def test_a_token_is_private_if_the_pod_names_its_reader(context: dict[str, int], expected: str):
+    cluster = Cluster(nodes=1)
+    overrides = json.dumps({"spec": {"securityContext": context}})
+    cluster.shell(f"kubectl run box --image=busybox:1.37 --overrides='{overrides}' -- sleep 1d")
+    token = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+    mode, _, user, group, *_ = cluster.shell(f"kubectl exec box -- ls -lnL {token}").stdout.split()
+    assert f"{mode} {user} {group}" == expected
+    assert cluster.shell(f"kubectl exec box -- cat {token}").exit_code == 0
