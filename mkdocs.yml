@@ -45,7 +45,7 @@ nav:
   - Large classes: very-large-classes.md
   - Hosting: hosting.md
   - Security: security.md
-- Testing manifests:
+- Using the simulator:
   - Cookbook: cookbook.md
   - Storage: storage.md
   - Network policies: network-policies.md

@@ -52,14 +52,14 @@ def compare_pods(baseline: Path, workload: str) -> Measurement:
     return Measurement(name, min(times[::2]), 1, f"commit {BASELINE}", min(times[1::2]), limit=1.25)
 
 
-def simulated_fixture() -> None:
-    """Create a cluster like the pytest fixture, and deploy to it."""
+def simulated_deployment() -> None:
+    """Create a minikube-like cluster, and deploy to it."""
     cluster = Cluster(addons=["minikube"])
     for command in (DEPLOY, WAIT):
         assert cluster.kubectl(command).exit_code == 0
 
 
-def real_fixture() -> None:
+def real_deployment() -> None:
     """Start a real control plane, deploy to it, and stop it."""
     kubectl = ["kubectl", "--kubeconfig", os.environ["REAL_KUBECONFIG"]]
     stop = os.environ["REAL_DOWN"]
@@ -78,9 +78,9 @@ def main() -> int:
     with baseline_checkout() as baseline:
         results += [compare_pods(baseline, workload) for workload in WORKLOADS]
     if "REAL_UP" in os.environ:
-        simulated, real = min(timeit.repeat(simulated_fixture, number=1)), timeit.timeit(real_fixture, number=1)
+        simulated, real = min(timeit.repeat(simulated_deployment, number=1)), timeit.timeit(real_deployment, number=1)
         results.append(
-            Measurement("test fixture: start, deploy, tear down", simulated, 1 / 50, "a real control plane", real)
+            Measurement("start a cluster, deploy, and stop", simulated, 1 / 50, "a real control plane", real)
         )
     else:
         print("     The comparison with a real control plane is skipped because REAL_UP is not set.")
