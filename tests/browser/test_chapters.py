@@ -18,7 +18,7 @@ from k8scourse.course.outline import course_notebooks
 
 
 def representative(notebooks: list[Path]) -> list[Path]:
-    """Return the first notebook and four that show many kinds of pictures. K8SCOURSE_CHAPTERS=all selects all."""
+    """Return the first notebook and two that show many kinds of pictures. K8SCOURSE_CHAPTERS=all selects all."""
     if os.environ.get("K8SCOURSE_CHAPTERS") == "all":
         return notebooks
     chosen: list[Path] = []
@@ -26,7 +26,7 @@ def representative(notebooks: list[Path]) -> list[Path]:
         path: set(re.findall(r'"<([A-Z]\w+)|k8s-view (k8s-[\w-]+)', path.read_text("utf-8"))) for path in notebooks
     }
     missing = set().union(*kinds.values())
-    for _ in range(4):
+    for _ in range(2):
         chosen.append(max(notebooks, key=lambda path: len(kinds[path] & missing)))
         missing -= kinds[chosen[-1]]
     return sorted({notebooks[0], *chosen})

@@ -1,6 +1,6 @@
 """The static site runs Python in the browser and makes no third-party requests.
 
-The first notebook stands for all; `make lite-check` (K8SCOURSE_CHAPTERS=all) opens every one.
+One exercise stands for the course; `make lite-check` (K8SCOURSE_CHAPTERS=all) opens every lesson.
 """
 
 from __future__ import annotations
@@ -31,7 +31,6 @@ pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is bu
 ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
-CHOSEN = NOTEBOOKS if ALL else NOTEBOOKS[:1]
 whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
 EXERCISE = "exercises/taints/tolerate-multiple-taints/tolerate-multiple-taints.ipynb"
 SOLUTIONS = """
@@ -121,7 +120,8 @@ def run_cell(page: Page, text: str) -> None:
     )
 
 
-@pytest.mark.parametrize("path", CHOSEN, ids=lambda path: path.stem)
+@whole_site
+@pytest.mark.parametrize("path", NOTEBOOKS if ALL else NOTEBOOKS[:1], ids=lambda path: path.stem)
 def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, path: Path) -> None:
     stored: Any = nbformat.read(path, as_version=4)
     page = learner

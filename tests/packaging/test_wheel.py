@@ -103,6 +103,7 @@ def install(wheel: Path, folder: Path) -> Path:
     return folder / "bin" / "k8scourse"
 
 
+@pytest.mark.long
 def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Path) -> None:
     instructor, student = install(wheel, tmp_path / "instructor"), install(wheel, tmp_path / "student")
     course, home = tmp_path / "course", tmp_path / "home"

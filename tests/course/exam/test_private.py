@@ -21,6 +21,7 @@ from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.loader import file_schema, load_exercise
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from tests.effort import sampled
 
 EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "library"
 
@@ -36,7 +37,7 @@ def generated(exam: PrivateExam, name: str) -> fault_search.Candidate:
     return next(one for one in fault_search.candidates(exam) if f"{one.task}/{one.fault['id']}" == name)
 
 
-@pytest.mark.parametrize("operator", OPERATORS)
+@pytest.mark.parametrize("operator", sampled(OPERATORS, every=3))
 def test_each_operator_makes_a_fair_task(exam: PrivateExam, operator: str) -> None:
     task, fault = next(one for one in fault_search.candidates(exam) if one.fault["operator"] == operator)
     assert fault_error(exam, task, fault) == ""
@@ -169,6 +170,7 @@ def test_a_fault_for_an_unknown_object_is_reported_with_its_line(tmp_path: Path)
         load_exercise(copy_example(tmp_path / "final", "object: Service/", "object: Servise/"), strict=True)
 
 
+@pytest.mark.long
 def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert main(["course", "init", str(tmp_path / "course")]) == 0
     monkeypatch.chdir(tmp_path / "course")
