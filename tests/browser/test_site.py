@@ -126,7 +126,8 @@ def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, pat
     stored: Any = nbformat.read(path, as_version=4)
     page = learner
     site.open_notebook(page, path.relative_to(ROOT).as_posix())
-    cards = {cell["id"] for cell in stored["cells"] if "%task " in cell["source"]}  # Here they have a button.
+    # The extension shows these when the notebook opens, and gives them buttons.
+    cards = {cell["id"] for cell in stored["cells"] if re.search(r"^%(task |review$)", cell["source"], re.MULTILINE)}
     assert not any(shown for name, shown in site.outputs(page).items() if name not in cards), "a learner predicts first"
     site.run_all(page)
     shown = site.outputs(page)
