@@ -20,7 +20,7 @@ from nbformat.v4 import new_code_cell, new_notebook
 
 from k8scourse.course.authoring.notebook_runner import with_answers
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import answer_source, as_answers
+from k8scourse.course.exercises.answer_cells import answer_source, as_answers, starting_answers
 from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.loader import exercise_ids, find_exercise, load_solution, task_ids
@@ -32,7 +32,7 @@ _ANSWER = "%%answer "
 def notebooks(exercise: Exercise) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield (file name, notebook) for the starter and solved versions of *exercise*."""
     variant = exercise.variant(SELF_STUDY)
-    given = {part.name: exercise.task(variant).starter.get(part.name, "") for part in exercise.parts}
+    given = starting_answers(exercise, exercise.task(variant))
     solution = as_answers(exercise, load_solution(exercise).solution, variant)
     name = exercise.id.replace("/", "-")
     yield f"{name}-handed-out.ipynb", with_expected_outputs(exercise, with_answers(exercise, variant, given))
