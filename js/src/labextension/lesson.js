@@ -66,6 +66,8 @@ export class Lesson {
       course.changed.disconnect(this.#markSolvedCards, this);
       for (const dock of this.docks) dock.dispose();
     });
+    context.model.cells.changed.connect(this.#makeTablesFocusable, this);
+    this.#makeTablesFocusable();
     this.#hideSetup();
   }
 
@@ -296,6 +298,12 @@ export class Lesson {
         magics.some((name) => isOnly(sourceOf(cell), name)) || sourceOf(cell).trim() === "%reload_ext k8scourse",
       );
     this.#skipSetup();
+  }
+
+  /** Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard. */
+  #makeTablesFocusable() {
+    for (const cell of this.#cells)
+      if (cell.model.type === "markdown" && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
   }
 
   /** Running the invisible cell by accident would replace the cluster. */
