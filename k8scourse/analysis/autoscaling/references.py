@@ -16,6 +16,7 @@ from k8scourse.kube.addons.keda.scaler_types import scaler_types
 from k8scourse.kube.addons.keda.scalers import ScalerError
 from k8scourse.kube.addons.keda.scaling_controller import operator_namespace, running_pod
 from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR
+from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.request_trace import LEFT, NO_SUCH_NAME, REACHED
@@ -23,14 +24,6 @@ from k8scourse.kube.networking.request_trace import LEFT, NO_SUCH_NAME, REACHED
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
-_EXTERNAL_STORES = (
-    "hashiCorpVault",
-    "azureKeyVault",
-    "awsSecretManager",
-    "gcpSecretManager",
-    "boundServiceAccountToken",
-    "filePath",
-)
 _ADDRESS_PARAMETER = re.compile(r"(?i)(hosts?|address(es)?|servers|url|endpoint)$")
 _HOST = re.compile(r"(?:(\w+)://(?:[^/@]*@)?)?([a-z][a-z0-9.-]*|127\.0\.0\.1)(?::(\d+))?(?:[/,?]|$)")
 _DEFAULT_PORTS = {"http": "80", "https": "443", "amqp": "5672"}
@@ -99,7 +92,7 @@ def external_stores(cluster: BaseCluster, obj: Object) -> list[str]:
     return [
         f"{kind} {name} uses {store}, which is not simulated"
         for kind, name, _, found in _authentications(cluster, obj)
-        for store in _EXTERNAL_STORES
+        for store in EXTERNAL_STORES
         if found is not None and found["spec"].get(store)
     ]
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from http import HTTPStatus
 from urllib.parse import parse_qsl, urlsplit
 
-from k8scourse.kube.apiserver.request import JSON, Request, Response
+from k8scourse.kube.apiserver.request import JSON, YAML, Request, Response
 from k8scourse.kube.apiserver.users import ANONYMOUS
 from k8scourse.kube.machinery.json_body import parse_json
 from k8scourse.kube.machinery.status import not_simulated
@@ -30,6 +30,8 @@ def http_reply(url: str, send: Send) -> NetworkReply:
     headers = {name: value for name, _, value in lines}
     if headers.get("accept", JSON) not in (JSON, "*/*"):
         return NetworkReply(OPEN, missing=f"a response in the format {headers['accept']}")
+    if details.get("type", "").startswith(YAML):
+        return NetworkReply(OPEN, missing=f"a request in the format {YAML}")
     request = Request(
         details.get("method", "GET").upper().replace("HEAD", "GET"),
         parts.path or "/",

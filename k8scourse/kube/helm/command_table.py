@@ -49,6 +49,13 @@ def flags_of(command: str) -> dict[str, Flag]:
     return flag_table(" ".join(table()["flags"][name][0] for name in names))
 
 
+def other_flags_of(command: str) -> dict[str, str]:
+    """Return the flags of a real command that are not simulated, each with its shorthand or ""."""
+    others = table()["other flags"]
+    entries = (word.partition("/") for word in f"{others.get(command, '')} {others['']}".split())
+    return {name: short for name, _, short in entries}
+
+
 def help_text(command: str) -> str:
     """Return the output of --help."""
     flags = {

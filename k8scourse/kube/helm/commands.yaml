@@ -46,13 +46,45 @@ flags:
   versions: [versions/l:bool, Show every version of each chart.]
   wait: ["wait:string=hookOnly[watcher]", Wait until the objects are ready or deleted.]
 global: debug kube-as-user kube-context namespace
-other flags: >-
-  api-versions burst-limit ca-file cascade cert-file cleanup-on-fail color date dependency-update devel
-  disable-openapi-validation enable-dns filter force force-replace force-update hide-secret include-crds
-  insecure-skip-tls-verify is-upgrade jsonpath key-file keyring kube-apiserver kube-as-group kube-token kube-version
-  kubeconfig labels name-template offset output-dir pass-credentials password plain-http post-renderer quiet regexp
-  render-subchart-notes repo reverse selector set-json set-literal skip-schema-validation strict superseded template
-  time-format uninstalling username validate verify wait-for-jobs with-subcharts
+# The flags that are not simulated, as NAME or NAME/SHORTHAND, by command. "" has those of all commands.
+other flags:
+  "": >-
+    burst-limit color colour content-cache kube-apiserver kube-as-group kube-ca-file kube-insecure-skip-tls-verify
+    kube-tls-server-name kube-token kubeconfig qps registry-config repository-cache repository-config
+  repo add: >-
+    allow-deprecated-repos ca-file cert-file force-update insecure-skip-tls-verify key-file pass-credentials password
+    password-stdin timeout username
+  repo list: no-headers
+  repo update: timeout
+  search repo: devel fail-on-no-result max-col-width regexp/r
+  show chart: >-
+    ca-file cert-file devel insecure-skip-tls-verify key-file keyring pass-credentials password plain-http repo username
+    verify
+  show values: >-
+    ca-file cert-file devel insecure-skip-tls-verify jsonpath key-file keyring pass-credentials password plain-http repo
+    username verify
+  create: starter/p
+  lint: kube-version quiet set-json set-literal skip-schema-validation strict with-subcharts
+  template: >-
+    api-versions/a ca-file cert-file create-namespace dependency-update description devel disable-openapi-validation
+    enable-dns force-conflicts force-replace include-crds insecure-skip-tls-verify is-upgrade key-file keyring
+    kube-version labels/l name-template output-dir pass-credentials password plain-http post-renderer post-renderer-args
+    release-name replace repo rollback-on-failure server-side set-json set-literal skip-crds skip-schema-validation
+    take-ownership timeout username validate verify wait wait-for-jobs
+  install: >-
+    ca-file cert-file dependency-update devel disable-openapi-validation enable-dns force force-replace hide-secret
+    insecure-skip-tls-verify key-file keyring labels/l name-template pass-credentials password plain-http post-renderer
+    post-renderer-args render-subchart-notes repo set-json set-literal skip-schema-validation username verify
+    wait-for-jobs
+  upgrade: >-
+    ca-file cert-file cleanup-on-fail dependency-update devel disable-openapi-validation enable-dns force force-replace
+    hide-secret insecure-skip-tls-verify key-file keyring labels/l pass-credentials password plain-http post-renderer
+    post-renderer-args render-subchart-notes repo set-json set-literal skip-schema-validation username verify
+    wait-for-jobs
+  rollback: cleanup-on-fail force force-replace wait-for-jobs
+  list: date/d filter/f max/m offset reverse/r selector/l superseded time-format uninstalling
+  uninstall: cascade description
+  version: template
 other commands:
   [completion, dependency, env, get all, get hooks, get metadata, package, plugin, pull, push, registry, repo index,
    search hub, show all, show crds, show readme, test, verify]

@@ -104,8 +104,9 @@ def _parse(command: str, words: list[str]) -> Arguments:
         return Parser("helm", command_table.flags_of(command)).parse(words)
     except FlagError as error:
         problem = error.message.partition("\n")[0]
-        if (name := problem.removeprefix("unknown flag: --")) in command_table.table()["other flags"].split():
-            raise NotSimulatedError(f"the flag --{name} of `helm {command}`") from error
+        for name, short in command_table.other_flags_of(command).items():
+            if problem == f"unknown flag: --{name}" or problem.startswith(f"unknown shorthand flag: '{short}'"):
+                raise NotSimulatedError(f"the flag --{name} of `helm {command}`") from error
         raise HelmError(problem) from error
 
 

@@ -26,7 +26,8 @@ UNSUPPORTED_FLAGS = (
 """The flags that would change a command's result, but are not simulated."""
 OMITTED_FLAGS: Mapping[str, str] = {
     "apply": "applyset",
-    "cluster-info": "all-namespaces namespaces output-directory",
+    "cluster-info": "all-namespaces allow-missing-template-keys namespaces output output-directory pod-running-timeout "
+    "show-managed-fields template",
     "config set-credentials": "auth-provider auth-provider-arg embed-certs exec-api-version exec-arg exec-command "
     "exec-env exec-interactive-mode exec-provide-cluster-info",
     "kustomize": "as-current-user env helm-api-versions helm-command helm-debug helm-kube-version mount network "

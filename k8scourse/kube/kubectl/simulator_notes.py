@@ -7,6 +7,8 @@ from functools import cache
 from typing import Any
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo
+from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
+from k8scourse.kube.kinds.apiextensions.structural_schema import EMBEDDED
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.machinery.objects import Object
@@ -27,7 +29,7 @@ _IGNORED_FIELDS: Mapping[str, Callable[[Any], object]] = {
     "recursiveReadOnly": lambda mode: mode != "Disabled",
     "sessionAffinityConfig": lambda config: config != {"clientIP": {"timeoutSeconds": _DEFAULT_AFFINITY_SECONDS}},
     "trafficDistribution": bool,
-    **dict.fromkeys(("awsSecretManager", "azureKeyVault", "gcpSecretManager", "hashiCorpVault"), bool),
+    **dict.fromkeys(EXTERNAL_STORES, bool),
 }
 """Spec fields that nothing acts on, each with a test for the values that would have an effect."""
 _IGNORED_ANNOTATIONS = (
@@ -71,6 +73,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
             yield _WRITE_NOTES[info.resource]
         if info.resource == "configmaps" and info.namespace == _SYSTEM_NAMESPACE and _is_component_config(body):
             yield "this ConfigMap has no effect; the simulated CoreDNS, kube-proxy and kubelet do not read it."
+        if info.resource == "customresourcedefinitions":
+            yield from _definition_notes(body, is_changed=is_changed)
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
                 yield f"{name} is not simulated; it is stored but has no effect."
@@ -92,6 +96,33 @@ def _stored_kinds() -> dict[tuple[str, str], str]:
 
 def _is_component_config(config_map: Object) -> bool:
     return config_map["metadata"]["name"].startswith(("coredns", "kube-dns", "kube-proxy", "kubelet-config"))
+
+
+def _definition_notes(definition: Object, *, is_changed: bool) -> Iterator[str]:
+    for version in definition.get("spec", {}).get("versions") or ():
+        root = (version.get("schema") or {}).get("openAPIV3Schema") or {}
+        keywords = set(_keywords(root))
+        if version.get("selectableFields"):
+            yield "the field selectableFields is not simulated; it is stored but has no effect."
+        restricts_metadata = "properties" in _keywords((root.get("properties") or {}).get("metadata"))
+        if restricts_metadata or keywords & {"allOf", "anyOf", "oneOf", "not"}:
+            yield "the schema is assumed to be structural in its use of allOf, anyOf, oneOf, not and metadata."
+        if EMBEDDED in keywords:
+            yield "the validation of apiVersion, kind and metadata in an embedded resource is not simulated."
+        if is_changed and "default" in keywords:
+            yield "objects get a new default only when they are written; a real server also adds it on reading."
+
+
+def _keywords(schema: Any) -> Iterator[str]:
+    """Yield the keywords of a schema and of the schemas of its fields and items."""
+    if isinstance(schema, dict):
+        yield from schema
+        for child in (
+            *(schema.get("properties") or {}).values(),
+            schema.get("items"),
+            schema.get("additionalProperties"),
+        ):
+            yield from _keywords(child)
 
 
 def _list_notes(request: Request, info: RequestInfo, body: Object) -> Iterator[str]:

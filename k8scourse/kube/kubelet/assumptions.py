@@ -57,7 +57,8 @@ def unchecked(
     yield from _unchecked_fields(pod, container, runtime)
     yield from _unchecked_script(container, image, " ".join(process_of(container, image)))
     yield from _unchecked_responses(processes, pod, runtime, state)
-    if state.state == RUNNING or (state.termination is not None and state.termination.exit_code == 0):
+    has_worked = state.state == RUNNING or (state.termination is not None and state.termination.exit_code == 0)
+    if has_worked and processes.startup_error(pod, container, runtime, state) is None:
         yield from _built_image_assumptions(pod, container, image)
     if state.state != RUNNING:
         return

@@ -44,6 +44,11 @@ def _is_busybox(image: Image) -> bool:
     return bool(image.passwd)
 
 
+def is_known(image: Image) -> bool:
+    """Return whether the simulator has all of an image's variables and top-level files."""
+    return image.knows_files if image.tree is not None else image.listed or _is_busybox(image)
+
+
 def initial_files(image: Image, container: Object) -> FileSystem:
     """Return the files of an image or, if they are not listed, its standard directories."""
     if image.tree is not None:

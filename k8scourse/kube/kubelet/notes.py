@@ -95,12 +95,12 @@ class ContainerNotes:
             flags = programs.ignored_flags(pod) if programs else ()
             text = "the flag --{} of {} is not simulated; changing it has no effect."
             return tuple(text.format(flag[:_MAX_LENGTH], container["name"]) for flag in flags)
-        if processes.image(container).is_built and container.get("imagePullPolicy") == "Always":
-            return (f"the image {container['image']} is assumed to have been pushed, as its pull policy is Always.",)
-        if processes.servers.is_declared(container):
+        image, name = processes.image(container), container["image"]
+        if processes.servers.is_declared(container) and not image.is_built:
             return ()
         sentences = self._queries.assumptions(pod, container["name"])
-        image, name = processes.image(container), container["image"]
+        if image.is_built and container.get("imagePullPolicy") == "Always":
+            sentences.append(f"the image {name} is assumed to have been pushed, as its pull policy is Always")
         is_known = image.is_described or image.tree is not None or image.lacks or image.reads_commands
         if not is_known and sentences and sentences[0].startswith(f"{name} in container"):
             behavior = sentences[0].rpartition(" assumed ")[2].replace("keep running", "keep running until SIGTERM")

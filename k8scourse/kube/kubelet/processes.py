@@ -182,6 +182,7 @@ class Processes:
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
             processes=partial(visible_processes, pod, container, runtime, self._images),
             is_container=True,
+            knows_image=image_files.is_known(image),
             disks=partial(mounted_disks, pod, container, runtime, self._informers),
             sigterm_at=state.sigterm[1] - start if state.sigterm and state.sigterm[0] == start else FOREVER,
             updates=partial(self.updates.of, (pod, container, runtime, state)) if is_script else tuple,

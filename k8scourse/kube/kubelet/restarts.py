@@ -13,7 +13,8 @@ FIRST_BACK_OFF = 10 * SECOND
 MAX_BACK_OFF = 300 * SECOND
 BACK_OFF_RESET = 2 * MAX_BACK_OFF
 """The backoff resets if a container runs this long after its last restart."""
-_SYNC_RETRY = 10 * SECOND
+SYNC_RETRY = 10 * SECOND
+"""The interval at which the kubelet tries again to start a container."""
 
 
 def next_restart_time(state: ContainerRuntime, now: int) -> int:
@@ -44,7 +45,7 @@ def back_off_reported_at(state: ContainerRuntime, due: int) -> int:
     """
     if state.state != TERMINATED or state.termination is None or state.kill_at is not None:
         return 0
-    return min(due - SECOND, state.termination.finished_at + _SYNC_RETRY)
+    return min(due - SECOND, state.termination.finished_at + SYNC_RETRY)
 
 
 def increase_back_off(state: ContainerRuntime, now: int) -> None:

@@ -36,8 +36,6 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import FOREVER
 
-RETRY = 10 * SECOND
-"""The retry interval for a container that cannot be created."""
 CREATION_TIME = SECOND
 """How long a container waits for its first start with `start_delays`, apart from the image pull."""
 START_ERROR_CODE = 128
@@ -83,7 +81,7 @@ class ContainerStarter:
         if error is not None:
             state.state, (state.reason, state.message) = WAITING, error
             self._tools.event(pod, container, state, "Warning", "Failed", messages.ERROR.format(reason=error[1]))
-            self._tools.requeue_at(pod, self._tools.now + RETRY)
+            self._tools.requeue_at(pod, self._tools.now + restarts.SYNC_RETRY)
             return
         # From here on it has been created, even if its process cannot be started.
         self._begin(pod, container, runtime, state)

@@ -21,6 +21,7 @@ from k8scourse.kube.kubelet.mounting import (
 )
 from k8scourse.kube.kubelet.probing import FIELDS
 from k8scourse.kube.kubelet.pulling import ImagePuller
+from k8scourse.kube.kubelet.restarts import SYNC_RETRY
 from k8scourse.kube.kubelet.runtime import (
     EPHEMERAL_CONTAINERS,
     INIT_CONTAINERS,
@@ -32,7 +33,7 @@ from k8scourse.kube.kubelet.runtime import (
     PodRuntime,
     Termination,
 )
-from k8scourse.kube.kubelet.starting import RETRY, ContainerStarter
+from k8scourse.kube.kubelet.starting import ContainerStarter
 from k8scourse.kube.kubelet.stopping import DEFAULT_GRACE, KILLED, ContainerStopper
 from k8scourse.kube.machinery.duration import format_duration
 from k8scourse.kube.machinery.objects import Object, key_of
@@ -75,7 +76,7 @@ class Workers:
                 if missing.backs_off:
                     runtime.mount_failures += 1
                     runtime.mount_at = self._tools.now + mount_back_off(runtime.mount_failures)
-                self._tools.requeue_at(pod, runtime.mount_at if missing.backs_off else self._tools.now + RETRY)
+                self._tools.requeue_at(pod, runtime.mount_at if missing.backs_off else self._tools.now + SYNC_RETRY)
                 return
             runtime.awaits_disk = is_waiting_for_attachment(pod, volumes, self._tools.informers)
             if runtime.awaits_disk:

@@ -163,6 +163,8 @@ class Machine:
     processes: Callable[[], Sequence[tuple[int | str, str]]] = tuple
     """Returns the UID or user name, and the command line of the other visible processes."""
     is_container: bool = False
+    knows_image: bool = True
+    """Whether `variables` and the root directory of `files` have all the entries that the image defines."""
     disks: Callable[[], Sequence[MountedDisk]] = tuple
     updates: Callable[[], Iterable[FileUpdate]] = tuple
     """Returns the changes that others make to the files while the process runs, in order of time."""
@@ -238,6 +240,8 @@ class Machine:
         """Raise UnsupportedScriptError if a real directory has entries that `listdir` omits."""
         if self.is_partly_listed(self.path(path)):
             raise UnsupportedScriptError(f"listing {path}")
+        if not self.knows_image and self.path(path) == "/":
+            self.record(Kind.OMISSION, "any entries that the image adds to /")
         self._note_other_files(path)
 
     def _note_other_files(self, path: str) -> None:

@@ -170,7 +170,10 @@ def _date(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
 
 
 def _environment(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
-    if not Options(argv).operands:
+    names = Options(argv).operands
+    if not machine.knows_image and not (names and all(name in machine.variables for name in names)):
+        machine.record(Kind.OMISSION, "any variables that the image sets")
+    if not names:
         return ProgramResult(output="".join(f"{name}={value}\n" for name, value in machine.variables.items()))
     found = [machine.variables[name] for name in argv[1:] if name in machine.variables]
     return ProgramResult(int(len(found) < len(argv) - 1), join(f"{value}\n" for value in found))

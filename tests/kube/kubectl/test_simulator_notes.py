@@ -55,5 +55,39 @@ def test_simulated_behavior_gets_no_note(deployed: Cluster, command: str):
     assert not deployed.fork().shell(command).notes
 
 
+@pytest.mark.parametrize(
+    ("field", "subjects"),
+    [
+        ({"type": "string"}, []),
+        ({"type": "object", "properties": {"not": {"type": "string"}}}, []),
+        ({"type": "integer", "anyOf": [{"minimum": 1}]}, ["structural"]),
+        ({"type": "object", "x-kubernetes-embedded-resource": True, "properties": {}}, ["embedded"]),
+        ({"type": "integer", "default": 1}, ["new default"]),
+    ],
+)
+def test_unchecked_parts_of_a_custom_schema_get_a_note(field: dict[str, object], subjects: list[str]):
+    schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": field}}}
+    definition = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "words.example.com"},
+        "spec": {
+            "group": "example.com",
+            "scope": "Namespaced",
+            "names": {"plural": "words", "kind": "Word"},
+            "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
+        },
+    }
+    script = f"echo '{json.dumps(definition)}' | kubectl create -f - && kubectl label crd words.example.com a=b"
+    output = Cluster(nodes=1).shell(script)
+    assert output.ok
+    assert all(subject in note for subject, note in zip(subjects, output.notes, strict=True))
+
+
+def test_a_yaml_request_through_the_proxy_is_reported_as_not_simulated(deployed: Cluster):
+    request = "curl -H 'Content-Type: application/yaml' -d 'kind: Namespace' localhost:8001/api/v1/namespaces"
+    assert deployed.fork().shell(f"kubectl proxy & sleep 1; {request}").missing
+
+
 def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster):
     assert deployed.fork().kubectl("cluster-info dump").missing

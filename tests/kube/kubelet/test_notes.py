@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
+from pathlib import Path
 
 import pytest
 
@@ -90,6 +91,19 @@ def test_known_and_declared_images_need_no_note(image: str):
     assert cluster.shell(f"kubectl run app --image={image}").notes == ()
 
 
+def test_the_program_of_a_built_image_is_noted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    (tmp_path / "Dockerfile").write_text('FROM node:24\nCOPY Dockerfile /app.js\nCMD ["node", "/app.js"]\n')
+    monkeypatch.chdir(tmp_path)
+    notes = Cluster(nodes=1).shell("docker build -t own:1 .; kubectl run own --image=own:1").notes
+    assert any(note.startswith("node /app.js") for note in notes)
+
+
+@pytest.mark.parametrize(("image", "command"), [("busybox", "env"), ("busybox", "ls /"), ("nginx", "printenv HOME")])
+def test_complete_output_needs_no_note(image: str, command: str):
+    output = Cluster(nodes=1).shell(f"kubectl run p --image={image} -- sleep 99; kubectl exec p -- {command}")
+    assert (output.ok, output.notes) == (True, ())
+
+
 def test_installing_packages_is_noted_and_makes_unknown_programs_available():
     cluster = Cluster(nodes=1)
     cluster.shell(
@@ -161,7 +175,7 @@ def test_pods_with_the_same_container_get_the_notes_about_their_own_volumes():
     assert any("nfs" in note for note in notes[1])
 
 
-@pytest.mark.parametrize("command", ["ps", "cp -v /etc/hosts /tmp", "wget -qS -O /dev/null localhost"])
+@pytest.mark.parametrize("command", ["ps", "cp -v /etc/hosts /tmp", "wget -qS -O /dev/null localhost", "env", "ls /"])
 def test_incomplete_output_is_noted_and_the_command_succeeds(command: str):
     output = Cluster(nodes=1).shell(f"kubectl run web --image=nginx:1.27-alpine; kubectl exec web -- {command}")
     assert output.ok

@@ -170,8 +170,8 @@ def _update(session: Session, info: Info, change: MetadataChange) -> None:
     added = [key for key, value in change.values.items() if current.get(key) != value]
     removed = [key for key in change.removed if key in current]
     updated = _apply_change(obj, change)
-    # `annotate` sends its patch even when nothing differs.
-    if is_sent and (added or removed or not is_label):
+    # `annotate` sends its patch even when nothing differs, and --resource-version is a difference.
+    if is_sent and (added or removed or not is_label or session.flag("resource-version")):
         # --record writes an annotation too; a given value of that annotation wins.
         updated = (
             with_change_cause(session, updated) if is_label else _apply_change(with_change_cause(session, obj), change)
