@@ -30,7 +30,8 @@ async function load(model) {
   // An earlier request is lost without notice if its view is removed or its kernel stops.
   if (requests[id]) await Promise.race([requests[id], new Promise((resolve) => setTimeout(resolve, 1000))]);
   if (!bundles[id]) {
-    const buffers = await (requests[id] = ask(model));
+    // Sending throws if the kernel has stopped, which must not fail the widgets that wait for this request.
+    const buffers = await (requests[id] = ask(model).catch(() => null));
     if (buffers) bundles[id] ??= install(id, buffers);
   }
   return bundles[id] ?? Promise.reject(new Error("no response"));

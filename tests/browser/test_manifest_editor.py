@@ -8,6 +8,8 @@ import pytest
 from lab_in_browser import Lab, axe_findings
 from playwright.sync_api import Locator, Page, expect
 
+from k8scourse.widgets.bundle import bundle_id, loader
+
 MAKE = """
 from k8scourse.api import Cluster
 from k8scourse.widgets import ManifestEditor
@@ -173,6 +175,19 @@ def test_the_bundle_travels_once_for_all_widgets_of_a_page(run_notebook: Callabl
 def test_a_widget_loads_although_earlier_requests_for_its_scripts_were_lost(lab: Lab, page: Page) -> None:
     lab.write_notebook("lost.ipynb", [MAKE, LOSING, "Losing('bundle')", "Losing('chunk')", "Terminal(cluster)"])
     lab.open(page, "lost.ipynb")
+    lab.run_all(page)
+    expect(page.locator(".jp-CodeCell").last.locator(".xterm-rows")).to_contain_text("$")
+
+
+def test_a_widget_loads_although_an_earlier_one_had_no_kernel(lab: Lab, page: Page) -> None:
+    lab.write_notebook("stopped.ipynb", [MAKE, "from k8scourse.widgets import Terminal\nTerminal(cluster)"])
+    lab.open(page, "stopped.ipynb")
+    render_without_kernel = """async ([source, id]) => {
+        const { default: widget } = await import(URL.createObjectURL(new Blob([source], { type: "text/javascript" })));
+        const model = { get: () => id, on() {}, off() {}, send() { throw new Error("Cannot send"); } };
+        await widget.render({ model, el: document.createElement("div") });
+    }"""
+    page.evaluate(render_without_kernel, [loader(), bundle_id()])
     lab.run_all(page)
     expect(page.locator(".jp-CodeCell").last.locator(".xterm-rows")).to_contain_text("$")
 

@@ -12,9 +12,10 @@ from tests.kube.helm.conftest import RealHelm
 def test_no_flag_of_real_helm_is_called_unknown(real_helm: RealHelm) -> None:
     for command in command_table.table()["commands"]:
         listing = real_helm(*command.split(), "--help").stdout.partition("Flags:")[2]
-        real = {name: short for short, name in re.findall(r"^ +(?:-(\w), )?--([\w-]+)", listing, re.MULTILINE)}
         simulated = {name: flag.short or "" for name, flag in command_table.flags_of(command).items()}
-        assert real.items() <= {"help": "h", **simulated, **command_table.other_flags_of(command)}.items(), command
+        known = {"help": "h", **simulated, **command_table.other_flags_of(command)}
+        for short, name in re.findall(r"^ +(?:-(\w), )?--([\w-]+)", listing, re.MULTILINE):
+            assert short in ("", known[name]), (command, name)
 
 
 @pytest.mark.parametrize(

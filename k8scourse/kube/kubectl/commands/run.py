@@ -90,6 +90,10 @@ def _attach(session: Session, pod: Object) -> Events:
         # With Always, the container restarts indefinitely, so there is no exit code to wait for.
         if policy != "Always" and not session.flag("leave-stdin-open"):
             wait_for_exit(session, pod, restarts=policy == "OnFailure")
+    except KubectlError as error:
+        if policy == "Always" and error.message.startswith("timed out"):
+            session.console.notes.append("The Pod never became ready. For a command that ends, add --restart=Never.")
+        raise
     # --rm also deletes the pod after a failure.
     finally:
         if session.flag("rm"):
