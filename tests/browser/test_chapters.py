@@ -36,9 +36,13 @@ NOTEBOOKS = representative(course_notebooks(Path(__file__).resolve().parents[2] 
 Notebook = Mapping[str, Any]
 READ = ".jp-RenderedMarkdown, .jp-OutputArea-output"
 """What the course has written; the rest of the page is JupyterLab's."""
-_TERMINALS_FIT = """() => [...document.querySelectorAll('.k8s-wb-screen')]
-    .every((node) => node.scrollHeight <= node.clientHeight + 3)"""
-"""Whether every terminal has adapted its height. A narrow one scrolls sideways."""
+_TERMINALS_FIT = """() => {
+    const screens = [...document.querySelectorAll('.k8s-wb-screen')];
+    const tooHigh = screens.find((node) => node.scrollHeight > node.clientHeight + 3);
+    tooHigh?.scrollIntoView({ block: 'nearest' });
+    return !tooHigh;
+}"""
+"""Whether every terminal has adapted its height. Off the screen, xterm.js resizes only when the page is idle."""
 
 
 @contextmanager
@@ -103,7 +107,5 @@ def test_a_notebook_runs_without_errors_and_is_accessible(run_notebook: Callable
         views = mark_one_of_each_view(page)
         assert not views.count() or axe_findings(page, views, only=["color-contrast"]) == []
         with twice_as_large(page):
-            for terminal in page.locator(".k8s-wb-screen:visible").all():
-                terminal.scroll_into_view_if_needed()  # Off the screen, xterm.js resizes only when the page is idle.
             page.wait_for_function(_TERMINALS_FIT)
             assert cut_off(page) == []

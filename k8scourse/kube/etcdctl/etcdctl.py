@@ -132,6 +132,8 @@ class Etcdctl:
             terminal.err(f"({removal_hint})\n" if removal_hint else "")
             return ()
         COMMANDS[name](self._session(name, arguments, terminal))
+        if name == ("auth", "enable"):
+            return ("the effect of etcd's authentication on an API server is not simulated; it keeps its access.",)
         if name not in _LONG_RUNNING or arguments.flags.get("once") or (name == ("lock",) and arguments.words[1:]):
             return ()
         return (f"etcdctl {' '.join(name)} has ended. The real command {_LONG_RUNNING[name]} until it is interrupted.",)

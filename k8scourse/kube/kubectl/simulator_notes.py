@@ -75,6 +75,8 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
             yield "this ConfigMap has no effect; the simulated CoreDNS, kube-proxy and kubelet do not read it."
         if info.resource == "customresourcedefinitions":
             yield from _definition_notes(body, is_changed=is_changed)
+        if info.resource == "gateways" and body.get("spec", {}).get("infrastructure"):
+            yield "the field infrastructure is not simulated; no objects are created for a Gateway."
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
                 yield f"{name} is not simulated; it is stored but has no effect."

@@ -89,5 +89,27 @@ def test_a_yaml_request_through_the_proxy_is_reported_as_not_simulated(deployed:
     assert deployed.fork().shell(f"kubectl proxy & sleep 1; {request}").missing
 
 
+def test_the_infrastructure_of_a_gateway_gets_a_note():
+    listeners = [{"name": "http", "port": 80, "protocol": "HTTP"}]
+    spec = {"gatewayClassName": "any", "listeners": listeners, "infrastructure": {"labels": {"team": "a"}}}
+    gateway = {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": {"name": "g"}, "spec": spec}
+    (note,) = (
+        Cluster(nodes=1, addons=["gateway-api"]).shell(f"echo '{json.dumps(gateway)}' | kubectl create -f -").notes
+    )
+    assert "infrastructure" in note
+
+
+def test_a_command_that_ends_before_kubectl_run_can_attach_gets_a_remedy():
+    output = Cluster.from_config({"nodes": 1, "start_delays": True}).shell(
+        "kubectl run t --rm -i --image=busybox -- id"
+    )
+    assert "timed out" in output.stderr
+    assert any("--restart=Never" in note for note in output.notes)
+
+
+def test_an_unchanged_label_still_checks_the_resource_version(deployed: Cluster):
+    assert "Conflict" in deployed.fork().kubectl("label deployment app app=app --resource-version=1").stderr
+
+
 def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster):
     assert deployed.fork().kubectl("cluster-info dump").missing
