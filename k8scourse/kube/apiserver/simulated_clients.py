@@ -30,7 +30,7 @@ def http_reply(url: str, send: Send) -> NetworkReply:
     headers = {name: value for name, _, value in lines}
     if headers.get("accept", JSON) not in (JSON, "*/*"):
         return NetworkReply(OPEN, missing=f"a response in the format {headers['accept']}")
-    if details.get("type", "").startswith(YAML):
+    if details.get("body") and details.get("type", "").startswith(YAML):
         return NetworkReply(OPEN, missing=f"a request in the format {YAML}")
     request = Request(
         details.get("method", "GET").upper().replace("HEAD", "GET"),

@@ -70,7 +70,7 @@ other flags:
     enable-dns force-conflicts force-replace include-crds insecure-skip-tls-verify is-upgrade key-file keyring
     kube-version labels/l name-template output-dir pass-credentials password plain-http post-renderer post-renderer-args
     release-name replace repo rollback-on-failure server-side set-json set-literal skip-crds skip-schema-validation
-    take-ownership timeout username validate verify wait wait-for-jobs
+    take-ownership timeout username validate verify wait wait-for-jobs atomic force hide-notes render-subchart-notes
   install: >-
     ca-file cert-file dependency-update devel disable-openapi-validation enable-dns force force-replace hide-secret
     insecure-skip-tls-verify key-file keyring labels/l name-template pass-credentials password plain-http post-renderer

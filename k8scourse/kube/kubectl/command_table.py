@@ -26,15 +26,15 @@ UNSUPPORTED_FLAGS = (
 """The flags that would change a command's result, but are not simulated."""
 OMITTED_FLAGS: Mapping[str, str] = {
     "apply": "applyset",
-    "cluster-info": "all-namespaces allow-missing-template-keys namespaces output output-directory pod-running-timeout "
-    "show-managed-fields template",
+    "cluster-info": "all-namespaces/A allow-missing-template-keys namespaces output/o output-directory "
+    "pod-running-timeout show-managed-fields template",
     "config set-credentials": "auth-provider auth-provider-arg embed-certs exec-api-version exec-arg exec-command "
     "exec-env exec-interactive-mode exec-provide-cluster-info",
-    "kustomize": "as-current-user env helm-api-versions helm-command helm-debug helm-kube-version mount network "
+    "kustomize": "as-current-user env/e helm-api-versions helm-command helm-debug helm-kube-version mount network "
     "network-name",
     "proxy": "append-server-path disable-filter keepalive",
 }
-"""The flags of real kubectl that are neither simulated nor listed in the help, by command."""
+"""The flags of real kubectl that are neither simulated nor listed in the help, by command, as NAME[/SHORTHAND]."""
 
 _FILES = "filename/f:slice kustomize/k:string recursive/R:bool"
 _PRINT = "allow-missing-template-keys:bool=true output/o:string show-managed-fields:bool template:string"

@@ -230,8 +230,9 @@ class Kubectl:
 
     def _run(self, command: str, words: list[str], terminal: Terminal, connect: Connect) -> Events | None:
         path, flags = f"kubectl {command}", command_table.flags_of(command)
-        for name in command_table.OMITTED_FLAGS.get(command, "").split():
-            if any(word.partition("=")[0] == f"--{name}" for word in words):
+        for entry in command_table.OMITTED_FLAGS.get(command, "").split():
+            name, _, short = entry.partition("/")
+            if any(word.partition("=")[0] == f"--{name}" or (short and word[:2] == f"-{short}") for word in words):
                 raise NotSimulatedError(f"the flag --{name} of {path!r}")
         try:
             arguments = Parser(path, flags).parse(words)

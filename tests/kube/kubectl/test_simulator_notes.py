@@ -85,8 +85,9 @@ def test_unchecked_parts_of_a_custom_schema_get_a_note(field: dict[str, object],
 
 
 def test_a_yaml_request_through_the_proxy_is_reported_as_not_simulated(deployed: Cluster):
-    request = "curl -H 'Content-Type: application/yaml' -d 'kind: Namespace' localhost:8001/api/v1/namespaces"
-    assert deployed.fork().shell(f"kubectl proxy & sleep 1; {request}").missing
+    read = "kubectl proxy & sleep 1; curl -H 'Content-Type: application/yaml' localhost:8001/api/v1/namespaces"
+    assert "NamespaceList" in deployed.fork().shell(read).stdout
+    assert deployed.fork().shell(f"{read} -d 'kind: Namespace'").missing
 
 
 def test_the_infrastructure_of_a_gateway_gets_a_note():
@@ -111,5 +112,6 @@ def test_an_unchanged_label_still_checks_the_resource_version(deployed: Cluster)
     assert "Conflict" in deployed.fork().kubectl("label deployment app app=app --resource-version=1").stderr
 
 
-def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster):
-    assert deployed.fork().kubectl("cluster-info dump").missing
+@pytest.mark.parametrize("flags", ["", "-o yaml", "-A"])
+def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster, flags: str):
+    assert deployed.fork().kubectl(f"cluster-info dump {flags}").missing

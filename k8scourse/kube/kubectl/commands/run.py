@@ -92,7 +92,8 @@ def _attach(session: Session, pod: Object) -> Events:
             wait_for_exit(session, pod, restarts=policy == "OnFailure")
     except KubectlError as error:
         if policy == "Always" and error.message.startswith("timed out"):
-            session.console.notes.append("The Pod never became ready. For a command that ends, add --restart=Never.")
+            remedy = "If its command ends, add --restart=Never; otherwise, see `kubectl events`."
+            session.console.notes.append(f"The Pod never became ready. {remedy}")
         raise
     # --rm also deletes the pod after a failure.
     finally:
