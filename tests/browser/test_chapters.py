@@ -83,14 +83,11 @@ def cut_off(page: Page) -> list[str]:
     )
 
 
-def mark_one_of_each_view(page: Page) -> Locator:
-    """The first picture of each kind."""
-    page.evaluate(
-        """() => { const kinds = new Set();
-                   for (const view of document.querySelectorAll('.jp-OutputArea-output .k8s-view'))
-                     if (!kinds.has(view.className)) { kinds.add(view.className); view.dataset.first = ''; } }"""
-    )
-    return page.locator("[data-first]")
+def one_of_each_view(page: Page) -> list[Locator]:
+    """The notebook's first picture of each kind. It is found by its classes, because a widget may draw it again."""
+    outputs = page.locator(".jp-Notebook .jp-OutputArea-output")
+    kinds = outputs.locator(".k8s-view").evaluate_all("(views) => views.map((view) => view.className)")
+    return [outputs.locator(f'[class="{kind}"]').first for kind in sorted(set(kinds))]
 
 
 @pytest.mark.parametrize("path", NOTEBOOKS, ids=lambda path: f"{path.parent.name}/{path.stem}")
@@ -104,8 +101,8 @@ def test_a_notebook_runs_without_errors_and_is_accessible(run_notebook: Callable
     with every_cell_drawn(page):
         # Colours are dear to check: one view of each kind will do, and widgets' own tests look at both themes.
         assert axe_findings(page, page.locator(READ), without=["color-contrast"]) == []
-        views = mark_one_of_each_view(page)
-        assert not views.count() or axe_findings(page, views, only=["color-contrast"]) == []
+        for view in one_of_each_view(page):
+            assert axe_findings(page, view, only=["color-contrast"]) == []
         with twice_as_large(page):
             page.wait_for_function(_TERMINALS_FIT)
             assert cut_off(page) == []
