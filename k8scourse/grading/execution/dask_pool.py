@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from distributed import Client, KilledWorker, LocalCluster
+from distributed.gc import disable_gc_diagnosis
 
 from k8scourse.grading.execution.task_handlers import run_task
 from k8scourse.grading.execution.tasks import Reply, Task
@@ -64,7 +65,7 @@ class DaskPool:
                 return worker.call(task)
         if self._closed:
             raise WorkerClosedError
-        future = self._client.submit(run_task, _remote_task(task), pure=False)
+        future = self._client.submit(_run_on_worker, _remote_task(task), pure=False)
         try:
             return future.result(timeout=CPU_TIMEOUT_SECONDS * TIMEOUT_FACTOR)
         except TimeoutError as error:
@@ -86,6 +87,12 @@ class DaskPool:
         self._client.close()
         if self._cluster is not None:
             self._cluster.close()
+
+
+def _run_on_worker(task: Task) -> Reply:
+    # Dask reads /proc to log each full garbage collection. The sandbox refuses that, which would print a traceback.
+    disable_gc_diagnosis(force=True)
+    return run_task(task)
 
 
 def _remote_task(task: Task) -> dict[str, Any]:

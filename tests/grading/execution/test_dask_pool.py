@@ -1,14 +1,17 @@
 """Answers on a Dask cluster get the same grades as on one machine."""
 
+import gc
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
+import psutil
 import pytest
 from distributed import get_worker
 
 from k8scourse.grading.execution.batch import entries_of, grade_class
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.tasks import Reply, Task
 from k8scourse.grading.execution.workers import WorkerClosedError
 from k8scourse.grading.submissions.discovery import find_submissions
@@ -62,3 +65,19 @@ def test_the_answer_of_a_worker_that_dies_goes_to_another_one(monkeypatch) -> No
     LOST.set()
     cluster.close()
     assert len(set(ASKED)) == 2
+
+
+def collect_in_sandbox(_task: Task) -> Reply:
+    return {"result": run_sandboxed(gc.collect)}
+
+
+@pytest.mark.filterwarnings("ignore")  # Dask's own
+def test_a_garbage_collection_during_an_answer_prints_no_traceback(monkeypatch) -> None:
+    errors: list[BaseException] = []
+    monkeypatch.setattr("sys.unraisablehook", lambda event: errors.append(event.exc_value))
+    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.WorkerPool", HereWorkers)
+    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.run_task", collect_in_sandbox)
+    cluster = DaskPool(LOCAL, 1, {"processes": False})
+    cluster.call({"do": "check", "root": "", "exercise": "a/b", "version": ""})
+    cluster.close()
+    assert not any(isinstance(error, psutil.AccessDenied) for error in errors)
