@@ -11,6 +11,7 @@ theme:
   font: false # avoids a CDN
   features: [navigation.tabs, navigation.footer, content.code.copy]
   palette:
+  - {media: "(prefers-color-scheme)"} # Without this, the colors of the first visit are kept.
   - {media: "(prefers-color-scheme: light)", scheme: default, primary: custom, accent: custom}
   - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: custom, accent: custom}
 extra_css: [theme.css]

@@ -1,2 +1,7 @@
 // The pictures that are stored in the lessons choose their colors by JupyterLab's attribute.
-document.documentElement.dataset.jpThemeLight = document.body.dataset.mdColorScheme !== "slate";
+const darkScheme = matchMedia("(prefers-color-scheme: dark)");
+const followScheme = () => {
+  document.documentElement.dataset.jpThemeLight = !darkScheme.matches;
+};
+darkScheme.addEventListener("change", followScheme);
+followScheme();
