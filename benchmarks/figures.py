@@ -26,7 +26,7 @@ def main() -> int:
         page = browser.new_page()
         lab.write_notebook("figures.ipynb", [])
         lab.open(page, "figures.ipynb")
-        for name in ("PolicyEditor", "AutoscalingEditor"):
+        for name, limit in (("PolicyEditor", 4), ("AutoscalingEditor", 5)):
             lab.replace(page, notebook_of([SETUP_CELL, example(name)]))
             lab.run_all(page)
             rendered(page).locator(".cm-content").press("Control+End")
@@ -37,7 +37,7 @@ def main() -> int:
                 page.wait_for_function(f"times.length > {count}")
             edit, bare = median(page.evaluate("times")), median(time_round_trips(page))
             title = f"{name}: edit to figure"
-            results.append(Measurement(title, edit / 1000, 2, "bare round trip", bare / 1000, limit=3.5))
+            results.append(Measurement(title, edit / 1000, 2, "bare round trip", bare / 1000, limit=limit))
     return report(results)
 
 

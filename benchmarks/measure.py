@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import os
 import resource
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from statistics import median
 
 
@@ -82,6 +84,23 @@ def alternately(times: int, measure: Callable[[], float], reference: Callable[[]
     """Return the medians of two measurements that alternate, so that other work on the machine slows both alike."""
     values, references = zip(*((measure(), reference()) for _ in range(times)), strict=True)
     return median(values), median(references)
+
+
+def side_by_side(command: Sequence[str], folders: Sequence[Path]) -> list[float]:
+    """Run *command* in all *folders* at once, and return the CPU seconds that each run prints.
+
+    The speed of a virtual core can change by a fifth from one run to the next. On Linux, the runs share one core, so
+    that they are slowed alike. Raises CalledProcessError if a run fails.
+    """
+    runs = [subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE) for folder in folders]
+    if sys.platform == "linux":
+        for run in runs:
+            os.sched_setaffinity(run.pid, {min(os.sched_getaffinity(0))})
+    outputs = [run.communicate()[0] for run in runs]
+    for run in runs:
+        if run.returncode:
+            raise subprocess.CalledProcessError(run.returncode, command)
+    return [float(output) for output in outputs]
 
 
 def report(figures: list[Measurement]) -> int:

@@ -11,9 +11,10 @@ import subprocess
 import sys
 import timeit
 from pathlib import Path
+from statistics import median
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.measure import Measurement, alternately, report, time_program
+from benchmarks.measure import Measurement, alternately, report, side_by_side, time_program
 from k8scourse import Cluster
 
 DEPLOY = "create deployment web --image=nginx:1.27"
@@ -45,11 +46,11 @@ assert cluster.get(kind.lower(), "web")["status"]["readyReplicas"] == 1000
 
 
 def compare_pods(baseline: Path, workload: str) -> Measurement:
-    """Start 1,000 Pods of one of the WORKLOADS, alternating between the checkouts."""
+    """Start 1,000 Pods of one of the WORKLOADS in both checkouts."""
     command = [sys.executable, "-c", PODS, workload]
-    times = [float(subprocess.check_output(command, cwd=folder)) for folder in (ROOT, baseline) * 3]
-    name = f"1,000 Pods of a {workload}"
-    return Measurement(name, min(times[::2]), 1, f"commit {BASELINE}", min(times[1::2]), limit=1.25)
+    rounds = [side_by_side(command, (ROOT, baseline)) for _ in range(3)]
+    now, before = (median(times) for times in zip(*rounds, strict=True))
+    return Measurement(f"1,000 Pods of a {workload}", now, 1, f"commit {BASELINE}", before, limit=1.15)
 
 
 def simulated_deployment() -> None:
