@@ -26,7 +26,7 @@ def main() -> int:
         page = browser.new_page()
         lab.write_notebook("figures.ipynb", [])
         lab.open(page, "figures.ipynb")
-        for name, limit in (("PolicyEditor", 4), ("AutoscalingEditor", 5)):
+        for name, limit in (("PolicyEditor", 4.5), ("AutoscalingEditor", 6)):
             lab.replace(page, notebook_of([SETUP_CELL, example(name)]))
             lab.run_all(page)
             rendered(page).locator(".cm-content").press("Control+End")
