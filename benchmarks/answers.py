@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8scourse.course.exercises.model import AnswerPart, Exercise
 from k8scourse.course.loader import load_solution
+from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.kube.machinery.yaml import ManifestError, dump_yaml, read_documents
 
 SECRET = "the secret of a benchmark"
@@ -16,7 +16,7 @@ def learner_id(learner: int) -> str:
     return f"learner-{learner:04}"
 
 
-def answers_of(exercise: Exercise) -> list[Any]:
+def answers_of(exercise: Task) -> list[Any]:
     """Return an exercise's sample answers, alternating between correct and incorrect."""
     solution = load_solution(exercise)
     right = [solution.solution, *(answer for _, answer in solution.alternatives)]

@@ -20,9 +20,9 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
 from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.measure import Measurement, child_cpu_seconds, report
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import AnswerPart, Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise
+from k8scourse.course.loader import exercise_ids, find_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.submissions.discovery import Submission
@@ -34,7 +34,7 @@ Personalizer = Callable[[AnswerPart, str, str], str]
 
 
 def notebook(
-    exercises: Sequence[Exercise], learner: int, secret: str | None, own: Personalizer, turn: int = 0
+    exercises: Sequence[Task], learner: int, secret: str | None, own: Personalizer, turn: int = 0
 ) -> dict[str, Any]:
     """Return a notebook with one answer per exercise. Each *turn* selects different answers."""
     cells = []
@@ -51,7 +51,7 @@ def notebook(
 
 
 def write_class(
-    folder: Path, exercises: Sequence[Exercise], count: int, secret: str | None, own: Personalizer
+    folder: Path, exercises: Sequence[Task], count: int, secret: str | None, own: Personalizer
 ) -> Iterator[GradingEntry]:
     """Write *count* submissions and yield their entries."""
     for learner in range(count):
@@ -66,7 +66,7 @@ MAX_MEMORY = 300
 """In MiB."""
 
 
-def whole_class(folder: Path, exercises: Sequence[Exercise]) -> tuple[float, float, int]:
+def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, int]:
     """Grade a class with the CLI, then again after changing some notebooks.
 
     Returns the CPU seconds of each run, including the worker, and the peak memory in MiB.
@@ -93,9 +93,9 @@ def whole_class(folder: Path, exercises: Sequence[Exercise]) -> tuple[float, flo
 
 _BASELINE_PROGRAM = """
 import pathlib, tempfile
-from benchmarks.grading import EXERCISES, exercise_ids, find_exercise, whole_class
+from benchmarks.grading import EXERCISES, exercise_ids, find_task, whole_class
 with tempfile.TemporaryDirectory() as folder:
-    print(whole_class(pathlib.Path(folder), [find_exercise(name) for name in exercise_ids()[:EXERCISES]])[0])
+    print(whole_class(pathlib.Path(folder), [find_task(name) for name in exercise_ids()[:EXERCISES]])[0])
 """
 
 
@@ -111,7 +111,7 @@ def _environment() -> dict[str, str]:
 
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
-    exercises = [find_exercise(item) for item in exercise_ids()[:EXERCISES]]
+    exercises = [find_task(item) for item in exercise_ids()[:EXERCISES]]
     with tempfile.TemporaryDirectory() as folder:
         first, second, memory = whole_class(Path(folder), exercises)
     missed = report(

@@ -23,9 +23,9 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_request
 from benchmarks.measure import Measurement, child_cpu_seconds, report
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise
+from k8scourse.course.loader import exercise_ids, find_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.roster import variant_for
 
 LEARNERS = 100
@@ -51,7 +51,7 @@ def _cell(identity: str, source: str, points: int | None = None, *, solution: bo
     return {**cell, "metadata": {"nbgrader": marks} if solution or points is not None else {}}
 
 
-def _cells(exercises: Sequence[Exercise], learner: int) -> Iterator[dict[str, Any]]:
+def _cells(exercises: Sequence[Task], learner: int) -> Iterator[dict[str, Any]]:
     yield _cell("begin", "%reload_ext k8scourse")
     for number, exercise in enumerate(exercises):
         variant = variant_for(exercise, learner_id(learner), SECRET)
@@ -64,7 +64,7 @@ def _cells(exercises: Sequence[Exercise], learner: int) -> Iterator[dict[str, An
         yield _cell(f"points-{number}", "_.earned", exercise.points)
 
 
-def write_course(folder: Path, exercises: Sequence[Exercise], learners: int) -> None:
+def write_course(folder: Path, exercises: Sequence[Task], learners: int) -> None:
     """Write an nbgrader course with one assignment and *learners* submissions."""
     (folder / "nbgrader_config.py").write_text(CONFIG, "utf-8")
     kernel = folder / "jupyter" / "kernels" / KERNEL
@@ -113,7 +113,7 @@ def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
 
 def compare_graders(nbgrader: str, learners: int = LEARNERS) -> tuple[float, float]:
     """Return the CPU seconds of nbgrader and k8scourse on the same notebooks, checking that scores match."""
-    exercises = [find_exercise(item) for item in exercise_ids()][:EXERCISES]
+    exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
     with tempfile.TemporaryDirectory() as place:
         folder = Path(place)
         write_course(folder, exercises, learners)

@@ -22,8 +22,8 @@ from distributed import Client, LocalCluster
 
 from benchmarks.answers import SECRET, with_unique_comment, with_unique_request
 from benchmarks.grading import EXERCISES, Personalizer, write_class
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise
+from k8scourse.course.loader import exercise_ids, find_task
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.batch import grade_class
 from k8scourse.grading.execution.dask_pool import DaskPool
 from k8scourse.grading.execution.grader import Grader, GradingEntry
@@ -50,7 +50,7 @@ def run_on_workers(client: Client, question: Callable[[], float]) -> dict[str, f
     return answers
 
 
-def run(folder: Path, exercises: list[Exercise], workers: int, *, kill: bool = False) -> GradingRun:
+def run(folder: Path, exercises: list[Task], workers: int, *, kill: bool = False) -> GradingRun:
     """Grade a class. With *kill*, kill a worker after a quarter of the learners.
 
     An untimed run first warms the workers' variant caches, as happens early in a large class.
@@ -95,7 +95,7 @@ def print_timings(name: str, found: GradingRun) -> GradingRun:
 
 def main() -> int:
     """Measure and print; 1 when a goal is missed."""
-    exercises = [find_exercise(item) for item in exercise_ids()][:EXERCISES]
+    exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
     with tempfile.TemporaryDirectory() as place:
         one = print_timings("one worker", run(Path(place), exercises, 1))
         two = print_timings("two workers", run(Path(place), exercises, 2))

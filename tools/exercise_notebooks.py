@@ -20,26 +20,26 @@ from nbformat.v4 import new_code_cell, new_notebook
 
 from k8scourse.course.authoring.notebook_runner import with_answers
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import answer_source, as_answers, starting_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution, task_ids
+from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.course.tasks.answer_cells import answer_source, as_answers, starting_answers
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.output import OutputConflictError, OutputFolder
 
 _ANSWER = "%%answer "
 
 
-def notebooks(exercise: Exercise) -> Iterator[tuple[str, dict[str, Any]]]:
+def notebooks(exercise: Task) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield (file name, notebook) for the starter and solved versions of *exercise*."""
     variant = exercise.variant(SELF_STUDY)
-    given = starting_answers(exercise, exercise.task(variant))
+    given = starting_answers(exercise, exercise.instance(variant))
     solution = as_answers(exercise, load_solution(exercise).solution, variant)
     name = exercise.id.replace("/", "-")
     yield f"{name}-handed-out.ipynb", with_expected_outputs(exercise, with_answers(exercise, variant, given))
     yield f"{name}-solved.ipynb", with_expected_outputs(exercise, with_answers(exercise, variant, solution))
 
 
-def with_expected_outputs(exercise: Exercise, notebook: Mapping[str, Any]) -> dict[str, Any]:
+def with_expected_outputs(exercise: Task, notebook: Mapping[str, Any]) -> dict[str, Any]:
     """Return *notebook* with expected outputs for answer cells. The output of other cells is ignored."""
     answers: dict[str, str] = {}
     cells: list[dict[str, Any]] = []
@@ -68,7 +68,7 @@ assert result.complete and not result.notes, result"""
 def solutions_notebook(names: Iterable[str]) -> dict[str, Any]:
     """Return a notebook that submits the solution of each task or exercise, and fails unless it earns full points."""
     sources = ["%reload_ext k8scourse"]
-    for task in map(find_exercise, names):
+    for task in map(find_task, names):
         solution = as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))
         # An assertion, because computing the expected output would check each solution a second time.
         sources += [*(answer_source(task, part, text) for part, text in solution.items()), _ASSERTION]
@@ -86,7 +86,7 @@ def main(words: Sequence[str] | None = None) -> None:
         chapters = groupby(names, key=lambda name: name.partition("/")[0])
         files = ((f"{chapter}.ipynb", solutions_notebook(group)) for chapter, group in chapters)
     else:
-        files = (file for name in arguments.exercises or exercise_ids() for file in notebooks(find_exercise(name)))
+        files = (file for name in arguments.exercises or exercise_ids() for file in notebooks(find_task(name)))
     try:
         with OutputFolder(arguments.folder, "exercise_notebooks.py").rebuild() as staging:
             for file, notebook in files:

@@ -18,8 +18,8 @@ from pathlib import Path
 from typing import Any
 
 import k8scourse
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise
+from k8scourse.course.loader import exercise_ids, find_task
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
 from k8scourse.grading.execution.batch import entries_of
@@ -80,7 +80,7 @@ SCRIPTS = {"setup.sh": SETUP, "run_autograder": RUN}
 
 def write_autograder(
     folder: Path,
-    exercises: Sequence[Exercise],
+    exercises: Sequence[Task],
     roster: Path | None = None,
     secret: Path | None = None,
     regrade: Collection[str] = (),
@@ -124,7 +124,7 @@ def write_autograder(
     return archive
 
 
-def _populate(folder: Path, exercises: Sequence[Exercise], roster: Path | None, secret: Path | None) -> None:
+def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secret: Path | None) -> None:
     package = Path(k8scourse.__file__).parent
     unneeded = shutil.ignore_patterns("__pycache__", "widgets", "notebooks", "*.pyc", ".*")
     shutil.copytree(package, folder / PACKAGE / "k8scourse", ignore=unneeded)
@@ -158,7 +158,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
     source = home / "source"
     settings = json.loads((source / SETTINGS).read_text("utf-8"))
     secret = read_secret(source / SECRET) if (source / SECRET).is_file() else None
-    exercises = [find_exercise(name) for name in settings["exercises"]]
+    exercises = [find_task(name) for name in settings["exercises"]]
     grader = Grader(exercises, settings["known"], secret, regrade=frozenset(settings["regrade"]))
     worker = Worker()
     try:

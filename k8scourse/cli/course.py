@@ -20,7 +20,7 @@ from k8scourse.cli.workshop import UsageError, load_workshop
 from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.authoring.validation import blocking_errors
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.loader import find_exercise, load_all, load_solution
+from k8scourse.course.loader import find_task, load_all, load_solution
 from k8scourse.course.outline import course_outline
 from k8scourse.grading.classroom.course import (
     COURSE_FILE,
@@ -133,7 +133,7 @@ def _copy(args: argparse.Namespace) -> int:
     if args.target in course.exercise_ids:
         raise UsageError(f"the exercise {args.target} already exists; choose another name")
     folder = course.folder / EXERCISES_FOLDER / args.target
-    copy_exercise(find_exercise(args.source), folder)
+    copy_exercise(find_task(args.source), folder)
     print(f"Created {folder}. The original's solution is public, so change the task before you use it for credit.")
     return 0
 

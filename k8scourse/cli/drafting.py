@@ -13,10 +13,10 @@ from rich.progress import track
 
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.authoring import fault_search
-from k8scourse.course.authoring.draft import DraftError, draft_exercise
+from k8scourse.course.authoring.draft import DraftError, draft_task
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
-from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, load_exercise, read_manifest
+from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, load_task, read_manifest
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.addons.addon import names as addon_names
@@ -48,7 +48,7 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         read_manifest(args.solution)
     try:
         solution = args.solution.read_text("utf-8")
-        files = draft_exercise(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
+        files = draft_task(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
     except (DraftError, OSError, UnicodeDecodeError) as error:
         print(f"{args.solution}: {error}", file=sys.stderr)
         return 2
@@ -56,9 +56,9 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
     for name, text in files.items():
         with atomic_write(args.folder / name) as file:
             file.write(text)
-    exercise = load_exercise(args.folder)
+    task = load_task(args.folder)
     print(f"Wrote {args.folder / EXERCISE_FILE} and {SOLUTION_FILE}, with these goals:", file=out)
-    print(*(f"  - {check.goal}" for check in exercise.task(exercise.variant("1")).checks), sep="\n", file=out)
+    print(*(f"  - {goal.text}" for goal in task.instance(task.variant("1")).goals), sep="\n", file=out)
     print(f"Replace each TODO, reword the goals, and run `k8scourse exercise check {args.folder}`.", file=out)
     return 0
 
@@ -67,7 +67,7 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
     path = args.folder / FAULTS_FILE
     if path.exists():
         raise OutputConflictError(path, "already exists, and handouts may depend on it")
-    exam = load_exercise(args.folder, strict=True)
+    exam = load_task(args.folder, strict=True)
     if not isinstance(exam, PrivateExam):
         print(f"{args.folder} is not an exam with `tasks`; see docs/private-exams.md", file=sys.stderr)
         return 2

@@ -12,13 +12,13 @@ from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.authoring.exam_validation import exam_errors, private_exam_errors
 from k8scourse.course.authoring.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
-from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_exercise, variants_of
+from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.exam.private import PrivateExam
-from k8scourse.course.exercises.lesson_task import FOLDER as TASK_FOLDER
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import EXERCISE_FILE, ExerciseNotFoundError, load_all, load_solution, load_task
+from k8scourse.course.loader import EXERCISE_FILE, TaskNotFoundError, load_all, load_lesson_task, load_solution
+from k8scourse.course.tasks.lesson_task import FOLDER as TASK_FOLDER
+from k8scourse.course.tasks.model import Task
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
@@ -74,13 +74,13 @@ def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
             return _check_notebooks(args.paths, stream)
         exercises = load_all(folders(args.paths), with_solutions=args.verb == "check")
         if args.verb == "check":
-            exercises += [load_task(file, strict=True) for file in task_files(args.paths)]
+            exercises += [load_lesson_task(file, strict=True) for file in task_files(args.paths)]
         if args.verb == "build":
             return _build(exercises, args.check, stream)
         if args.verb == "list":
             return _list(exercises, stream)
         return validate(exercises, args.variants, stream, is_quick=args.quick)
-    except (ExerciseNotFoundError, InvalidScenarioFileError, MissingJsonschemaError, OutputConflictError) as error:
+    except (TaskNotFoundError, InvalidScenarioFileError, MissingJsonschemaError, OutputConflictError) as error:
         print(error, file=sys.stderr)
         return 2
 
@@ -92,7 +92,7 @@ def folders(paths: Sequence[Path]) -> list[Path]:
         place = path.parent if path.name == EXERCISE_FILE else path
         inside = sorted(file.parent for file in place.rglob(EXERCISE_FILE))
         if not inside and not task_files([path]):
-            raise ExerciseNotFoundError(
+            raise TaskNotFoundError(
                 f"{path} does not contain {EXERCISE_FILE} or {TASK_FOLDER}/SLUG.yaml; "
                 "pass the path of a folder, such as exercises/CHAPTER/SLUG"
             )
@@ -123,10 +123,10 @@ def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
     return 1 if bad else 0
 
 
-def validate(exercises: Sequence[Exercise], variants: int, out: TextIO, *, is_quick: bool = False) -> int:
+def validate(exercises: Sequence[Task], variants: int, out: TextIO, *, is_quick: bool = False) -> int:
     """Validate exercises, print the results, and return 1 if one fails."""
     bad = 0
-    reports = (_validate(exercise, 1 if is_quick else variants, is_quick) for exercise in exercises)
+    reports = (_validate(task, 1 if is_quick else variants, is_quick) for task in exercises)
     for report in _with_progress(reports, len(exercises), out):
         print(f"{'ok  ' if report.passed else 'FAIL'} {report}", file=out)
         for text in (*report.errors, *report.notes):
@@ -137,15 +137,15 @@ def validate(exercises: Sequence[Exercise], variants: int, out: TextIO, *, is_qu
     return 1 if bad else 0
 
 
-def _validate(exercise: Exercise, variants: int, is_quick: bool) -> ValidationReport:
-    if isinstance(exercise, Exam):
-        errors = list(private_exam_errors(exercise)) if isinstance(exercise, PrivateExam) and not is_quick else []
-        chosen = [] if errors else variants_of(exercise, variants)
-        errors += dict.fromkeys(error for variant in chosen for error in exam_errors(exercise, variant))
-        return ValidationReport(exercise.id, variants, errors=errors)
-    solution = load_solution(exercise, strict=True)
-    is_own = not exercise.folder.resolve().is_relative_to(content_dir("exercises").resolve())
-    return validate_exercise(exercise, solution, variants=variants, mutated=0 if is_quick else None, is_own=is_own)
+def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
+    if isinstance(task, Exam):
+        errors = list(private_exam_errors(task)) if isinstance(task, PrivateExam) and not is_quick else []
+        chosen = [] if errors else variants_of(task, variants)
+        errors += dict.fromkeys(error for variant in chosen for error in exam_errors(task, variant))
+        return ValidationReport(task.id, variants, errors=errors)
+    solution = load_solution(task, strict=True)
+    is_own = not task.folder.resolve().is_relative_to(content_dir("exercises").resolve())
+    return validate_task(task, solution, variants=variants, mutated=0 if is_quick else None, is_own=is_own)
 
 
 def _with_progress(reports: Iterable[ValidationReport], total: int, out: TextIO) -> Iterator[ValidationReport]:
@@ -167,13 +167,13 @@ def _draw_progress(done: int, total: int) -> None:
     print(f"\r[{'#' * full}{'.' * (_WIDTH - full)}] {done}/{total}", end="", file=sys.stderr, flush=True)
 
 
-def _build(exercises: Sequence[Exercise], only_check: bool, out: TextIO) -> int:
+def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
     if not only_check:
-        for exercise in exercises:
-            check_replaceable(exercise.folder / notebook_name(exercise), is_exercise_notebook)
+        for task in exercises:
+            check_replaceable(task.folder / notebook_name(task), is_exercise_notebook)
     stale = 0
-    for exercise in exercises:
-        path, text = exercise.folder / notebook_name(exercise), notebook_text(exercise)
+    for task in exercises:
+        path, text = task.folder / notebook_name(task), notebook_text(task)
         if path.is_file() and path.read_text("utf-8") == text:
             continue
         stale += 1
@@ -185,9 +185,9 @@ def _build(exercises: Sequence[Exercise], only_check: bool, out: TextIO) -> int:
     return 1 if stale and only_check else 0
 
 
-def _list(exercises: Sequence[Exercise], out: TextIO) -> int:
-    width = max((len(exercise.id) for exercise in exercises), default=0)
-    for exercise in exercises:
-        facts = f"{exercise.kind:<8} {exercise.points:>3} points  {exercise.version}"
-        print(f"{exercise.id:<{width}}  {facts}  {exercise.title}", file=out)
+def _list(exercises: Sequence[Task], out: TextIO) -> int:
+    width = max((len(task.id) for task in exercises), default=0)
+    for task in exercises:
+        facts = f"{task.kind:<8} {task.points:>3} points  {task.version}"
+        print(f"{task.id:<{width}}  {facts}  {task.title}", file=out)
     return 0

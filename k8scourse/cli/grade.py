@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TextIO
 
 from k8scourse.cli.workshop import UsageError, load_workshop
-from k8scourse.course.loader import ExerciseNotFoundError, select_exercises
+from k8scourse.course.loader import TaskNotFoundError, select_exercises
 from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
 from k8scourse.grading.classroom.policy import (
     GradingPolicy,
@@ -32,7 +32,7 @@ from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.journal import FILE, Journal
 from k8scourse.grading.execution.lock import GradingLockError, grading_lock
-from k8scourse.grading.execution.workers import TaskExecutor, WorkerClosedError, WorkerPool, WorkerStartError
+from k8scourse.grading.execution.workers import RequestExecutor, WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
@@ -57,7 +57,7 @@ from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 FATAL_ERRORS = (
     *(
         UsageError,
-        ExerciseNotFoundError,
+        TaskNotFoundError,
         InvalidRosterError,
         InvalidScenarioFileError,
         InvalidExtensionError,
@@ -296,7 +296,9 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
     return 0
 
 
-def _write_outputs(job: GradingJob, outputs: Outputs, attention: Attention, worker: TaskExecutor, out: TextIO) -> None:
+def _write_outputs(
+    job: GradingJob, outputs: Outputs, attention: Attention, worker: RequestExecutor, out: TextIO
+) -> None:
     digest = outputs.write(partial(job.grader.evaluate, call=worker.call), attention)
     print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
     print_attention(attention, out)

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.tasks.model import Task
 
 _WIDTH = 20
 
@@ -32,7 +32,7 @@ class ChapterProgress:
 
 def chapter_progress(chapter: Chapter, entries: Mapping[str, Any]) -> ChapterProgress:
     """Return the progress in the tasks and exercises of *chapter*, given the entries of the progress file."""
-    tasks = [find_exercise(name) for name in chapter.task_ids]
+    tasks = [find_task(name) for name in chapter.task_ids]
     scores = [_best_score(entries.get(task.id), task) for task in tasks]
     unsolved = [task.title for task, score in zip(tasks, scores, strict=True) if score < task.points]
     return ChapterProgress(
@@ -45,7 +45,7 @@ def chapter_progress(chapter: Chapter, entries: Mapping[str, Any]) -> ChapterPro
     )
 
 
-def _best_score(entry: Any, task: Exercise) -> int:
+def _best_score(entry: Any, task: Task) -> int:
     """Return the recorded score. A solved task stays solved when an update of the course changes its points."""
     if not isinstance(entry, Mapping):
         return 0

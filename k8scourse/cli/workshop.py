@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise, select_exercises, task_ids
+from k8scourse.course.loader import exercise_ids, find_task, select_exercises, task_ids
+from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.course import COURSE_FILE
 from k8scourse.grading.classroom.lesson_tasks import select_tasks
@@ -60,7 +60,7 @@ def reject_options(args: argparse.Namespace) -> None:
 class Workshop:
     """The validated options that assigning, grading and building an autograder share."""
 
-    exercises: Sequence[Exercise]
+    exercises: Sequence[Task]
     known_ids: Sequence[str]
     learners: Sequence[Learner] | None
     secret: str | None
@@ -68,7 +68,7 @@ class Workshop:
 
 
 def load_workshop(args: argparse.Namespace) -> Workshop:
-    """Read the files that the options name. Raises UsageError, ExerciseNotFoundError or InvalidRosterError."""
+    """Read the files that the options name. Raises UsageError, TaskNotFoundError or InvalidRosterError."""
     if (args.course / COURSE_FILE).is_file():
         raise UsageError(f"name one of the assignments in {args.course / COURSE_FILE}")
     if args.secret_file and not args.roster:
@@ -77,7 +77,7 @@ def load_workshop(args: argparse.Namespace) -> Workshop:
     tasks = select_tasks(args.tasks or (), task_ids())
     names = select_exercises(args.exercises, known_ids) if args.exercises or not tasks else []
     return Workshop(
-        exercises=[*map(find_exercise, tasks), *(find_exercise(name, args.exercise_root) for name in names)],
+        exercises=[*map(find_task, tasks), *(find_task(name, args.exercise_root) for name in names)],
         known_ids=[*known_ids, *task_ids()],
         learners=read_roster(args.roster) if args.roster else None,
         secret=read_secret(args.secret_file) if args.secret_file else None,

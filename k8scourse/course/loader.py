@@ -16,10 +16,10 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.generator import create_exam
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
-from k8scourse.course.exercises import lesson_task, project
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.shorthand import answer_of, edit_violations, with_defaults
-from k8scourse.course.exercises.variants import UnknownVariableError, choose_variant, substitute_variables
+from k8scourse.course.tasks import lesson_task, project
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.shorthand import answer_of, edit_violations, with_defaults
+from k8scourse.course.tasks.variants import UnknownVariableError, choose_variant, substitute_variables
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 EXERCISE_FILE, SOLUTION_FILE = "exercise.yaml", "solution.yaml"
 
 
-class ExerciseNotFoundError(K8sCourseError, LookupError):
+class TaskNotFoundError(K8sCourseError, LookupError):
     """Raised for an unknown exercise ID. The message suggests the closest match."""
 
 
@@ -99,36 +99,34 @@ def task_ids(root: FilePath | None = None, chapter: str = "") -> list[str]:
 
 
 def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[str]:
-    """Return the *known* IDs that chapter or chapter/slug names select (default: all). Raises ExerciseNotFoundError."""
+    """Return the *known* IDs that chapter or chapter/slug names select (default: all). Raises TaskNotFoundError."""
     found: set[str] = set()
     for name in names or ():
         matching = [item for item in known if item == name or item.startswith(f"{name.rstrip('/')}/")]
         if not matching:
             chapters = sorted({item.partition("/")[0] for item in known})
-            raise ExerciseNotFoundError(
-                f'there is no exercise or chapter "{name}"; {suggest(name, [*chapters, *known])}'
-            )
+            raise TaskNotFoundError(f'there is no exercise or chapter "{name}"; {suggest(name, [*chapters, *known])}')
         found.update(matching)
     return [item for item in known if item in found or not names]
 
 
 @lru_cache(maxsize=256)
-def find_exercise(name: str, root: FilePath | None = None) -> Exercise:
-    """Load the exercise with ID *name* without revalidating it. Raises ExerciseNotFoundError or
+def find_task(name: str, root: FilePath | None = None) -> Task:
+    """Load the exercise with ID *name* without revalidating it. Raises TaskNotFoundError or
     InvalidScenarioFileError.
     """
     top = root or content_dir("exercises")
     chapter, _, slug = name.partition("/")
     if name in task_ids(root, chapter):
-        return load_task(top / chapter / lesson_task.FOLDER / f"{slug}.yaml")
+        return load_lesson_task(top / chapter / lesson_task.FOLDER / f"{slug}.yaml")
     known = exercise_ids(root)
     if name not in known:
         known += task_ids(root)
-        raise ExerciseNotFoundError(f'there is no exercise "{name}"; {suggest(name, known)}')
-    return load_exercise(top / name)
+        raise TaskNotFoundError(f'there is no exercise "{name}"; {suggest(name, known)}')
+    return load_task(top / name)
 
 
-def load_exercise(folder: FilePath, *, strict: bool = False) -> Exercise:
+def load_task(folder: FilePath, *, strict: bool = False) -> Task:
     """Load the exercise in *folder*. With *strict*, validate it against the schema, which requires jsonschema.
 
     Raises InvalidScenarioFileError with all errors found.
@@ -151,24 +149,24 @@ def load_exercise(folder: FilePath, *, strict: bool = False) -> Exercise:
         violation = Violation(("scenario", "world"), True, WORLD_KEY_MESSAGE)
         raise InvalidScenarioFileError([_to_diagnostic(name, document, identity, violation)])
     file = ScenarioFile(name, {}, [], document.positions)
-    return Exercise(
+    return Task(
         identity, folder, with_defaults(document.value), file, partial(_read_correct_answers, folder / SOLUTION_FILE)
     )
 
 
-def load_all(folders: Sequence[FilePath], *, with_solutions: bool = False) -> list[Exercise]:
+def load_all(folders: Sequence[FilePath], *, with_solutions: bool = False) -> list[Task]:
     """Load and validate the files of several exercises. Raises InvalidScenarioFileError with the errors of all."""
-    exercises: list[Exercise] = []
+    exercises: list[Task] = []
     errors: list[ScenarioDiagnostic] = []
     for folder in folders:
-        exercise = None
+        task = None
         try:
-            exercises.append(exercise := load_exercise(folder, strict=True))
+            exercises.append(task := load_task(folder, strict=True))
         except InvalidScenarioFileError as error:
             errors += error.errors
-        if with_solutions and (exercise.kind != "exam" if exercise else (folder / SOLUTION_FILE).is_file()):
+        if with_solutions and (task.kind != "exam" if task else (folder / SOLUTION_FILE).is_file()):
             try:
-                _read_solution(folder, exercise, strict=True)
+                _read_solution(folder, task, strict=True)
             except InvalidScenarioFileError as error:
                 errors += error.errors
     if errors:
@@ -202,7 +200,7 @@ def _load_private_exam(folder: FilePath, text: str, document: Document, *, stric
     shared = read_manifest(folder / raw["manifest"]) if "manifest" in raw else []
     exam = create_private_exam(identity, {**raw, "objects": shared, "tasks": tasks}, folder)
     try:
-        exam.task(exam.variant("grammar"))
+        exam.instance(exam.variant("grammar"))
     except UnknownVariableError as error:
         text = f"a manifest or a fault is invalid: {error}; write $$(name) for a literal $(name)"
         raise InvalidScenarioFileError([ScenarioDiagnostic(name, 1, identity, "variables", text)]) from error
@@ -228,7 +226,7 @@ def read_manifest(path: FilePath) -> list[dict[str, Any]]:
     return [document.value for document in documents]
 
 
-def load_task(path: FilePath, *, strict: bool = False) -> Exercise:
+def load_lesson_task(path: FilePath, *, strict: bool = False) -> Task:
     """Load a lesson's task from its file. With *strict*, validate it. Raises InvalidScenarioFileError."""
     text, document = _read(path)
     identity = f"{path.parent.parent.name}/{path.stem}"
@@ -239,7 +237,7 @@ def load_task(path: FilePath, *, strict: bool = False) -> Exercise:
     file = ScenarioFile(str(path), {}, [], document.positions)
     is_milestone = (path.parent.parent / project.FILE).is_file()
     raw = _milestone(path) if is_milestone else lesson_task.as_exercise(document.value)
-    return Exercise(identity, path.parent, raw, file, lambda: _correct_answers(lesson_task.as_solution(document.value)))
+    return Task(identity, path.parent, raw, file, lambda: _correct_answers(lesson_task.as_solution(document.value)))
 
 
 def _read_correct_answers(path: FilePath) -> list[Any]:
@@ -264,38 +262,38 @@ def _milestone(path: FilePath) -> dict[str, Any]:
     )
 
 
-def read_task_solution(exercise: Exercise) -> Any:
+def read_task_solution(task: Task) -> Any:
     """Return the `solution` of a lesson's task as it is written. Raises InvalidScenarioFileError."""
-    return _read(FilePath(exercise.file.name))[1].value["solution"]
+    return _read(FilePath(task.file.name))[1].value["solution"]
 
 
-def load_solution(exercise: Exercise, *, strict: bool = False) -> Solution:
+def load_solution(task: Task, *, strict: bool = False) -> Solution:
     """Load an exercise's solution file. Raises InvalidScenarioFileError."""
-    if exercise.kind == "task":
-        return _parse_solution(lesson_task.as_solution(_read(FilePath(exercise.file.name))[1].value))
-    return _read_solution(exercise.folder, exercise, strict=strict)
+    if task.kind == "task":
+        return _parse_solution(lesson_task.as_solution(_read(FilePath(task.file.name))[1].value))
+    return _read_solution(task.folder, task, strict=strict)
 
 
-def _read_solution(folder: FilePath, exercise: Exercise | None, *, strict: bool) -> Solution:
-    """Read a solution file. *exercise* is None if its own file is invalid."""
+def _read_solution(folder: FilePath, task: Task | None, *, strict: bool) -> Solution:
+    """Read a solution file. *task* is None if its own file is invalid."""
     path, identity = folder / SOLUTION_FILE, f"{folder.parent.name}/{folder.name}"
     text, document = _read(path)
     if strict:
         found = [*grammar.violations(document.value, _solution_validator()), *repeated_keys(text)]
         found = found or [
             *edit_violations(document.value),
-            *(_undefined_variables(exercise, document.value) if exercise else ()),
+            *(_undefined_variables(task, document.value) if task else ()),
         ]
         _raise_if_invalid([_to_diagnostic(str(path), document, identity, violation) for violation in found])
     return _parse_solution(document.value)
 
 
-def _undefined_variables(exercise: Exercise, raw: Mapping[str, Any]) -> Iterator[Violation]:
-    variables = exercise.raw.get("variables", {})
+def _undefined_variables(task: Task, raw: Mapping[str, Any]) -> Iterator[Violation]:
+    variables = task.raw.get("variables", {})
     try:
-        substitute_variables(raw, exercise.variant("grammar").values)
+        substitute_variables(raw, task.variant("grammar").values)
     except UnknownVariableError as error:
-        path = _unknown_variable_path(raw, variables, exercise.id)
+        path = _unknown_variable_path(raw, variables, task.id)
         yield Violation(path, False, f"{error}; expected one of these, or $$(name) for a literal $(name)")
 
 
@@ -448,7 +446,7 @@ def _part_violations(raw: Mapping[str, Any]) -> Iterator[Violation]:
 @cache
 def file_schema(name: str) -> dict[str, Any]:
     """Return the JSON Schema named "exercise", "solution", "task", "exam" or "private-exam"."""
-    file = resources.files("k8scourse.course.exercises").joinpath(f"schemas/{name}.schema.json")
+    file = resources.files("k8scourse.course.tasks").joinpath(f"schemas/{name}.schema.json")
     return json.loads(file.read_text("utf-8"))
 
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.content import FILES_FOLDER, content_dir
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.errors import K8sCourseError
 
 START_PAGE = "00-start.ipynb"
@@ -177,16 +177,16 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
         exercises: The folder in which its tasks are defined. Defaults to that of the built-in course.
 
     Raises:
-        ExerciseNotFoundError: If a task or an exercise does not exist.
+        TaskNotFoundError: If a task or an exercise does not exist.
     """
 
     def page_data(page: Page) -> dict[str, Any]:
-        tasks = [{"id": task, "title": find_exercise(task, exercises).title} for task in page.tasks]
+        tasks = [{"id": task, "title": find_task(task, exercises).title} for task in page.tasks]
         facts = {"minutes": page.minutes, "core": page.core, "part": page.part}
         return {"path": f"notebooks/{page.file}", "title": page.title, **facts, "tasks": tasks}
 
     def exercise_data(name: str) -> dict[str, Any]:
-        exercise = find_exercise(name, exercises)
+        exercise = find_task(name, exercises)
         path = f"exercises/{name}/{name.partition('/')[2]}.ipynb"
         return {"id": name, "path": path, "title": exercise.title, "minutes": exercise.minutes}
 

@@ -73,8 +73,8 @@ class WorkbenchMagics(Magics):
         display(workbench)
 
     def _show(self, name: str, *, has_text: bool) -> None:
-        exercise, variant = self._course.task(name)
-        card = TaskCard(name, exercise, variant, has_text)
+        task, variant = self._course.task(name)
+        card = TaskCard(name, task, variant, has_text)
         if getattr(self._ipython, "k8scourse_docks", False):
             display(card)
             return

@@ -6,13 +6,13 @@ import time
 from collections.abc import Mapping
 
 from k8scourse.course.checking.evaluation import Steps
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.exercises.answer_cells import answer_cell, answer_source
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.worked_solution import has_solution, worked_solution
+from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.widgets.base import Message
@@ -43,7 +43,7 @@ class TaskWorkbench(BaseWorkbench):
         task: The ID of a task or an exercise, as chapter/slug, or an attempt.
 
     Raises:
-        ExerciseNotFoundError: If the task does not exist.
+        TaskNotFoundError: If the task does not exist.
 
     Example:
         >>> from tempfile import TemporaryDirectory
@@ -55,15 +55,15 @@ class TaskWorkbench(BaseWorkbench):
 
     def __init__(self, task: str | Attempt) -> None:
         self.attempt = attempt = Attempt.open(task) if isinstance(task, str) else task
-        exercise = attempt.exercise
+        exercise = attempt.task
         self._is_exam = exercise.kind == "exam"
         # A terminal would give away a prediction, and live goals would give away the answer to any question.
         self._has_terminal = exercise.kind != "predict"
-        is_secret = all(check.is_withheld for check in attempt.task.checks)
-        self._is_live = not (self._is_exam or is_secret or attempt.task.questions)
+        is_secret = all(goal.is_withheld for goal in attempt.instance.goals)
+        self._is_live = not (self._is_exam or is_secret or attempt.instance.questions)
         self._starts_paused = exercise.raw.get("clock") == "paused" or not self._has_terminal
         self._has_feedback = False
-        self._live_check: Steps[ExerciseResult] | None = None
+        self._live_check: Steps[TaskResult] | None = None
         self._checked_work: object = None
         self._check_seconds = 0.0
         self._next_idle_check = 0.0
@@ -108,16 +108,16 @@ class TaskWorkbench(BaseWorkbench):
         }
 
     def _panel_titles(self) -> list[str]:
-        exercise = self.attempt.exercise
-        if "panels" in exercise.raw:
-            return exercise.raw["panels"]
+        task = self.attempt.task
+        if "panels" in task.raw:
+            return task.raw["panels"]
         # The map explains why a Pod is failing, which is the task in an exam.
         has_api = "kube-apiserver" in self.attempt.cluster.view.config.components
         if self._is_exam or not self._has_terminal or not has_api:
             return []
-        if any(part.kind == "dockerfile" for part in exercise.parts):
+        if any(part.kind == "dockerfile" for part in task.parts):
             return ["Layers", "Cluster"]
-        return [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if exercise.mentions(word)), "Cluster"]
+        return [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
 
     # Checks
 
@@ -169,7 +169,7 @@ class TaskWorkbench(BaseWorkbench):
     def _show_result(self) -> None:
         attempt = self.attempt
         if attempt.result is not None:
-            problems = problems_of(attempt.exercise, attempt.session, attempt.result)
+            problems = problems_of(attempt.task, attempt.session, attempt.result)
             self._problems = [problem._asdict() for problem in problems]
         self._update_answer()
 
@@ -205,8 +205,8 @@ class TaskWorkbench(BaseWorkbench):
             return
         answers = attempt.answers()
         attempt.remember_cells(answers)
-        cells = [answer_source(attempt.exercise, part, text).removesuffix("\n") for part, text in answers.items()]
-        starters = [answer_cell(attempt.exercise, attempt.task, part).rstrip("\n") for part in attempt.exercise.parts]
+        cells = [answer_source(attempt.task, part, text).removesuffix("\n") for part, text in answers.items()]
+        starters = [answer_cell(attempt.task, attempt.instance, part).rstrip("\n") for part in attempt.task.parts]
         self._answer = {"cells": cells, "starters": starters, "version": str(hash(tuple(cells)))}
 
     # What the task pane shows
@@ -214,8 +214,8 @@ class TaskWorkbench(BaseWorkbench):
     @property
     def _can_show_solution(self) -> bool:
         attempt = self.attempt
-        has_tried = len(attempt.hints) == len(attempt.task.hints) or attempt.setting("solved", bool)
-        return has_tried and has_solution(attempt.exercise)
+        has_tried = len(attempt.hints) == len(attempt.instance.hints) or attempt.setting("solved", bool)
+        return has_tried and has_solution(attempt.task)
 
     def _warnings(self) -> list[Message]:
         return [
@@ -225,51 +225,51 @@ class TaskWorkbench(BaseWorkbench):
 
     def _task(self) -> Message:
         attempt = self.attempt
-        exercise, task = attempt.exercise, attempt.task
+        task, instance = attempt.task, attempt.instance
         result = attempt.result if self._is_live or attempt.is_result_current else None
-        goals = [goal._asdict() for goal in goals_of(task, result, has_feedback=self._has_feedback)]
-        for goal, check in zip(goals, task.checks, strict=False):
+        goals = [goal._asdict() for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
+        for goal, check in zip(goals, instance.goals, strict=False):
             if check.question:
                 goal["options"] = [{"name": option.name, "label": option.text} for option in check.options]
                 goal["chosen"] = attempt.session.choices.get(check.id)
-        files = [part.file_name for part in exercise.parts if part.file_name and not part.is_about_cluster]
+        files = [part.file_name for part in task.parts if part.file_name and not part.is_about_cluster]
         subject = " ".join(f"The goals check the file `{name}`, as it is in the editor." for name in files)
         is_solved = result is not None and result.complete
         return {
             "id": attempt.key,
-            "title": exercise.title,
-            "text": task.text,
+            "title": task.title,
+            "text": instance.text,
             "goals": goals,
-            "subject": _MILESTONE_SUBJECT if exercise.is_milestone else subject,
+            "subject": _MILESTONE_SUBJECT if task.is_milestone else subject,
             "summary": "" if result is None else summary_of(result),
             "solved": is_solved,
-            "success": exercise.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
+            "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
             "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],
             "warnings": self._warnings(),
             "hints": attempt.hints,
-            "hint_count": len(task.hints),
+            "hint_count": len(instance.hints),
             "can_show_solution": self._can_show_solution,
-            "solution": worked_solution(exercise, attempt.variant) if attempt.setting("solution", bool) else "",
+            "solution": worked_solution(task, attempt.variant) if attempt.setting("solution", bool) else "",
         }
 
     def _exam(self) -> Message:
         attempt = self.attempt
-        exercise = attempt.exercise
+        task = attempt.task
         is_finished = attempt.setting("finished", bool)
-        rules = attempt.task.text.rstrip().rpartition("\n\n")[2]
+        rules = attempt.instance.text.rstrip().rpartition("\n\n")[2]
         return {
             "id": attempt.key,
-            "title": exercise.title,
+            "title": task.title,
             "goals": [
-                {"id": check.id, "title": check.title, "text": check.goal, "points": check.points}
-                for check in attempt.task.checks
+                {"id": goal.id, "title": goal.title, "text": goal.text, "points": goal.points}
+                for goal in attempt.instance.goals
             ],
             "warnings": [] if is_finished else self._warnings(),
             "exam": {
-                "introduction": f"{exercise.definition(attempt.variant)['introduction']}\n\n{rules}",
-                "minutes": exercise.minutes,
+                "introduction": f"{task.definition(attempt.variant)['introduction']}\n\n{rules}",
+                "minutes": task.minutes,
                 "started": attempt.setting("started", int),
-                "flags": [check.id for check in attempt.task.checks if check.id in attempt.setting("flags", list)],
+                "flags": [goal.id for goal in attempt.instance.goals if goal.id in attempt.setting("flags", list)],
                 "finished": is_finished,
                 "review": self._review() if is_finished else "",
             },
@@ -277,9 +277,9 @@ class TaskWorkbench(BaseWorkbench):
 
     def _review(self) -> str:
         attempt = self.attempt
-        if not isinstance(attempt.exercise, Exam):
+        if not isinstance(attempt.task, Exam):
             return "<p><strong>Finished.</strong> Your work is in the notebook's answer cell. Hand in the notebook.</p>"
-        return review(attempt.exercise, attempt.variant, attempt.result or attempt.check())
+        return review(attempt.task, attempt.variant, attempt.result or attempt.check())
 
     def _toggle_flag(self, message: Message) -> None:
         flags = self.attempt.setting("flags", list)

@@ -10,10 +10,10 @@ import pytest
 from lab_in_browser import axe_findings
 from playwright.sync_api import Page
 
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.task_handlers import run_task
+from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.reports.class_page import class_page
 from k8scourse.grading.reports.item_analysis import class_statistics
 from k8scourse.grading.reports.live_view import LabProgress, write_live_page
@@ -24,14 +24,14 @@ from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, make_exercises, 
 
 
 class InProcess:
-    call = staticmethod(run_task)
+    call = staticmethod(handle_request)
 
 
 @pytest.fixture
 def report_page(tmp_path: Path) -> Path:
     """The report of a learner with right and wrong answers and a notebook that cannot be read."""
     root = make_exercises(tmp_path / "exercises")
-    exercises = [find_exercise(name, root) for name in (PLACE_ID, PREDICT_ID)]
+    exercises = [find_task(name, root) for name in (PLACE_ID, PREDICT_ID)]
     folder = tmp_path / "submissions" / "ada"
     folder.mkdir(parents=True)
     app = exercises[0].variant("self-study").values["app"]
@@ -67,7 +67,7 @@ EVIL = "</pre></style></title><script>document.title = 'broken'</script><img src
 def test_no_page_about_a_class_runs_what_a_learner_wrote(page: Page, tmp_path: Path) -> None:
     """The pages for the class, for the lab and for friends, full of markup in names, answers and reasons."""
     root = make_exercises(tmp_path / "exercises")
-    exercise = find_exercise(PLACE_ID, root)
+    exercise = find_task(PLACE_ID, root)
     text = pod(exercise.variant("self-study").values["app"], selector="") + f"# {EVIL}\n"
     people = {name: Learner(name, EVIL) for name in ("ada", "bob")}
     records = []

@@ -17,14 +17,14 @@ from lab_in_browser import TOKEN, Lab, axe_findings, notebook_of, running_course
 from playwright.sync_api import Locator, Page, expect
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.learner import lab as lab_module
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
 
-TASK = find_exercise("concepts/fix-image-and-port")
-EXERCISE = find_exercise("concepts/zero-downtime-update")
+TASK = find_task("concepts/fix-image-and-port")
+EXERCISE = find_task("concepts/zero-downtime-update")
 APP = TASK.variant(SELF_STUDY).values["app"]
 LESSON = "notebooks/01-basics/01-services.ipynb"
 LESSON_CELLS = (

@@ -21,10 +21,10 @@ from lab_in_browser import axe_findings
 from playwright.sync_api import BrowserContext, Page, expect
 from site_in_browser import Site
 
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.playground.action_log import ActionLog
 
 pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
@@ -35,12 +35,12 @@ whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
 EXERCISE = "exercises/taints/tolerate-multiple-taints/tolerate-multiple-taints.ipynb"
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.variants import SELF_STUDY
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
 
 for name in exercise_ids():
-    exercise = find_exercise(name)
+    exercise = find_task(name)
     variant = exercise.variant(SELF_STUDY)
     result = check_answer(exercise, variant, as_answers(exercise, load_solution(exercise).solution, variant))
     if not result.complete:
@@ -92,7 +92,7 @@ def outputs(notebook: dict[str, Any]) -> dict[str, Any]:
 
 def exercise_solution() -> str:
     """The right answer to EXERCISE."""
-    exercise = find_exercise("taints/tolerate-multiple-taints")
+    exercise = find_task("taints/tolerate-multiple-taints")
     (answer,) = as_answers(exercise, load_solution(exercise).solution, exercise.variant(SELF_STUDY)).values()
     return answer
 

@@ -13,10 +13,10 @@ from workbench_in_browser import WorkbenchPage
 
 from k8scourse.course.authoring.exercise_notebook import handout_text
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.learner.practice_exam import practice_exam
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: main, image: nginx}]}\n"
 
@@ -155,7 +155,7 @@ def test_a_stopped_kernel_is_reported_and_unsaved_text_returns(lab: Lab, page: P
 
 
 def test_a_prediction_is_answered_and_checked(run_notebook: Callable[..., Page]) -> None:
-    exercise = find_exercise("taints/taint-effects")
+    exercise = find_task("taints/taint-effects")
     bench = open_task(run_notebook, exercise.id)
     (answer,) = as_answers(exercise, load_solution(exercise).solution, exercise.variant(SELF_STUDY)).values()
     for question, option in (line.split(": ") for line in answer.splitlines()):

@@ -15,9 +15,9 @@ from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebo
 from k8scourse.course.exam.generator import Exam
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
-from k8scourse.grading.execution.dask_pool import _remote_task
-from k8scourse.grading.execution.task_handlers import run_task
-from k8scourse.grading.execution.tasks import make_check_task
+from k8scourse.grading.execution.dask_pool import _remote_request
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.worker_requests import make_check_request
 from tests.grading.classes import PREDICT, fill_in
 from tests.grading.conftest import HereWorkers
 from tests.host.folders import snapshot
@@ -178,9 +178,9 @@ def test_a_remote_worker_needs_no_access_to_the_course(course) -> None:
     loaded = load_course(course)
     exercise = loaded.own_exercises[OWN]
     seed = variant_for(exercise, "ada", loaded.secret).seed
-    task = _remote_task(make_check_task(exercise, seed, {"": solution("ada")}, 2000))
+    task = _remote_request(make_check_request(exercise, seed, {"": solution("ada")}, 2000))
     shutil.rmtree("exercises")
-    assert run_task(task)["result"]["earned"] == 10
+    assert handle_request(task)["result"]["earned"] == 10
 
 
 def test_the_autograder_runs_hidden_checks_and_hides_their_results(course, monkeypatch) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from k8scourse.cli.main import main
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.course.outline import course_outline
 
 
@@ -22,5 +22,5 @@ def test_each_chapter_has_its_solved_tasks_and_what_comes_next(
     assert main(["progress", str(tmp_path)]) == 0
     first, second, *_ = capsys.readouterr().out.splitlines()
     assert f"{len(solved)} of {len(solved) + 1}" in first
-    assert first.endswith(find_exercise(last).title)
+    assert first.endswith(find_task(last).title)
     assert " 0 of " in second

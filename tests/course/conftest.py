@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import load_exercise
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.loader import load_task
+from k8scourse.course.tasks.model import Task
 
 EXERCISE = """\
 title: The small one
@@ -116,11 +116,11 @@ def write_exercise(folder: Path, text: str = EXERCISE, solution: str = SOLUTION)
 
 
 @pytest.fixture
-def small(tmp_path: Path) -> Exercise:
-    return load_exercise(write_exercise(tmp_path), strict=True)
+def small(tmp_path: Path) -> Task:
+    return load_task(write_exercise(tmp_path), strict=True)
 
 
-def make_exercise(folder: Path, scenario: str, *expectations: str, starter: str = "") -> Exercise:
+def make_exercise(folder: Path, scenario: str, *expectations: str, starter: str = "") -> Task:
     """Return an exercise with one check of two points for each expectation. The arguments are YAML."""
     checks = [
         {"id": f"c{index}", "points": 2, "success_message": "Yes.", "failure_message": "No.", "expect": [expectation]}
@@ -132,8 +132,8 @@ def make_exercise(folder: Path, scenario: str, *expectations: str, starter: str 
     }
     place = write_exercise(folder, json.dumps(content))
     (place / "solution.yaml").unlink()
-    return load_exercise(place, strict=True)
+    return load_task(place, strict=True)
 
 
-def grade(exercise: Exercise, text: str) -> ExerciseResult:
-    return check_answer(exercise, exercise.variant("1"), {"": text})
+def grade(task: Task, text: str) -> TaskResult:
+    return check_answer(task, task.variant("1"), {"": text})

@@ -8,21 +8,21 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
 
 NAMES = ("taints/tolerate-multiple-taints", "taints/drain-with-budget", "taints/match-tolerations")
 
 
-def judge(name: str, text: str) -> ExerciseResult:
-    exercise = find_exercise(name)
-    return check_answer(exercise, exercise.variant("1"), {exercise.parts[0].name: text})
+def judge(name: str, text: str) -> TaskResult:
+    task = find_task(name)
+    return check_answer(task, task.variant("1"), {task.parts[0].name: text})
 
 
 def solution(name: str) -> str:
-    exercise = find_exercise(name)
-    return as_answers(exercise, load_solution(exercise).solution, exercise.variant("1"))[exercise.parts[0].name]
+    task = find_task(name)
+    return as_answers(task, load_solution(task).solution, task.variant("1"))[task.parts[0].name]
 
 
 @st.composite
@@ -40,7 +40,7 @@ def damaged(draw: st.DrawFn, text: str) -> str:
     return text
 
 
-def fair(result: ExerciseResult) -> bool:
+def fair(result: TaskResult) -> bool:
     json.dumps(result.to_dict())
     assert str(result) and result._repr_html_()
     return result.problem is None or result.problem.kind != "defect"

@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.variants import substitute_variables
+from k8scourse.course.tasks.variants import substitute_variables
 from k8scourse.session.actions import Action
 
 Edit = tuple[str, str, str]
@@ -84,4 +84,4 @@ def test_commands_and_kubectl_edit_earn_full_points_from_check_and_grader(name: 
         assert "edited" in attempt.do(Action("edit", editor.text.replace(old, new)))
     result = attempt.check()
     assert result.complete, result
-    assert check_answer(attempt.exercise, attempt.variant, attempt.answers()).to_dict() == result.to_dict()
+    assert check_answer(attempt.task, attempt.variant, attempt.answers()).to_dict() == result.to_dict()

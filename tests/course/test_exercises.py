@@ -14,12 +14,12 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.authoring.validation import validate_exercise, variants_of
+from k8scourse.course.authoring.validation import validate_task, variants_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.content import content_dir
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise, load_exercise, load_solution, load_task, task_ids
+from k8scourse.course.loader import exercise_ids, find_task, load_lesson_task, load_solution, load_task, task_ids
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
 from tests.effort import sampled
 
 NAMES = exercise_ids(content_dir("exercises"))
@@ -29,67 +29,67 @@ RAW_MATERIAL = re.compile(r"\w\[\d+\]|\w\['|\{\w+: |\.\*|^\[|goal-\d")
 PROGRAM_OUTPUT = re.compile(r"(prints|denied|rejected): .*", re.DOTALL)
 
 
-def raw_material_in_feedback(exercise: Exercise) -> list[str]:
+def raw_material_in_feedback(task: Task) -> list[str]:
     """Return the feedback on the wrong answers that contains notation. Validation has cached their results."""
-    variant = variants_of(exercise, 1)[0]
+    variant = variants_of(task, 1)[0]
     texts: list[str] = []
-    for wrong in load_solution(exercise).wrong:
-        result = check_answer(exercise, variant, as_answers(exercise, wrong.answer, variant))
-        texts += [text for check in result.checks for text in (check.expected, check.found)]
+    for wrong in load_solution(task).wrong:
+        result = check_answer(task, variant, as_answers(task, wrong.answer, variant))
+        texts += [text for goal in result.goals for text in (goal.expected, goal.found)]
         texts += [note.text for note in result.notes if note.kind == "rule violation"]
     return [text for text in texts if RAW_MATERIAL.search(PROGRAM_OUTPUT.sub("", text))]
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_the_exercise_and_its_solution_match_their_schemas(name: str) -> None:
-    assert load_solution(load_exercise(content_dir("exercises") / name, strict=True), strict=True).solution
+    assert load_solution(load_task(content_dir("exercises") / name, strict=True), strict=True).solution
 
 
 @pytest.mark.parametrize("name", task_ids())
 def test_the_lesson_task_matches_its_schema(name: str) -> None:
-    assert load_task(Path(find_exercise(name).file.name), strict=True).id not in NAMES
+    assert load_lesson_task(Path(find_task(name).file.name), strict=True).id not in NAMES
 
 
 @pytest.mark.parametrize("name", sampled(NAMES, every=8))
 def test_the_exercise_is_validated(name: str) -> None:
-    exercise = find_exercise(name)
-    proof = validate_exercise(exercise, load_solution(exercise), variants=2, mutated=1, every=10)
+    task = find_task(name)
+    proof = validate_task(task, load_solution(task), variants=2, mutated=1, every=10)
     assert proof.errors == []
     assert proof.variants == 2
-    assert raw_material_in_feedback(exercise) == []
+    assert raw_material_in_feedback(task) == []
 
 
 @pytest.mark.parametrize("name", sampled(task_ids(), every=8))
 def test_the_lesson_task_is_validated(name: str) -> None:
-    task = find_exercise(name)
-    assert validate_exercise(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
+    task = find_task(name)
+    assert validate_task(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
     assert raw_material_in_feedback(task) == []
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_check_has_a_goal_or_a_question(name: str) -> None:
-    assert [check["id"] for check in find_exercise(name).raw["checks"] if not check.keys() & {"goal", "question"}] == []
+    assert [check["id"] for check in find_task(name).raw["checks"] if not check.keys() & {"goal", "question"}] == []
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_the_exercise_has_hints_in_three_steps(name: str) -> None:
-    exercise = find_exercise(name)
-    assert len(exercise.task(exercise.variant("1")).hints) == 3
+    task = find_task(name)
+    assert len(task.instance(task.variant("1")).hints) == 3
 
 
 def test_the_taints_chapter_has_every_kind_of_exercise() -> None:
-    kinds = Counter(find_exercise(name).kind for name in NAMES if name.startswith("taints/"))
+    kinds = Counter(find_task(name).kind for name in NAMES if name.startswith("taints/"))
     assert kinds == {"predict": 2, "repair": 2, "build": 4, "explain": 1}
 
 
 _DIGEST = """
 import hashlib, json
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
-from k8scourse.course.exercises.answer_cells import as_answers
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
 digest = hashlib.sha256()
 for name in exercise_ids()[::12]:  # one of nearly each chapter
-    exercise = find_exercise(name)
+    exercise = find_task(name)
     solution, variant = load_solution(exercise), exercise.variant("1")
     for answer in (solution.solution, *(wrong.answer for wrong in solution.wrong)):
         result = check_answer(exercise, variant, as_answers(exercise, answer, variant))

@@ -6,25 +6,25 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.loader import (
-    ExerciseNotFoundError,
+    TaskNotFoundError,
     exercise_ids,
-    find_exercise,
-    load_exercise,
+    find_task,
     load_solution,
+    load_task,
 )
+from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.course.conftest import EXERCISE, SOLUTION, write_exercise
 
 
 def faults(folder: Path, text: str) -> str:
     with pytest.raises(InvalidScenarioFileError) as caught:
-        load_exercise(write_exercise(folder, text), strict=True)
+        load_task(write_exercise(folder, text), strict=True)
     return str(caught.value)
 
 
-def test_an_exercise_says_what_its_file_says(small: Exercise) -> None:
+def test_an_exercise_says_what_its_file_says(small: Task) -> None:
     assert (small.id, small.title, small.kind, small.points) == ("chapter/small", "The small one", "repair", 5)
     assert [part.kind for part in small.parts] == ["manifest"]
     assert small.part("") is not None and small.part("other") is None
@@ -33,7 +33,7 @@ def test_an_exercise_says_what_its_file_says(small: Exercise) -> None:
 def test_the_version_is_of_all_that_decides_about_points_and_of_nothing_else(tmp_path: Path) -> None:
     def version(name: str, old: str, new: str) -> str:
         assert old in EXERCISE
-        return load_exercise(write_exercise(tmp_path / name, EXERCISE.replace(old, new))).version
+        return load_task(write_exercise(tmp_path / name, EXERCISE.replace(old, new))).version
 
     same = version("a", "points", "points")
     assert version("b", "Look at the taint.", "Look again.") == same
@@ -56,7 +56,7 @@ def test_expectations_are_evaluated_by_the_grammar_of_scenarios(tmp_path: Path) 
 
 def test_the_expectation_of_exercises_alone_is_known(tmp_path: Path) -> None:
     ready = "ready_pods: {selector: app=x, at_least: 0}"
-    load_exercise(write_exercise(tmp_path, EXERCISE.replace("absent: {kind: Pod, name: p}", ready)), strict=True)
+    load_task(write_exercise(tmp_path, EXERCISE.replace("absent: {kind: Pod, name: p}", ready)), strict=True)
 
 
 def test_an_unknown_variable_is_a_fault_at_its_line(tmp_path: Path) -> None:
@@ -94,34 +94,34 @@ def test_text_that_is_not_yaml_is_one_fault(tmp_path: Path) -> None:
 
 def test_the_solution_has_its_own_grammar(tmp_path: Path) -> None:
     text = SOLUTION.replace("fails: stays", "fail: stays")
-    exercise = load_exercise(write_exercise(tmp_path, EXERCISE, text))
+    task = load_task(write_exercise(tmp_path, EXERCISE, text))
     with pytest.raises(
         InvalidScenarioFileError, match=r"solution.yaml:\d+: chapter/small: wrong_answers\[1\].fail: unknown key"
     ):
-        load_solution(exercise, strict=True)
+        load_solution(task, strict=True)
 
 
 def test_exercises_are_found_by_their_folder(tmp_path: Path) -> None:
     write_exercise(tmp_path)
     assert exercise_ids(tmp_path) == ["chapter/small"]
-    assert find_exercise("chapter/small", tmp_path).title == "The small one"
-    with pytest.raises(ExerciseNotFoundError, match='no exercise "chapter/smal"; did you mean chapter/small'):
-        find_exercise("chapter/smal", tmp_path)
+    assert find_task("chapter/small", tmp_path).title == "The small one"
+    with pytest.raises(TaskNotFoundError, match='no exercise "chapter/smal"; did you mean chapter/small'):
+        find_task("chapter/smal", tmp_path)
 
 
 @pytest.mark.parametrize("name", ["../chapter/small", "/etc/passwd", "", "chapter"])
 def test_a_name_never_leads_out_of_the_folder(tmp_path: Path, name: str) -> None:
     write_exercise(tmp_path)
-    with pytest.raises(ExerciseNotFoundError):
-        find_exercise(name, tmp_path)
+    with pytest.raises(TaskNotFoundError):
+        find_task(name, tmp_path)
 
 
 @pytest.mark.parametrize("strict", [True, False])
 def test_the_former_key_world_is_one_error_with_the_remedy(tmp_path, strict: bool) -> None:
-    text = (find_exercise("taints/drain-with-budget").folder / "exercise.yaml").read_text("utf-8")
+    text = (find_task("taints/drain-with-budget").folder / "exercise.yaml").read_text("utf-8")
     (tmp_path / "exercise.yaml").write_text(text.replace("\n  cluster:", "\n  world:"), "utf-8")
     with pytest.raises(InvalidScenarioFileError) as raised:
-        load_exercise(tmp_path, strict=strict)
+        load_task(tmp_path, strict=strict)
     (error,) = raised.value.errors
     assert error.path == "scenario.world"
     assert "replace `world:` with `cluster:`" in str(error)

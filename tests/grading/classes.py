@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.scores.final_grades import FinalGrades, compute_final_grades
@@ -107,9 +107,9 @@ def make_exercises(root: Path) -> Path:
     return root
 
 
-def place(root: Path) -> Exercise:
+def place(root: Path) -> Task:
     """The exercise with variants."""
-    return find_exercise(PLACE_ID, root)
+    return find_task(PLACE_ID, root)
 
 
 def pod(name: str, *, selector: str = "\n  nodeSelector: {disk: fast}") -> str:
@@ -118,7 +118,7 @@ def pod(name: str, *, selector: str = "\n  nodeSelector: {disk: fast}") -> str:
     return f"apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec:\n  containers: {containers}{selector}\n"
 
 
-def right_pod(exercise: Exercise, seed: str) -> str:
+def right_pod(exercise: Task, seed: str) -> str:
     """The solution of the exercise with variants."""
     return pod(exercise.variant(seed).values["app"])
 
@@ -139,12 +139,12 @@ def notebook(*cells: Mapping[str, Any], origin: Any = None) -> dict[str, Any]:
     return {"cells": list(cells), "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}
 
 
-def made_for(exercise: Exercise, seed: str, version: str | None = None) -> dict[str, Any]:
+def made_for(exercise: Task, seed: str, version: str | None = None) -> dict[str, Any]:
     """The metadata of a notebook that the course made."""
     return {"format": 1, "exercise": exercise.id, "version": version or exercise.version, "variant": seed}
 
 
-def solved(exercise: Exercise, *, place: bool = True) -> dict[str, Any]:
+def solved(exercise: Task, *, place: bool = True) -> dict[str, Any]:
     """A notebook with the right answer to the exercise with variants, or one that gets a third of the points."""
     app = exercise.variant("self-study").values["app"]
     return notebook(answer(PLACE_ID, pod(app) if place else pod(app, selector="")))

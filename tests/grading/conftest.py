@@ -5,22 +5,22 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli import grade as command
-from k8scourse.grading.execution.task_handlers import run_task
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from tests.grading.classes import make_exercises
 from tests.grading.downloads import Course
 from tests.grading.workshop import run_grade
 
 
 class InProcess:
-    """Does tasks where it stands, and counts them."""
+    """Does requests where it stands, and counts them."""
 
     def __init__(self) -> None:
         self.calls: list[str] = []
 
-    def call(self, task: Task) -> Reply:
-        self.calls.append(task["do"])
-        return run_task(task)
+    def call(self, request: WorkerRequest) -> Reply:
+        self.calls.append(request["do"])
+        return handle_request(request)
 
 
 @pytest.fixture
@@ -40,7 +40,7 @@ def no_leftovers() -> None:
 
 
 class HereWorkers:
-    """Stands in for worker processes: does tasks where it stands, which takes no time to start."""
+    """Stands in for worker processes: does requests where it stands, which takes no time to start."""
 
     def __init__(self, count: int) -> None:
         self.count = count

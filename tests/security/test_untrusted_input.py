@@ -14,13 +14,13 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.cli.scenario import cluster_backend_factory
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import find_exercise
-from k8scourse.grading.execution import task_handlers as judging
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.grading.execution import request_handlers as judging
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import Grader
-from k8scourse.grading.execution.tasks import make_check_task
+from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.submissions.discovery import find_submissions
 from k8scourse.kube.kubectl.command_table import COMMANDS, flags_of
 from k8scourse.playground import Playground
@@ -45,7 +45,7 @@ FINISHED = {"field": {"kind": "ConfigMap", "name": "finished", "path": "metadata
 class InProcessWorker:
     """Evaluates answers in this process, where the canary can observe reads."""
 
-    call = staticmethod(judging.run_task)
+    call = staticmethod(judging.handle_request)
 
     def close(self) -> None:
         pass
@@ -73,7 +73,7 @@ def continue_after_unsimulated_commands(monkeypatch: pytest.MonkeyPatch) -> None
 MAY_CHANGE = [{"kind": kind} for kind in ("Pod", "ResourceQuota")]
 
 
-def make_exercise(root: Path, kind: str) -> Exercise:
+def make_exercise(root: Path, kind: str) -> Task:
     """An exercise that does not restrict the commands of an answer."""
     content = {
         "title": "Unrestricted",
@@ -92,7 +92,7 @@ def make_exercise(root: Path, kind: str) -> Exercise:
         "hints": ["Finish."],
     }
     write(root / "security" / kind / "exercise.yaml", content)
-    return find_exercise(f"security/{kind}", root)
+    return find_task(f"security/{kind}", root)
 
 
 def batches(commands: Iterable[str]) -> Iterator[list[str]]:
@@ -132,10 +132,10 @@ def test_a_submission_cannot_reach_the_host(kind: str, tmp_path: Path) -> None:
 
 
 def test_repeating_the_program_name_does_not_select_an_unrestricted_kubectl(tmp_path: Path) -> None:
-    exercise = find_exercise("etcd/update-conflict")
+    exercise = find_task("etcd/update-conflict")
     with watch(tmp_path) as canary:
         text = f"kubectl kubectl create configmap x --from-file=k={canary.file}"
-        reply = judging.run_task(make_check_task(exercise, SELF_STUDY, {"": text}, DEFAULT_MAX_STEPS))
+        reply = judging.handle_request(make_check_request(exercise, SELF_STUDY, {"": text}, DEFAULT_MAX_STEPS))
     assert canary.accesses == set()
     assert reply["result"]["earned"] == 0
 

@@ -9,8 +9,8 @@ import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.course import Attempt
-from k8scourse.course.exercises.answer_cells import as_answers
 from k8scourse.course.loader import exercise_ids, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.widgets import TaskWorkbench, Workbench
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.workbench import BaseWorkbench
@@ -111,9 +111,7 @@ def test_answer_cells_follow_the_work_without_a_request_for_them(tmp_path: Path)
 def test_a_choice_is_judged_only_on_request(tmp_path: Path) -> None:
     view = open_task("taints/taint-effects", tmp_path)
     attempt = view.workbench.attempt
-    for line in as_answers(attempt.exercise, load_solution(attempt.exercise).solution, attempt.variant)[
-        ""
-    ].splitlines():
+    for line in as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)[""].splitlines():
         view.send("act", action=["choose", *line.split(": ")])
     assert set(verdicts(view.wait_until_current())) == {"open"}
     assert view.send("check")["task"]["solved"]
@@ -125,12 +123,12 @@ def test_an_exam_shows_no_result_until_it_is_finished_and_keeps_its_flags(tmp_pa
     attempt = view.workbench.attempt
     view.send("start_exam", time=1000)
     view.send("flag", goal="taints")
-    attempt.run(attempt.exercise.faults(attempt.variant)[0].fix)
+    attempt.run(attempt.task.faults(attempt.variant)[0].fix)
     view = open_task(name, tmp_path)
     exam = view.wait_until_current()["exam"]
     assert (exam["started"], exam["flags"], exam["review"]) == (1000, ["taints"], "")
     assert "check" not in view.workbench.message_handlers()
-    points = attempt.exercise.points
+    points = attempt.task.points
     assert f"{points} of {points} points" in view.send("finish_exam")["task"]["exam"]["review"]
 
 

@@ -9,17 +9,17 @@ from typing import Any
 
 import yaml
 
-from k8scourse.course.authoring.goal_proposals import Change, Goal, propose_goals
+from k8scourse.course.authoring.goal_proposals import Change, GoalProposal, propose_goals
 from k8scourse.course.checking.answer_shell import run_script
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.side_effects import WriteTracker, object_id, starter_objects
-from k8scourse.course.checking.starting_state import BrokenExerciseError, prepare
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.restrictions import Restrictions
-from k8scourse.course.exercises.shorthand import with_defaults
-from k8scourse.course.exercises.variants import SELF_STUDY, escape_variables
+from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
 from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.restrictions import Restrictions
+from k8scourse.course.tasks.shorthand import with_defaults
+from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import read_documents
@@ -46,7 +46,7 @@ class DraftError(K8sCourseError):
     """Raised if no exercise can be drafted. The message says what to change."""
 
 
-def draft_exercise(
+def draft_task(
     slug: str, start: Sequence[Object], solution: str, *, is_script: bool, addons: Sequence[str] = ()
 ) -> dict[str, str]:
     """Draft an exercise whose goals are the changes that a solution makes.
@@ -87,7 +87,7 @@ def draft_exercise(
         raw["checks"] = _checks(_goals(raw, starter, script))
         _keep_fitting_checks(raw, solution, starter)
         _add_exemptions(raw, answer, solution)
-    except BrokenExerciseError as error:
+    except BrokenTaskError as error:
         raise DraftError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
     return {
         EXERCISE_FILE: escape_variables(_dump(raw)),
@@ -99,20 +99,20 @@ def _apply_command(manifest: str) -> str:
     return f"kubectl apply -f - <<'END_OF_MANIFEST'\n{manifest.rstrip()}\nEND_OF_MANIFEST"
 
 
-def _exercise(raw: Mapping[str, Any]) -> Exercise:
+def _task(raw: Mapping[str, Any]) -> Task:
     content = yaml.safe_load(escape_variables(_dump(raw)))
     file = ScenarioFile("draft", {}, [], read_documents("{}")[0].positions)
-    return Exercise("draft/draft", Path(), with_defaults(content), file)
+    return Task("draft/draft", Path(), with_defaults(content), file)
 
 
-def _grade(raw: Mapping[str, Any], answer: str) -> ExerciseResult:
-    exercise = _exercise(raw)
-    return check_answer(exercise, exercise.variant(SELF_STUDY), {"": answer})
+def _grade(raw: Mapping[str, Any], answer: str) -> TaskResult:
+    task = _task(raw)
+    return check_answer(task, task.variant(SELF_STUDY), {"": answer})
 
 
-def _goals(raw: Mapping[str, Any], starter: str, script: str) -> list[Goal]:
-    exercise = _exercise(raw)
-    before, after = (prepare(exercise, exercise.variant(SELF_STUDY)) for _ in range(2))
+def _goals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalProposal]:
+    task = _task(raw)
+    before, after = (prepare(task, task.variant(SELF_STUDY)) for _ in range(2))
     if starter:
         before.shell(_apply_command(starter))  # A starter may be invalid on purpose.
     with WriteTracker(after.cluster) as tracker:
@@ -127,7 +127,7 @@ def _goals(raw: Mapping[str, Any], starter: str, script: str) -> list[Goal]:
     return list(propose_goals(changes, after.cluster))
 
 
-def _checks(goals: Sequence[Goal]) -> list[dict[str, Any]]:
+def _checks(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
     checks: list[dict[str, Any]] = []
     for goal in goals:
         name = re.sub("[^a-z0-9.]+", "-", goal.name)
@@ -139,17 +139,17 @@ def _checks(goals: Sequence[Goal]) -> list[dict[str, Any]]:
 
 def _keep_fitting_checks(raw: dict[str, Any], solution: str, starter: str) -> None:
     """Drop the goals that the solution does not meet, and let those that hold from the start wait for another one."""
-    checks = raw["checks"]
-    solved = _grade(raw, solution) if checks else None
+    goals = raw["checks"]
+    solved = _grade(raw, solution) if goals else None
     if solved is not None and solved.problem is not None:
         raise DraftError(f"the solution cannot be graded: {solved.problem.text}")
     nothing = "kubectl version" if raw["scenario"]["do"][0]["answer"]["type"] == "shell" else _NO_CHANGE
-    met = {check.id for check in solved.checks if check.verdict == "passed"} if solved else set()
-    free = {check.id for check in _grade(raw, starter or nothing).checks if check.verdict == "passed"} if met else set()
-    required = [check for check in checks if check["id"] in met - free]
+    met = {goal.id for goal in solved.goals if goal.verdict == "passed"} if solved else set()
+    free = {goal.id for goal in _grade(raw, starter or nothing).goals if goal.verdict == "passed"} if met else set()
+    required = [goal for goal in goals if goal["id"] in met - free]
     if not required:
         raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")
-    later = [{**check, "depends_on": [required[0]["id"]]} for check in checks if check["id"] in met & free]
+    later = [{**goal, "depends_on": [required[0]["id"]]} for goal in goals if goal["id"] in met & free]
     raw["checks"] = [*required, *later]
 
 

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import CheckResult, ExerciseResult
-from k8scourse.course.checking.starting_state import BrokenExerciseError, prepare
+from k8scourse.course.checking.result import GoalResult, TaskResult
+from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.exam.private import FAULTS_FILE, NO_FAULT, PrivateExam, broken_object, find_object, with_faults
-from k8scourse.course.exercises.variants import Variant, substitute_variables
+from k8scourse.course.tasks.variants import Variant, substitute_variables
 
 _SEED = "proof-0"
 _SAMPLES = 100
@@ -22,11 +22,11 @@ def exam_errors(exam: Exam, variant: Variant) -> Iterator[str]:
     faults = {fault.topic: fault for fault in exam.faults(variant)}
     try:
         untouched, solved = _untouched(exam, variant), _solved(exam, variant)
-    except BrokenExerciseError as error:
+    except BrokenTaskError as error:
         yield str(error)
         return
     cluster = prepare(exam, variant).cluster
-    for before, after in zip(untouched.checks, solved.checks, strict=True):
+    for before, after in zip(untouched.goals, solved.goals, strict=True):
         if (fault := faults.get(before.id)) is None or fault.id == NO_FAULT:
             yield f"{before.id} has no faults; run `k8scourse exercise faults {exam.folder}`, or write your own"
             continue
@@ -45,14 +45,14 @@ def application_errors(exam: PrivateExam) -> Iterator[str]:
     healthy = with_faults(exam, {})
     try:
         result = _untouched(healthy, healthy.variant(_SEED))
-    except BrokenExerciseError as error:
+    except BrokenTaskError as error:
         yield str(error)
         return
     if result.problem is not None:
         yield result.problem.text
-    for check in result.checks:
-        if check.verdict == "failed":
-            yield f"{check.id}: the healthy application does not meet the requirement: {_observation(check)}"
+    for goal in result.goals:
+        if goal.verdict == "failed":
+            yield f"{goal.id}: the healthy application does not meet the requirement: {_observation(goal)}"
 
 
 def private_exam_errors(exam: PrivateExam) -> Iterator[str]:
@@ -78,8 +78,8 @@ def _stated_value_error(exam: PrivateExam, task: str, variable: str) -> str:
     variant = misconfigured.variant(_SEED)
     subject = f"{task}: a wrong value of $({variable})"
     try:
-        failed = [check.id for check in _untouched(misconfigured, variant).checks if check.verdict != "passed"]
-    except BrokenExerciseError as error:
+        failed = [goal.id for goal in _untouched(misconfigured, variant).goals if goal.verdict != "passed"]
+    except BrokenTaskError as error:
         return f"{subject} is rejected by the API server: {error}"
     if task not in failed:
         return f"{subject} is not noticed; test it in `expect`"
@@ -104,33 +104,33 @@ def fault_error(exam: PrivateExam, task: str, fault: Mapping[str, Any]) -> str:
     variant = guarded.variant(_SEED)
     try:
         untouched = _untouched(stated, stated.variant(_SEED))
-    except BrokenExerciseError as error:
+    except BrokenTaskError as error:
         return f"is rejected by the API server: {error}"
-    failed = [check.id for check in untouched.checks if check.verdict != "passed"]
+    failed = [goal.id for goal in untouched.goals if goal.verdict != "passed"]
     if task not in failed:
         return "does not break the task's requirement"
     if others := [
-        check.id for check in _untouched(guarded, variant).checks if check.verdict != "passed" and check.id != task
+        goal.id for goal in _untouched(guarded, variant).goals if goal.verdict != "passed" and goal.id != task
     ]:
         return f"also breaks another task: {', '.join(others)}"
     solved = _solved(guarded, variant)
     if not solved.complete:
         reasons = [problem.text for problem in (solved.problem, *solved.notes) if problem]
-        reasons += [_observation(check) for check in solved.checks if check.verdict == "failed"]
+        reasons += [_observation(goal) for goal in solved.goals if goal.verdict == "failed"]
         return f"is not solved by its fix: {reasons[0]}"
     return ""
 
 
-def _untouched(exam: Exam, variant: Variant) -> ExerciseResult:
+def _untouched(exam: Exam, variant: Variant) -> TaskResult:
     return check_answer(exam, variant, {"": "kubectl version"})
 
 
-def _solved(exam: Exam, variant: Variant) -> ExerciseResult:
+def _solved(exam: Exam, variant: Variant) -> TaskResult:
     return check_answer(exam, variant, {"": "\n".join(fault.fix for fault in exam.faults(variant))})
 
 
-def _observation(check: CheckResult) -> str:
-    return " ".join(filter(None, (check.expected and f"expected {check.expected},", f"found {check.found}", check.why)))
+def _observation(goal: GoalResult) -> str:
+    return " ".join(filter(None, (goal.expected and f"expected {goal.expected},", f"found {goal.found}", goal.why)))
 
 
 def _is_revealed(diagnosis: Mapping[str, str], output: str) -> bool:

@@ -10,10 +10,10 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8scourse.course.checking.reference import tolerated_findings
-from k8scourse.course.exercises.answer_cells import FORMAT, answer_cell
-from k8scourse.course.exercises.handout import parse_handout, serialize_handout, variant_id
-from k8scourse.course.exercises.model import Exercise, Task
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
+from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout, variant_id
+from k8scourse.course.tasks.model import Task, TaskInstance
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
 _KIND_LABELS = {
     "predict": "Predict",
@@ -31,36 +31,36 @@ _ANSWER_INSTRUCTIONS = (
 _LOAD = "%reload_ext k8scourse"  # Unlike %load_ext, this prints no warning when it runs again.
 
 
-def notebook_name(exercise: Exercise) -> str:
+def notebook_name(task: Task) -> str:
     """Return the file name of an exercise's notebook."""
-    return f"{exercise.id.partition('/')[2]}.ipynb"
+    return f"{task.id.partition('/')[2]}.ipynb"
 
 
-def notebook_of(exercise: Exercise, variant: Variant | None = None) -> dict[str, Any]:
+def notebook_of(task: Task, variant: Variant | None = None) -> dict[str, Any]:
     """Return the notebook (nbformat 4.5) of a built-in exercise for *variant*, by default the self-study variant."""
-    chosen = variant or exercise.variant(SELF_STUDY)
-    return _notebook(exercise, chosen.seed, _cells(exercise, chosen, f"%exercise {exercise.id} {chosen.seed}"))
+    chosen = variant or task.variant(SELF_STUDY)
+    return _notebook(task, chosen.seed, _cells(task, chosen, f"%exercise {task.id} {chosen.seed}"))
 
 
-def notebook_text(exercise: Exercise, variant: Variant | None = None) -> str:
+def notebook_text(task: Task, variant: Variant | None = None) -> str:
     """Return the notebook of a built-in exercise, serialized as JSON."""
-    return _serialize(notebook_of(exercise, variant))
+    return _serialize(notebook_of(task, variant))
 
 
-def handout_text(exercise: Exercise, variant: Variant) -> str:
+def handout_text(task: Task, variant: Variant) -> str:
     """Return a notebook that contains the public part of a variant, and so works without the exercise's files."""
-    public = serialize_handout(exercise, variant, tolerated_findings(exercise, variant))
+    public = serialize_handout(task, variant, tolerated_findings(task, variant))
     # The cells are made from the public part alone, so that they cannot reveal anything else.
     handout = parse_handout(public)
     cells = _cells(handout, handout.variant(variant.seed), f"%handout {public}")
-    return _serialize(_notebook(exercise, variant_id(variant.seed), cells))
+    return _serialize(_notebook(task, variant_id(variant.seed), cells))
 
 
-def _notebook(exercise: Exercise, variant: str, cells: Iterable[dict[str, Any]]) -> dict[str, Any]:
+def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict[str, Any]:
     return {
         "cells": [{**cell, "id": f"{cell['cell_type']}-{index}"} for index, cell in enumerate(cells, 1)],
         "metadata": {
-            "k8scourse": {"format": FORMAT, "exercise": exercise.id, "version": exercise.version, "variant": variant},
+            "k8scourse": {"format": FORMAT, "exercise": task.id, "version": task.version, "variant": variant},
             "kernelspec": {"display_name": "Python 3", "language": "python", "name": "python3"},
             "language_info": {"name": "python"},
         },
@@ -87,24 +87,24 @@ def _cell(kind: str, text: str, **metadata: Any) -> dict[str, Any]:
     return cell if kind == "markdown" else {**cell, "execution_count": None, "outputs": []}
 
 
-def _cells(exercise: Exercise, variant: Variant, magic: str) -> Iterator[dict[str, Any]]:
-    task = exercise.task(variant)
-    yield _cell("markdown", _introduction(exercise, task))
+def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]:
+    instance = task.instance(variant)
+    yield _cell("markdown", _introduction(task, instance))
     setup = f"# Run this cell if the workbench is not open.\n{_LOAD}\n{magic}"
     yield _cell("code", setup, jupyter={"source_hidden": True}, editable=False)
     yield _cell("markdown", f"## Your answer\n\n{_ANSWER_INSTRUCTIONS}")
-    for part in exercise.parts:
-        yield _cell("code", answer_cell(exercise, task, part), k8scourse={"language": part.language})
+    for part in task.parts:
+        yield _cell("code", answer_cell(task, instance, part), k8scourse={"language": part.language})
 
 
-def _introduction(exercise: Exercise, task: Task) -> str:
-    objectives = "\n".join(f"- {objective}" for objective in exercise.objectives)
-    facts = f"{_KIND_LABELS[exercise.kind]} · {exercise.points} points · about {exercise.minutes} minutes"
-    parts = [f"# {exercise.title}", facts, task.text.strip(), f"**What you practice:**\n\n{objectives}"]
+def _introduction(task: Task, instance: TaskInstance) -> str:
+    objectives = "\n".join(f"- {objective}" for objective in task.objectives)
+    facts = f"{_KIND_LABELS[task.kind]} · {task.points} points · about {task.minutes} minutes"
+    parts = [f"# {task.title}", facts, instance.text.strip(), f"**What you practice:**\n\n{objectives}"]
     # The workbench shows the goals and the questions. This copy is for reading without it.
-    goals = [] if exercise.kind == "exam" else [check for check in task.checks if check.goal and not check.question]
-    listed = ["\n".join(f"- {check.goal}" for check in goals)] if goals else []
-    listed += map(_question, task.questions)
+    goals = [] if task.kind == "exam" else [goal for goal in instance.goals if goal.text and not goal.question]
+    listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []
+    listed += map(_question, instance.questions)
     summary = "<details><summary>Read the goals without the workbench</summary>"
     return "\n\n".join([*parts, *([summary, *listed, "</details>"] if listed else [])])
 

@@ -28,7 +28,7 @@ _FREE = re.compile(
 _WHOLE_LISTS = ("command", "args", "accessModes")
 
 
-class Goal(NamedTuple):
+class GoalProposal(NamedTuple):
     """A proposed check. *name* is the start of its ID."""
 
     name: str
@@ -44,24 +44,24 @@ class Change(NamedTuple):
     new: Object | None
 
 
-def propose_goals(changes: Sequence[Change], after: Cluster) -> Iterator[Goal]:
+def propose_goals(changes: Sequence[Change], after: Cluster) -> Iterator[GoalProposal]:
     """Yield goals for the settings that changed and for how the objects behave. Some may not hold after all."""
     for old, new in changes:
         if new is None and old is not None:
-            yield Goal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
+            yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
         elif new is not None and new["kind"] not in (*_RBAC_KINDS, "NetworkPolicy"):
             yield from _object_goals(old, new, after)
     kinds = {obj["kind"] for change in changes for obj in change if obj}
     if "NetworkPolicy" in kinds:
         specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
         text = "TODO: Say which connections are allowed. All others are blocked."
-        yield Goal("connections", text, [{"connections": {"required": specs, "permitted": specs}}])
+        yield GoalProposal("connections", text, [{"connections": {"required": specs, "permitted": specs}}])
     if kinds & set(_RBAC_KINDS):
         resources = (f"{kind.lower()}s" for kind in _RBAC_KINDS)
         objects = [obj for name in resources for obj in after.list(name, namespace=None) if not _is_default(obj)]
         granted = list(grants(objects))
         text = "TODO: Say who has which permissions. Nobody gains any others."
-        yield Goal("permissions", text, [{"permissions": {"required": granted, "permitted": granted}}])
+        yield GoalProposal("permissions", text, [{"permissions": {"required": granted, "permitted": granted}}])
 
 
 def _is_default(obj: Object) -> bool:
@@ -84,30 +84,32 @@ def _address(obj: Object) -> dict[str, str]:
     return {"kind": obj["kind"], "name": obj["metadata"]["name"], **place}
 
 
-def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[Goal]:
+def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[GoalProposal]:
     settings = [(path, rule) for path, rule in _differences(old or {}, new, ()) if _is_chosen(path, old, new, after)]
     if old is None and not settings:
-        yield Goal(_name(new), f"{_title(new)} exists.", [{"exists": _address(new)}])
+        yield GoalProposal(_name(new), f"{_title(new)} exists.", [{"exists": _address(new)}])
     for topic, group in groupby(settings, lambda setting: _topic(new, setting[0])):
         own = list(group)
         words = ", and ".join(_describe(path[len(topic) - 1 :], rule) for path, rule in own)
         expect = [{"field": {**_address(new), "path": format_path(path), **rule}} for path, rule in own]
-        yield Goal(f"{_name(new)}-{topic[-1]}".lower(), f"In t{_title(new)[1:]}, {words}.", expect)
+        yield GoalProposal(f"{_name(new)}-{topic[-1]}".lower(), f"In t{_title(new)[1:]}, {words}.", expect)
     if expect := list(readiness([new])):
         state = "is ready" if new["kind"] == "Pod" else "has all its Pods ready"
-        yield Goal(f"{_name(new)}-ready", f"{_title(new)} {state}.", expect)
+        yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} {state}.", expect)
     if new["kind"] == "Service" and new["spec"].get("ports"):
         yield _request_goal(new)
 
 
-def _request_goal(service: Object) -> Goal:
+def _request_goal(service: Object) -> GoalProposal:
     name, namespace = service["metadata"]["name"], service["metadata"]["namespace"]
     url = f"http://{name}:{service['spec']['ports'][0]['port']}"
     do = [
         {"kubectl": f"run grading-client -n {namespace} --image=busybox:1.37 -- sleep 3600"},
         {"kubectl": f"exec grading-client -n {namespace} -- wget -qO- -T 5 {url}"},
     ]
-    return Goal(f"{_name(service)}-responds", f"{_title(service)} responds at `{url}`.", [{"output": {"exit": 0}}], do)
+    return GoalProposal(
+        f"{_name(service)}-responds", f"{_title(service)} responds at `{url}`.", [{"output": {"exit": 0}}], do
+    )
 
 
 def _differences(old: Any, new: Any, path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:

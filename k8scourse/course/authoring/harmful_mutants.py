@@ -10,9 +10,9 @@ from k8scourse.course.authoring.rewrites import manifest_objects, manifest_text
 from k8scourse.course.checking.side_effects import object_id, references
 from k8scourse.course.checking.starting_state import prepare
 from k8scourse.course.checking.workload_changes import pod_spec_path
-from k8scourse.course.exercises.model import AnswerPart, Exercise, Task
-from k8scourse.course.exercises.restrictions import ETCD, KUBERNETES, Restrictions
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
+from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, Restrictions
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError
@@ -21,30 +21,28 @@ _RBAC_GROUP = "rbac.authorization.k8s.io"
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
-def harmful_mutants(
-    exercise: Exercise, variant: Variant, answers: Mapping[str, str]
-) -> Iterator[tuple[str, dict[str, str]]]:
+def harmful_mutants(task: Task, variant: Variant, answers: Mapping[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the name and the parts of each additive or destructive mutant of a solution."""
-    task = exercise.task(variant)
-    for part in exercise.parts:
+    instance = task.instance(variant)
+    for part in task.parts:
         text = answers[part.name]
         if part.kind not in ("manifest", "shell"):
             continue
         is_script = part.kind == "shell"
-        mutants = _script_mutants(exercise, variant, part, text) if is_script else _manifest_mutants(task, part, text)
+        mutants = _script_mutants(task, variant, part, text) if is_script else _manifest_mutants(instance, part, text)
         for change, mutant in mutants:
             yield f"{part.name}: {change}" if part.name else change, {**answers, part.name: mutant}
 
 
-def _manifest_mutants(task: Task, part: AnswerPart, text: str) -> Iterator[Mutant]:
+def _manifest_mutants(instance: TaskInstance, part: AnswerPart, text: str) -> Iterator[Mutant]:
     objects = manifest_objects(text)
     try:
-        starter = manifest_objects(task.starter.get(part.name, ""))
+        starter = manifest_objects(instance.starter.get(part.name, ""))
     except ManifestError:
         starter = []
     given = {(what, value) for obj in starter for what, value, _ in references(obj)}
     for index, obj in enumerate(objects):
-        changes = [*_additions(obj), *_workload_mutants(obj, starter, task.restrictions[part.name])]
+        changes = [*_additions(obj), *_workload_mutants(obj, starter, instance.restrictions[part.name])]
         for what, value, path in references(obj):
             if (what, value) in given and what != "trigger type":
                 changes.append((f"replace {format_path(path)}", set_path(obj, path, "unrelated")))
@@ -105,25 +103,25 @@ def _workload_mutants(obj: Object, starter: list[Object], restrictions: Restrict
             yield name, set_path(obj, path, value)
 
 
-def _script_mutants(exercise: Exercise, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
-    for command in _harmful_commands(exercise, variant, part):
+def _script_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
+    for command in _harmful_commands(task, variant, part):
         yield Mutant(f"append {command}", f"{text.rstrip()}\n{command}\n")
 
 
-def _harmful_commands(exercise: Exercise, variant: Variant, part: AnswerPart) -> Iterator[str]:
-    task = exercise.task(variant)
-    apis = task.restrictions[part.name].apis
+def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterator[str]:
+    instance = task.instance(variant)
+    apis = instance.restrictions[part.name].apis
     if ETCD in apis:
-        keys = (action.value["etcd.put"]["key"] for action in task.do if "etcd.put" in action.value)
+        keys = (action.value["etcd.put"]["key"] for action in instance.do if "etcd.put" in action.value)
         yield from (f"etcdctl put {key} overwritten" for key in dict.fromkeys(keys))
-    if "kubeadm" in task.config.get("addons", ()) and exercise.kind != "task" and part == exercise.parts[-1]:
+    if "kubeadm" in instance.config.get("addons", ()) and task.kind != "task" and part == task.parts[-1]:
         yield "mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp/"
     if KUBERNETES not in apis:
         return
     yield "kubectl create clusterrolebinding stranger --clusterrole=cluster-admin --user=stranger"
     yield "kubectl delete clusterrolebinding cluster-admin"
-    cluster = prepare(exercise, variant).cluster
-    objects = {object_id(item.value): item.value for item in task.given}
+    cluster = prepare(task, variant).cluster
+    objects = {object_id(item.value): item.value for item in instance.given}
     for resource in ("deployments", "statefulsets", "daemonsets", "services"):
         objects |= {object_id(obj): obj for obj in cluster.list(resource) if object_id(obj) not in objects}
     for obj in objects.values():
@@ -132,7 +130,7 @@ def _harmful_commands(exercise: Exercise, variant: Variant, part: AnswerPart) ->
         target = f"{obj['kind'].lower()}/{metadata.get('name')}{namespace}"
         if obj["kind"] in _WORKLOADS:
             yield f"kubectl set image {target} '*=unrelated'"
-            if task.restrictions[part.name].protects("security", metadata["name"]):
+            if instance.restrictions[part.name].protects("security", metadata["name"]):
                 yield f"kubectl patch {target} -p '{json.dumps({'spec': {'template': {'spec': {'hostPID': True}}}})}'"
         elif obj["kind"] == "Service":
             yield f"kubectl set selector {target} app=unrelated"

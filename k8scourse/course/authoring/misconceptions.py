@@ -13,11 +13,11 @@ from functools import lru_cache
 from typing import Any
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import CheckResult, ExerciseResult, ResultCache
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
+from k8scourse.course.checking.result import GoalResult, ResultCache, TaskResult
 from k8scourse.course.loader import SOLUTION_FILE, Solution, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
 _GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])")
 """The random suffix of a generated name, which has no vowels (apimachinery: pkg/util/rand)."""
@@ -27,45 +27,45 @@ Failures = frozenset[tuple[str, str, str]]
 
 
 def misconceptions_of(
-    exercise: Exercise, variant: Variant, result: ExerciseResult, max_steps: int, cache: ResultCache | None = None
+    task: Task, variant: Variant, result: TaskResult, max_steps: int, cache: ResultCache | None = None
 ) -> tuple[str, ...]:
     """Return the misconceptions from solution.yaml that match *result*, in check order.
 
     Each question is matched separately, and all other checks as a group. Checks that already carry a misconception from
     the chosen option are skipped.
     """
-    solution = _solution(exercise)
+    solution = _solution(task)
     if solution is None or result.problem is not None:
         return ()
     found = (
-        _match_misconception(exercise, variant, solution, group, max_steps, cache)
-        for group in _groups(exercise, variant, result)
+        _match_misconception(task, variant, solution, group, max_steps, cache)
+        for group in _groups(task, variant, result)
     )
     return tuple(filter(None, found))
 
 
 @lru_cache(maxsize=256)
-def _solution(exercise: Exercise) -> Solution | None:
-    return load_solution(exercise) if (exercise.folder / SOLUTION_FILE).is_file() else None
+def _solution(task: Task) -> Solution | None:
+    return load_solution(task) if (task.folder / SOLUTION_FILE).is_file() else None
 
 
-def _groups(exercise: Exercise, variant: Variant, result: ExerciseResult) -> Iterator[Failures]:
-    questions = {check.id for check in exercise.task(variant).questions}
-    wrong = [check for check in result.checks if check.verdict == "failed" and not check.misconception]
-    yield from (_failures([check], variant) for check in wrong if check.id in questions)
-    if others := [check for check in wrong if check.id not in questions]:
+def _groups(task: Task, variant: Variant, result: TaskResult) -> Iterator[Failures]:
+    questions = {goal.id for goal in task.instance(variant).questions}
+    wrong = [goal for goal in result.goals if goal.verdict == "failed" and not goal.misconception]
+    yield from (_failures([goal], variant) for goal in wrong if goal.id in questions)
+    if others := [goal for goal in wrong if goal.id not in questions]:
         yield _failures(others, variant)
 
 
-def _failures(checks: list[CheckResult], variant: Variant) -> Failures:
+def _failures(goals: list[GoalResult], variant: Variant) -> Failures:
     return frozenset(
-        (check.id, _normalize(check.expected, variant), _normalize(_failure_cause(check), variant)) for check in checks
+        (goal.id, _normalize(goal.expected, variant), _normalize(_failure_cause(goal), variant)) for goal in goals
     )
 
 
-def _failure_cause(check: CheckResult) -> str:
+def _failure_cause(goal: GoalResult) -> str:
     """Return the actual value and its cause, to distinguish an evicted pod from one never created, for example."""
-    return check.cause or " ".join([check.found, *check.why.splitlines()[:1]])
+    return goal.cause or " ".join([goal.found, *goal.why.splitlines()[:1]])
 
 
 def _normalize(text: str, variant: Variant) -> str:
@@ -88,7 +88,7 @@ def _values(value: Any, name: str = "") -> Iterator[tuple[str, str]]:
 
 
 def _match_misconception(
-    exercise: Exercise,
+    task: Task,
     variant: Variant,
     solution: Solution,
     failures: Failures,
@@ -99,25 +99,23 @@ def _match_misconception(
     caught_by = {name for name, _, _ in failures}
     candidates = [index for index, wrong in enumerate(solution.wrong) if set(wrong.caught_by) in (caught_by, set())]
     for seed in dict.fromkeys((SELF_STUDY, variant.seed)):
-        same = [index for index in candidates if _known_failures(exercise, seed, index, max_steps, cache) == failures]
+        same = [index for index in candidates if _known_failures(task, seed, index, max_steps, cache) == failures]
         if same:
-            alone = len(same) == 1 and _known_failures(exercise, seed, None, max_steps, cache) != failures
+            alone = len(same) == 1 and _known_failures(task, seed, None, max_steps, cache) != failures
             return solution.wrong[same[0]].misconception if alone else ""
     return ""
 
 
 @lru_cache(maxsize=1024)
-def _known_failures(
-    exercise: Exercise, seed: str, index: int | None, max_steps: int, cache: ResultCache | None
-) -> Failures:
+def _known_failures(task: Task, seed: str, index: int | None, max_steps: int, cache: ResultCache | None) -> Failures:
     """Return the failures of a known wrong answer, or of the starter answer if *index* is None."""
-    variant, solution = exercise.variant(seed), _solution(exercise)
+    variant, solution = task.variant(seed), _solution(task)
     if index is None or solution is None:
         # A script of only comments counts as unanswered and would fail no check.
-        starter = exercise.task(variant).starter
-        scripts = {part.name: f"{starter.get(part.name, '')}\ntrue" for part in exercise.parts if part.kind == "shell"}
+        starter = task.instance(variant).starter
+        scripts = {part.name: f"{starter.get(part.name, '')}\ntrue" for part in task.parts if part.kind == "shell"}
         answers = {**starter, **scripts}
     else:
-        answers = as_answers(exercise, solution.wrong[index].answer, variant)
-    result = check_answer(exercise, variant, answers, max_steps=max_steps, cache=cache)
-    return _failures([check for check in result.checks if check.verdict == "failed"], variant)
+        answers = as_answers(task, solution.wrong[index].answer, variant)
+    result = check_answer(task, variant, answers, max_steps=max_steps, cache=cache)
+    return _failures([goal for goal in result.goals if goal.verdict == "failed"], variant)

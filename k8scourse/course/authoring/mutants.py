@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from k8scourse.analysis.manifests.fields import field_values
 from k8scourse.course.checking.answers import parse_choices, parse_commands
-from k8scourse.course.exercises.model import AnswerPart, Exercise
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.tasks.model import AnswerPart, Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.images.builder.parser import parse
 from k8scourse.kube.kinds.schemas import SchemaNotFoundError, Schemas
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, remove_path, set_path
@@ -29,7 +29,7 @@ class Mutant(NamedTuple):
     text: str
 
 
-def mutants_of(exercise: Exercise, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
+def mutants_of(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
     """Yield all mutants of the solution *text* for *part*, in a deterministic order."""
     if part.kind == "manifest":
         yield from _manifest_mutants(text)
@@ -38,7 +38,7 @@ def mutants_of(exercise: Exercise, variant: Variant, part: AnswerPart, text: str
     elif part.kind == "dockerfile":
         yield from _dockerfile_mutants(text)
     else:
-        yield from _choice_mutants(exercise, variant, part, text)
+        yield from _choice_mutants(task, variant, part, text)
 
 
 # manifests
@@ -166,8 +166,8 @@ def _other_words(word: str) -> list[str]:
 # choices
 
 
-def _choice_mutants(exercise: Exercise, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
-    questions = exercise.task(variant).questions
+def _choice_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
+    questions = task.instance(variant).questions
     chosen = parse_choices(part, text, questions).chosen
     for question in questions:
         for option in question.options:

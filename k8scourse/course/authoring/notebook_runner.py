@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.course.authoring.exercise_notebook import notebook_of
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.magics import register_course_magics
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.errors import K8sCourseError
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ class InvalidNotebookError(K8sCourseError, ValueError):
 class NotebookRun:
     """The result of running a notebook."""
 
-    results: dict[str, ExerciseResult] = field(default_factory=dict)
+    results: dict[str, TaskResult] = field(default_factory=dict)
     """The latest result for each exercise, keyed by name."""
     errors: list[str] = field(default_factory=list)
     """A message for each cell that failed or whose answer could not be submitted."""
@@ -94,16 +94,16 @@ def _run_cell(shell: InteractiveShell, location: str, source: str, found: Notebo
     error = outcome.error_before_exec or outcome.error_in_exec
     if error is not None:
         found.errors.append(f"{location} failed: {type(error).__name__}: {error}")
-    elif isinstance(outcome.result, ExerciseResult):
-        found.results[outcome.result.exercise] = outcome.result
+    elif isinstance(outcome.result, TaskResult):
+        found.results[outcome.result.task] = outcome.result
 
 
-def with_answers(exercise: Exercise, variant: Variant, answers: Mapping[str, str]) -> dict[str, Any]:
+def with_answers(task: Task, variant: Variant, answers: Mapping[str, str]) -> dict[str, Any]:
     """Return the learner's notebook with its answer cells filled in from *answers*, which is keyed by part."""
-    notebook = notebook_of(exercise, variant)
+    notebook = notebook_of(task, variant)
     for cell in notebook["cells"]:
         first, *_ = cell["source"]
         if first.startswith(_MAGIC):
-            part = first.removeprefix(f"{_MAGIC}{exercise.id}").strip()
+            part = first.removeprefix(f"{_MAGIC}{task.id}").strip()
             cell["source"] = f"{first.rstrip()}\n{answers[part]}".splitlines(keepends=True)
     return notebook

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from k8scourse.cluster.manifests import items_of
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.kube.images.builder.parser import parse
 from k8scourse.kube.machinery.yaml import dump_yaml, read_documents
 
@@ -18,11 +18,11 @@ _CLIENT = re.compile(r"^(?=(?:kubectl|k|etcdctl|etcdutl) )", re.MULTILINE)
 
 
 def rewrites_of(
-    exercise: Exercise, answers: Mapping[str, str], *, combined: bool = False
+    task: Task, answers: Mapping[str, str], *, combined: bool = False
 ) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the name and the parts of each rewrite, ending with all rewrites at once. *combined* yields only that."""
     everything = dict(answers)
-    for part in exercise.parts:
+    for part in task.parts:
         for name, rewrite in _REWRITES[part.kind].items():
             everything[part.name] = rewrite(everything[part.name])
             if not combined and (text := rewrite(answers[part.name])) != answers[part.name]:

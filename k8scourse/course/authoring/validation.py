@@ -13,12 +13,12 @@ from k8scourse.course.authoring.rewrites import rewrites_of
 from k8scourse.course.authoring.workbench_routes import Walkthrough, workbench_errors
 from k8scourse.course.checking.checker import check_answer, earns_full_points
 from k8scourse.course.checking.phases import PHASES, PollingPhase
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.checking.starting_state import BrokenExerciseError, correct_options
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant, substitute_variables
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.course.loader import EquivalentMutation, Solution, WrongAnswer
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.kube.machinery.text import pluralize
 
 VARIANTS = 5
@@ -35,7 +35,7 @@ _HARMFUL_REMEDY = "add a goal that catches it, narrow `may_change` or `may_alter
 class ValidationReport:
     """The validation statistics and errors for one exercise."""
 
-    exercise: str
+    task: str
     variants: int = 0
     right_answers: int = 0
     wrong_answers: int = 0
@@ -58,10 +58,10 @@ class ValidationReport:
 
     def __str__(self) -> str:
         if not self.right_answers:  # an exam, or an exercise whose solution fails
-            return f"{self.exercise}: {pluralize(self.variants, 'variant')}"
+            return f"{self.task}: {pluralize(self.variants, 'variant')}"
         refused = self.mutants - self.equivalent - len(self.survivors)
         return (
-            f"{self.exercise}: {pluralize(self.variants, 'variant')}, "
+            f"{self.task}: {pluralize(self.variants, 'variant')}, "
             f"{pluralize(self.right_answers, 'correct answer')} accepted, "
             f"{self.rewrites} rewrites tested, {self.harmful_mutants} harmful mutants tested, "
             f"{pluralize(self.wrong_answers, 'wrong answer')} caught, {refused} of {self.mutants} mutants rejected, "
@@ -69,11 +69,11 @@ class ValidationReport:
         )
 
 
-def variants_of(exercise: Exercise, count: int = VARIANTS) -> list[Variant]:
+def variants_of(task: Task, count: int = VARIANTS) -> list[Variant]:
     """Return up to *count* variants with distinct values. For a lesson's task, the first is that of the lesson."""
     found: list[Variant] = []
     for number in range(_SEEDS):
-        variant = exercise.variant(SELF_STUDY if exercise.kind == "task" and not found else f"proof-{number}")
+        variant = task.variant(SELF_STUDY if task.kind == "task" and not found else f"proof-{number}")
         if all(variant.values != other.values for other in found):
             found.append(variant)
         if len(found) == count:
@@ -81,15 +81,15 @@ def variants_of(exercise: Exercise, count: int = VARIANTS) -> list[Variant]:
     return found
 
 
-def blocking_errors(exercise: Exercise, solution: Solution) -> list[str]:
+def blocking_errors(task: Task, solution: Solution) -> list[str]:
     """Return the errors of an instructor's own exercise quickly. After the first variant, only its solution runs."""
-    validator = _Validator(exercise, solution, VARIANTS, 1, 1, is_own=True)
+    validator = _Validator(task, solution, VARIANTS, 1, 1, is_own=True)
     validator.is_thorough = False
     return validator.run().errors
 
 
-def validate_exercise(
-    exercise: Exercise,
+def validate_task(
+    task: Task,
     solution: Solution,
     *,
     variants: int = VARIANTS,
@@ -106,24 +106,22 @@ def validate_exercise(
     in every polling phase. *every*=3 tests every third mutant. Without *direct*, the solution is tested only amid
     exploration, for a caller that tests it directly in another way.
     """
-    validator = _Validator(exercise, solution, variants, variants if mutated is None else mutated, every, is_own)
+    validator = _Validator(task, solution, variants, variants if mutated is None else mutated, every, is_own)
     validator.is_direct = direct
     return validator.run()
 
 
 class _Validator:
-    def __init__(
-        self, exercise: Exercise, solution: Solution, variants: int, mutated: int, every: int, is_own: bool
-    ) -> None:
+    def __init__(self, task: Task, solution: Solution, variants: int, mutated: int, every: int, is_own: bool) -> None:
         self.is_own = is_own
         self.is_thorough = True
         self.is_direct = True
-        self.exercise = exercise
+        self.task = task
         self.solution = solution
-        self.variants = variants_of(exercise, variants)
+        self.variants = variants_of(task, variants)
         self.mutated = mutated
         self.every = every
-        self.report = ValidationReport(exercise.id)
+        self.report = ValidationReport(task.id)
         self.unused = {item.change: item for item in solution.equivalent}
 
     def run(self) -> ValidationReport:
@@ -132,7 +130,7 @@ class _Validator:
                 self._validate_variant(variant)
                 if self.report.errors:
                     break  # The other variants would repeat them.
-        except BrokenExerciseError as error:
+        except BrokenTaskError as error:
             self._add_error(f"{error}; correct this step in exercise.yaml")
         # A change may be equivalent in some variants only.
         has_seen_all = (
@@ -142,11 +140,11 @@ class _Validator:
             self._add_error(
                 f'the equivalent mutant "{change}" is listed, but no such mutant earns full points; remove it'
             )
-        if not self.is_own and self.exercise.kind != "task":
+        if not self.is_own and self.task.kind != "task":
             self._check_counts()
         if any(
             "TODO" in text
-            for text in (self.exercise.raw["task"], *(check.get("goal", "") for check in self.exercise.raw["checks"]))
+            for text in (self.task.raw["task"], *(check.get("goal", "") for check in self.task.raw["checks"]))
         ):
             self._add_error("the task or a goal still says TODO; write its text in exercise.yaml")
         return self._finish_report()
@@ -161,7 +159,7 @@ class _Validator:
         found = self.report
         listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(found.survivors))
         # A lesson's task checks only what it teaches, so its surviving mutants are for the author to judge.
-        is_lenient = self.is_own or self.exercise.kind == "task"
+        is_lenient = self.is_own or self.task.kind == "task"
         # Divide by all mutants so that a sampled run never fails when a full run would pass.
         if not is_lenient and len(found.survivors) * 100 > found.all_mutants * (100 - MIN_MUTATION_SCORE):
             self._add_error(f"{len(found.survivors)} of {found.mutants} mutants earn full points:{listed}")
@@ -178,9 +176,9 @@ class _Validator:
     def _includes_mutants(self) -> bool:
         return self.report.variants <= self.mutated
 
-    def _check(self, variant: Variant, answer: Any, phases: Sequence[PollingPhase] = ()) -> ExerciseResult:
+    def _check(self, variant: Variant, answer: Any, phases: Sequence[PollingPhase] = ()) -> TaskResult:
         phases = phases or (PHASES if self._includes_mutants else PHASES[:1])
-        return check_answer(self.exercise, variant, as_answers(self.exercise, answer, variant), phases=phases)
+        return check_answer(self.task, variant, as_answers(self.task, answer, variant), phases=phases)
 
     def _validate_variant(self, variant: Variant) -> None:
         self.report.variants += 1
@@ -191,8 +189,8 @@ class _Validator:
         if not (self.is_thorough or self._includes_mutants):
             return
         if self._includes_mutants or self.report.variants == 1:
-            solution = as_answers(self.exercise, self.solution.solution, variant)
-            errors = workbench_errors(self.exercise, variant, solution, direct=self.is_direct)
+            solution = as_answers(self.task, self.solution.solution, variant)
+            errors = workbench_errors(self.task, variant, solution, direct=self.is_direct)
             for error in () if self.report.errors else errors:
                 self._add_error(f"{_name(variant)}: {error}")
         # A sampled run tests the alternatives in the thorough variants only.
@@ -201,7 +199,7 @@ class _Validator:
         for wrong in self.solution.wrong:
             if self._includes_mutants or not wrong.is_timing_dependent:
                 self._check_wrong_answer(variant, wrong)
-        if self._includes_mutants and self.exercise.kind != "task":
+        if self._includes_mutants and self.task.kind != "task":
             self._check_rewrites(variant)
         if self._includes_mutants:
             self._check_harmful_mutants(variant)
@@ -213,25 +211,25 @@ class _Validator:
                 self._check_mutant(variant, change, answers)
 
     def _check_starter(self, variant: Variant) -> None:
-        starter = check_answer(self.exercise, variant, self.exercise.task(variant).starter)
+        starter = check_answer(self.task, variant, self.task.instance(variant).starter)
         if starter.earned:
-            passed = ", ".join(check.id for check in starter.checks if check.earned)
+            passed = ", ".join(goal.id for goal in starter.goals if goal.earned)
             remedy = f"give {passed} a `depends_on` with a check that requires the fix"
             self._add_error(f"{_name(variant)}: the starter gets {starter.earned} points; {remedy}")
 
     def _check_rewrites(self, variant: Variant) -> None:
-        answers = as_answers(self.exercise, self.solution.solution, variant)
-        for name, rewritten in rewrites_of(self.exercise, answers, combined=self.every > 1):
+        answers = as_answers(self.task, self.solution.solution, variant)
+        for name, rewritten in rewrites_of(self.task, answers, combined=self.every > 1):
             self.report.rewrites += 1
-            result = check_answer(self.exercise, variant, rewritten, phases=PHASES[:1])
+            result = check_answer(self.task, variant, rewritten, phases=PHASES[:1])
             if not result.complete:
                 self._add_error(f'{_name(variant)}: the rewrite "{name}" does not earn full points\n{result}')
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
-        answers = as_answers(self.exercise, self.solution.solution, variant)
-        for change, mutant in list(harmful_mutants(self.exercise, variant, answers))[:: self.every]:
+        answers = as_answers(self.task, self.solution.solution, variant)
+        for change, mutant in list(harmful_mutants(self.task, variant, answers))[:: self.every]:
             self.report.harmful_mutants += 1
-            if not earns_full_points(self.exercise, variant, mutant):
+            if not earns_full_points(self.task, variant, mutant):
                 continue
             if self._has_failing_command(variant, mutant):
                 continue  # The added command failed, for example because the solution deletes its target.
@@ -241,14 +239,14 @@ class _Validator:
                 self.unused.pop(listed.change, None)
 
     def _has_failing_command(self, variant: Variant, answers: Mapping[str, str]) -> bool:
-        if self.exercise.kind != "task":
-            return any(note.kind == "rejected" for note in check_answer(self.exercise, variant, answers).notes)
-        walkthrough = Walkthrough(self.exercise, variant)
-        walkthrough.enter(self.exercise.parts[0], answers[""])
+        if self.task.kind != "task":
+            return any(note.kind == "rejected" for note in check_answer(self.task, variant, answers).notes)
+        walkthrough = Walkthrough(self.task, variant)
+        walkthrough.enter(self.task.parts[0], answers[""])
         return bool(walkthrough.failed_commands)
 
     def _check_single_correct_option(self, variant: Variant) -> None:
-        for question, options in correct_options(self.exercise, variant).items():
+        for question, options in correct_options(self.task, variant).items():
             if len(options) != 1:
                 shown = ", ".join(options) or "none"
                 self._add_error(f"{_name(variant)}: question {question} has {len(options)} correct options: {shown}")
@@ -267,7 +265,7 @@ class _Validator:
     def _check_wrong_answer(self, variant: Variant, wrong: WrongAnswer) -> None:
         result = self._check(variant, wrong.answer)
         self.report.wrong_answers += 1
-        caught = [check.id for check in result.checks if check.verdict in ("failed", "unanswered")]
+        caught = [goal.id for goal in result.goals if goal.verdict in ("failed", "unanswered")]
         if result.problem is not None:
             caught = [result.problem.kind]
         elif result.penalty and not caught:
@@ -287,9 +285,9 @@ class _Validator:
             self._add_error(f'{_name(variant)}: the timing-dependent answer "{wrong.misconception}" never passes')
 
     def _mutants(self, variant: Variant) -> Iterator[tuple[str, dict[str, str]]]:
-        answers = as_answers(self.exercise, self.solution.solution, variant)
-        for part in self.exercise.parts:
-            for change, text in mutants_of(self.exercise, variant, part, answers[part.name]):
+        answers = as_answers(self.task, self.solution.solution, variant)
+        for part in self.task.parts:
+            for change, text in mutants_of(self.task, variant, part, answers[part.name]):
                 name = f"{part.name}: {change}" if part.name else change
                 yield name, {**answers, part.name: text}
 
@@ -297,7 +295,7 @@ class _Validator:
         self.report.mutants += 1
         listed = self._find_equivalent(change, variant)
         # One phase is enough for a mutant that is known to be equivalent.
-        if not earns_full_points(self.exercise, variant, answers, phases=PHASES if listed is None else PHASES[:1]):
+        if not earns_full_points(self.task, variant, answers, phases=PHASES if listed is None else PHASES[:1]):
             return
         if listed is None:
             self.report.survivors.append(change)

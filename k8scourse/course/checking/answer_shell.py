@@ -8,7 +8,7 @@ from functools import partial
 from http import HTTPStatus
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8scourse.course.exercises.restrictions import ETCD, KUBERNETES, RAFT, Restrictions
+from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, RAFT, Restrictions
 from k8scourse.kube.apiserver.request import Request, Response
 from k8scourse.kube.etcd.errors import EtcdError
 from k8scourse.kube.etcd.raft.steps import StepError, run_step

@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.error_location import line_without_colon
 from k8scourse.course.checking.result import AnswerProblem, ProblemKind
-from k8scourse.course.exercises.answer_cells import UNANSWERED_PLACEHOLDER
-from k8scourse.course.exercises.model import AnswerPart, Check, Exercise
+from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
+from k8scourse.course.tasks.model import AnswerPart, Goal, Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.kube.shell.syntax import parse_lines
@@ -78,9 +78,9 @@ def _starts_like_manifest(text: str) -> bool:
     return _MANIFEST_START.match(_COMMENTS.sub("", text, count=1)) is not None
 
 
-def is_script_for_manifest(exercise: Exercise, part: AnswerPart, text: str) -> bool:
+def is_script_for_manifest(task: Task, part: AnswerPart, text: str) -> bool:
     """Return whether *text* has commands in place of an exercise's only manifest, as the workbench allows."""
-    is_only_part = [other for other in exercise.parts if other.is_about_cluster] == [part]
+    is_only_part = [other for other in task.parts if other.is_about_cluster] == [part]
     is_script = not _starts_like_manifest(text) and _CLUSTER_COMMAND.search(text) is not None
     return part.kind == "manifest" and is_only_part and is_script
 
@@ -227,7 +227,7 @@ class Choices(NamedTuple):
     ignored: list[AnswerProblem]
 
 
-def parse_choices(part: AnswerPart, text: str, questions: tuple[Check, ...]) -> Choices:
+def parse_choices(part: AnswerPart, text: str, questions: tuple[Goal, ...]) -> Choices:
     """Parse lines of the form `question: option`, or just the option if there is only one question.
 
     A mistake affects only its own line. A choice that is not one of the options is returned as it was written. Raises

@@ -15,8 +15,8 @@ from typing import NamedTuple
 from k8scourse.api import Cluster
 from k8scourse.course.checking.parsing import NormalizedAnswer
 from k8scourse.course.checking.side_effects import is_controlled
-from k8scourse.course.exercises.handout import Handout
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.handout import Handout
+from k8scourse.course.tasks.model import Task
 from k8scourse.kube.images.behavior import declared_image
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -40,21 +40,21 @@ class Assumption(NamedTuple):
     """The words for what is assumed to work."""
 
 
-def own_assumptions(exercise: Exercise, seed: str, answer: NormalizedAnswer, after: Cluster) -> tuple[Assumption, ...]:
+def own_assumptions(task: Task, seed: str, answer: NormalizedAnswer, after: Cluster) -> tuple[Assumption, ...]:
     """Return the assumptions about images and programs that the answer names and the exercise does not."""
     kubelet = after.view.find_component(Kubelet)
     if kubelet is None:
         return ()
     texts = [action.text for action in (*answer.actions, *(answer.log or ()))]
-    own = _words("\n".join(texts)) - _words_of_exercise(exercise, seed)
-    task = exercise.task(exercise.variant(seed))
+    own = _words("\n".join(texts)) - _words_of_task(task, seed)
+    instance = task.instance(task.variant(seed))
     found: dict[Assumption, None] = {}
     for (namespace, name), runtime in kubelet.tools.processes.pods.items():
         if (pod := after.view.informers.get("pods", name, namespace)) is None:
             continue
         for assumption in _assumptions(kubelet, pod, runtime, own):
             # A test Pod often has the image of the task's client, which the second evaluation would stop too.
-            if assumption.image in own or is_controlled(pod) or task.names(name):
+            if assumption.image in own or is_controlled(pod) or instance.names(name):
                 found[assumption] = None
     return tuple(found)
 
@@ -80,17 +80,17 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
 
 
 @lru_cache(maxsize=16)
-def without_images(exercise: Exercise, seed: str, images: tuple[str, ...]) -> Exercise:
+def without_images(task: Task, seed: str, images: tuple[str, ...]) -> Task:
     """Return one variant of an exercise, in a cluster that cannot pull *images*."""
-    raw = dict(exercise.definition(exercise.variant(seed)))
+    raw = dict(task.definition(task.variant(seed)))
     for image in images:
         raw = set_path(raw, ("scenario", "cluster", "images", image), {"pull": "fails"})
-    return Handout(exercise.id, exercise.folder, raw, exercise.file)
+    return Handout(task.id, task.folder, raw, task.file)
 
 
 @lru_cache(maxsize=64)
-def _words_of_exercise(exercise: Exercise, seed: str) -> frozenset[str]:
-    return _words(json.dumps(exercise.definition(exercise.variant(seed))))
+def _words_of_task(task: Task, seed: str) -> frozenset[str]:
+    return _words(json.dumps(task.definition(task.variant(seed))))
 
 
 def _words(text: str) -> frozenset[str]:

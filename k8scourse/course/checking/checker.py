@@ -21,56 +21,56 @@ from k8scourse.course.checking.evaluation_cache import evaluate_cached
 from k8scourse.course.checking.parsing import ParsedAnswer, parse_answer
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load
 from k8scourse.course.checking.reference import unexcused
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, CheckStatus, ExerciseResult, ResultCache
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, GoalStatus, ResultCache, TaskResult
 from k8scourse.course.checking.side_effects import object_id
-from k8scourse.course.checking.starting_state import BrokenExerciseError
+from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.checking.task_session import Snapshot
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, Check, Exercise
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Goal, Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.error_locations import invalid_fields, position_of
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, get_path, parse_path
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.scenario.response import ActionResponse
 
-__all__ = ["BrokenExerciseError", "check_answer", "check_snapshots", "earns_full_points"]
+__all__ = ["BrokenTaskError", "check_answer", "check_snapshots", "earns_full_points"]
 
 MAX_QUOTE_LENGTH = 120
 """The maximum number of characters of a line that feedback quotes."""
 
 
 def check_answer(
-    exercise: Exercise,
+    task: Task,
     variant: Variant,
     answers: Mapping[str, str],
     *,
     max_steps: int = DEFAULT_MAX_STEPS,
     phases: Sequence[PollingPhase] = PHASES,
     cache: ResultCache | None = None,
-) -> ExerciseResult:
+) -> TaskResult:
     """Evaluate *answers*, which maps part names ("" for a single part) to text, and return the result.
 
     The simulation runs under the step limit in each of the polling *phases*, unless the evaluation is cached. Invalid
-    answers never raise. A defective exercise raises BrokenExerciseError.
+    answers never raise. A defective exercise raises BrokenTaskError.
     """
-    return _AnswerChecker(exercise, variant, answers).result(max_steps, tuple(phases), to_the_end=True, cache=cache)
+    return _AnswerChecker(task, variant, answers).result(max_steps, tuple(phases), to_the_end=True, cache=cache)
 
 
 def check_snapshots(
-    exercise: Exercise,
+    task: Task,
     variant: Variant,
     answers: Mapping[str, str],
     snapshots: Sequence[Snapshot],
     known: dict[Snapshot, Evaluation],
-) -> Steps[ExerciseResult]:
+) -> Steps[TaskResult]:
     """Return what `check_answer` would for *answers*, from the snapshots of a session that has already run their log.
 
     *known* caches evaluations between calls. It is valid as long as the parts outside the log are unchanged.
     """
-    return _AnswerChecker(exercise, variant, answers).result_of_snapshots(snapshots, known)
+    return _AnswerChecker(task, variant, answers).result_of_snapshots(snapshots, known)
 
 
 def earns_full_points(
-    exercise: Exercise,
+    task: Task,
     variant: Variant,
     answers: Mapping[str, str],
     *,
@@ -78,8 +78,8 @@ def earns_full_points(
     phases: Sequence[PollingPhase] = PHASES,
 ) -> bool:
     """Return whether *answers* earn full points, stopping at the first failed check."""
-    task, checking = exercise.task(variant), _AnswerChecker(exercise, variant, answers)
-    is_loaded = any(first_load(one.do) is not None for one in (task, *task.checks))
+    instance, checking = task.instance(variant), _AnswerChecker(task, variant, answers)
+    is_loaded = any(first_load(one.do) is not None for one in (instance, *instance.goals))
     return all(
         checking.result(max_steps, (phase,), to_the_end=False).complete
         for phase in (phases if is_loaded else phases[:1])
@@ -89,38 +89,38 @@ def earns_full_points(
 class _AnswerChecker:
     """Parses and evaluates one answer."""
 
-    def __init__(self, exercise: Exercise, variant: Variant, answers: Mapping[str, str]) -> None:
-        self.exercise = exercise
+    def __init__(self, task: Task, variant: Variant, answers: Mapping[str, str]) -> None:
+        self.task = task
         self.variant = variant
-        self.task = exercise.task(variant)
+        self.instance = task.instance(variant)
         self.answers = answers
 
     def result(
         self, max_steps: int, phases: tuple[PollingPhase, ...], *, to_the_end: bool, cache: ResultCache | None = None
-    ) -> ExerciseResult:
+    ) -> TaskResult:
         try:
-            reading = parse_answer(self.exercise, self.task, self.answers)
+            reading = parse_answer(self.task, self.instance, self.answers)
         except AnswerParseError as error:
             return self._result(self._unevaluated_results("pending"), problem=error.problem)
-        if len(reading.missing) == len(self.exercise.parts):
+        if len(reading.missing) == len(self.task.parts):
             return self._result(self._unevaluated_results("unanswered"))
         if cache is not None:
-            evaluation = evaluate_cached(cache, self.exercise, self.variant, max_steps, reading.normalized, phases)
+            evaluation = evaluate_cached(cache, self.task, self.variant, max_steps, reading.normalized, phases)
         else:
-            evaluation = evaluate(self.exercise, self.variant.seed, max_steps, reading.normalized, to_the_end, phases)
-        if to_the_end or evaluation.earned == self.exercise.points:
+            evaluation = evaluate(self.task, self.variant.seed, max_steps, reading.normalized, to_the_end, phases)
+        if to_the_end or evaluation.earned == self.task.points:
             evaluation = self._hold_assumed_checks(reading, evaluation, max_steps, phases)
         return self._locate(reading, evaluation)
 
     def result_of_snapshots(
         self, snapshots: Sequence[Snapshot], known: dict[Snapshot, Evaluation]
-    ) -> Steps[ExerciseResult]:
+    ) -> Steps[TaskResult]:
         try:
-            reading = parse_answer(self.exercise, self.task, self.answers)
+            reading = parse_answer(self.task, self.instance, self.answers)
         except AnswerParseError as error:
             return self._result(self._unevaluated_results("pending"), problem=error.problem)
         evaluation = yield from evaluate_snapshots(
-            self.exercise, self.variant.seed, DEFAULT_MAX_STEPS, reading.normalized, PHASES, snapshots, known
+            self.task, self.variant.seed, DEFAULT_MAX_STEPS, reading.normalized, PHASES, snapshots, known
         )
         return self._locate(reading, self._hold_assumed_checks(reading, evaluation, DEFAULT_MAX_STEPS, PHASES))
 
@@ -131,50 +131,50 @@ class _AnswerChecker:
         if not evaluation.assumptions:
             return evaluation
         seed = self.variant.seed
-        stricter = without_images(self.exercise, seed, tuple(item.image for item in evaluation.assumptions))
+        stricter = without_images(self.task, seed, tuple(item.image for item in evaluation.assumptions))
         certain: set[str] = set()
-        with suppress(BrokenExerciseError):
-            results = evaluate(stricter, seed, max_steps, reading.normalized, True, phases).checks
-            certain = {check.id for check in results if check.verdict == "passed"}
-        checks = tuple(
-            replace(check, verdict="pending") if check.verdict == "passed" and check.id not in certain else check
-            for check in evaluation.checks
+        with suppress(BrokenTaskError):
+            results = evaluate(stricter, seed, max_steps, reading.normalized, True, phases).goals
+            certain = {goal.id for goal in results if goal.verdict == "passed"}
+        goals = tuple(
+            replace(goal, verdict="pending") if goal.verdict == "passed" and goal.id not in certain else goal
+            for goal in evaluation.goals
         )
-        if checks == evaluation.checks:
+        if goals == evaluation.goals:
             return evaluation
         text = f"{evaluation.assumptions[0].subject} is only assumed to work, and a goal depends on it"
         problem = AnswerProblem("not simulated", text, remedy="use the task's image, or a common one such as busybox")
-        return replace(evaluation, checks=checks, end=problem, findings=())
+        return replace(evaluation, goals=goals, end=problem, findings=())
 
-    def _locate(self, reading: ParsedAnswer, evaluation: Evaluation) -> ExerciseResult:
-        if reading.unsimulated and any(check.verdict == "failed" for check in evaluation.checks):
+    def _locate(self, reading: ParsedAnswer, evaluation: Evaluation) -> TaskResult:
+        if reading.unsimulated and any(goal.verdict == "failed" for goal in evaluation.goals):
             return self._result(self._unevaluated_results("pending"), problem=reading.unsimulated)
         notes = [AnswerProblem("missing", "this part has no answer yet", part) for part in reading.missing]
-        notes += [*reading.ignored, *evaluation.notes, *unexcused(self.exercise, self.variant, evaluation.findings)]
+        notes += [*reading.ignored, *evaluation.notes, *unexcused(self.task, self.variant, evaluation.findings)]
         notes += [replace(_locate_failure(reading, failed), exemption=failed.exemption) for failed in evaluation.failed]
-        checks = [
-            _with_location(reading, notes, check, result)
-            for check, result in zip(self.task.checks, evaluation.checks, strict=True)
+        goals = [
+            _with_location(reading, notes, goal, result)
+            for goal, result in zip(self.instance.goals, evaluation.goals, strict=True)
         ]
         end = evaluation.end
-        return self._result(checks, notes, _locate_failure(reading, end) if isinstance(end, FailedAction) else end)
+        return self._result(goals, notes, _locate_failure(reading, end) if isinstance(end, FailedAction) else end)
 
-    def _unevaluated_results(self, verdict: CheckStatus) -> list[CheckResult]:
-        return [CheckResult(check.id, verdict, check.points, check.failure_message) for check in self.task.checks]
+    def _unevaluated_results(self, verdict: GoalStatus) -> list[GoalResult]:
+        return [GoalResult(goal.id, verdict, goal.points, goal.feedback) for goal in self.instance.goals]
 
     def _result(
-        self, checks: Sequence[CheckResult], notes: Sequence[AnswerProblem] = (), problem: AnswerProblem | None = None
-    ) -> ExerciseResult:
-        return ExerciseResult(
-            exercise=self.exercise.id,
-            version=self.exercise.version,
+        self, goals: Sequence[GoalResult], notes: Sequence[AnswerProblem] = (), problem: AnswerProblem | None = None
+    ) -> TaskResult:
+        return TaskResult(
+            task=self.task.id,
+            version=self.task.version,
             variant=self.variant.seed,
             simulator=__version__,
-            checks=tuple(
-                replace(result, goal=check.title or check.goal, quoted=self._source_line(result.part, result.line))
-                for check, result in zip(self.task.checks, checks, strict=True)
+            goals=tuple(
+                replace(result, text=goal.title or goal.text, quoted=self._source_line(result.part, result.line))
+                for goal, result in zip(self.instance.goals, goals, strict=True)
             ),
-            title=self.exercise.title,
+            title=self.task.title,
             problem=None if problem is None else replace(problem, quoted=self._source_line(problem.part, problem.line)),
             notes=tuple(replace(note, quoted=self._source_line(note.part, note.line)) for note in notes),
             values=self.variant.values,
@@ -189,17 +189,15 @@ class _AnswerChecker:
 # source locations
 
 
-def _with_location(
-    reading: ParsedAnswer, notes: Sequence[AnswerProblem], check: Check, result: CheckResult
-) -> CheckResult:
+def _with_location(reading: ParsedAnswer, notes: Sequence[AnswerProblem], goal: Goal, result: GoalResult) -> GoalResult:
     """Return *result* with the line of the chosen option or of the field that a failed check refers to."""
-    if check.id in reading.choices and result.verdict in ("passed", "failed"):
-        part, line = reading.choices[check.id]
+    if goal.id in reading.choices and result.verdict in ("passed", "failed"):
+        part, line = reading.choices[goal.id]
         return replace(result, part=part, line=line)
     if result.verdict != "failed":
         return result
-    if check.field or result.field:
-        found = _locate_field(reading, result.source, result.field, check.field)
+    if goal.field or result.field:
+        found = _locate_field(reading, result.source, result.field, goal.field)
         if found is not None:
             return replace(result, part=found[0], line=found[1])
     failed = next((note for note in notes if note.kind in ("rejected", "missing")), None)

@@ -26,7 +26,7 @@ from k8scourse.course.checking.failure_reasons import diagnose_pending_pod, diag
 from k8scourse.course.checking.outcome import Finding, Outcome
 from k8scourse.course.checking.parsing import NormalizedAnswer
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, ProblemKind
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, ProblemKind
 from k8scourse.course.checking.side_effects import (
     SideEffect,
     WriteTracker,
@@ -36,7 +36,7 @@ from k8scourse.course.checking.side_effects import (
     starter_objects,
 )
 from k8scourse.course.checking.starting_state import (
-    BrokenExerciseError,
+    BrokenTaskError,
     first_answer_index,
     is_answer,
     option_failures,
@@ -45,7 +45,7 @@ from k8scourse.course.checking.starting_state import (
     state_without_answer,
 )
 from k8scourse.course.checking.task_session import Snapshot, TaskSession
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, AnswerPart, Check, Exercise, Task
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.course.wording.expectations import describe_actual, describe_expected, gives_away
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path, remove_path
@@ -111,7 +111,7 @@ class FailedAction(NamedTuple):
 class Evaluation:
     """The check results, without source locations."""
 
-    checks: tuple[CheckResult, ...]
+    goals: tuple[GoalResult, ...]
     failed: tuple[FailedAction, ...] = ()
     """Failed commands and rule violations, which did not prevent the checks from running."""
     end: FailedAction | AnswerProblem | None = None
@@ -126,7 +126,7 @@ class Evaluation:
     @property
     def earned(self) -> int:
         """The points of the passed checks."""
-        return sum(check.earned for check in self.checks)
+        return sum(goal.earned for goal in self.goals)
 
 
 Steps = Generator[None, None, T]
@@ -146,7 +146,7 @@ def finish(steps: Steps[T]) -> T:
 
 @lru_cache(maxsize=CACHE_SIZE)
 def evaluate(
-    exercise: Exercise,
+    task: Task,
     seed: str,
     max_steps: int,
     normalized: NormalizedAnswer,
@@ -155,41 +155,41 @@ def evaluate(
 ) -> Evaluation:
     """Run an answer and evaluate it. Unless *to_the_end* is set, stop at the first failed check.
 
-    *phases* are the polling offsets to test. Raises BrokenExerciseError if the exercise is defective.
+    *phases* are the polling offsets to test. Raises BrokenTaskError if the exercise is defective.
     """
     if normalized.log is None:
-        return finish(_Evaluator(exercise, seed, max_steps, normalized, to_the_end, phases).run())
+        return finish(_Evaluator(task, seed, max_steps, normalized, to_the_end, phases).run())
     try:
-        session = _replay(exercise, seed, normalized.log)
+        session = _replay(task, seed, normalized.log)
     except (StepLimitError, ActionError):
         problem = AnswerProblem("too long", "the workbench log exceeds the limit on simulation steps")
-        return _pending(exercise.task(exercise.variant(seed)), (), problem)
-    evaluation = finish(evaluate_snapshots(exercise, seed, max_steps, normalized, phases, session.snapshots(), {}))
+        return _pending(task.instance(task.variant(seed)), (), problem)
+    evaluation = finish(evaluate_snapshots(task, seed, max_steps, normalized, phases, session.snapshots(), {}))
     # The verdicts stay, as at the workbench, where the learner has seen the error and can go on.
-    if session.unsimulated and not evaluation.end and any(check.verdict == "failed" for check in evaluation.checks):
+    if session.unsimulated and not evaluation.end and any(goal.verdict == "failed" for goal in evaluation.goals):
         return replace(evaluation, end=AnswerProblem("not simulated", f"`{session.unsimulated}` cannot run here"))
     return evaluation
 
 
-def findings_of(exercise: Exercise, seed: str, normalized: NormalizedAnswer) -> tuple[Finding, ...] | None:
+def findings_of(task: Task, seed: str, normalized: NormalizedAnswer) -> tuple[Finding, ...] | None:
     """Run an answer without its checks, and return the findings about its outcome, or None if it cannot run."""
     try:
         with gc_paused():
-            snapshot = None if normalized.log is None else _replay(exercise, seed, normalized.log).snapshots()[-1]
-            return _Evaluator(exercise, seed, DEFAULT_MAX_STEPS, normalized, True, PHASES, snapshot).findings()
+            snapshot = None if normalized.log is None else _replay(task, seed, normalized.log).snapshots()[-1]
+            return _Evaluator(task, seed, DEFAULT_MAX_STEPS, normalized, True, PHASES, snapshot).findings()
     except (_StopEvaluation, StepLimitError, ActionError):
         return None
 
 
-def _replay(exercise: Exercise, seed: str, log: Sequence[Action]) -> TaskSession:
-    session = TaskSession(exercise, exercise.variant(seed), log)
+def _replay(task: Task, seed: str, log: Sequence[Action]) -> TaskSession:
+    session = TaskSession(task, task.variant(seed), log)
     for action in log:
         session.apply(action)
     return session
 
 
 def evaluate_snapshots(
-    exercise: Exercise,
+    task: Task,
     seed: str,
     max_steps: int,
     normalized: NormalizedAnswer,
@@ -204,23 +204,23 @@ def evaluate_snapshots(
     evaluations: list[Evaluation] = []
     for snapshot in snapshots:
         if snapshot not in known:
-            evaluator = partial(_Evaluator, exercise, seed, max_steps, normalized, True, phases)
+            evaluator = partial(_Evaluator, task, seed, max_steps, normalized, True, phases)
             evaluation = yield from evaluator(snapshot.without_unnamed_pods()).run()
-            if snapshot.unnamed_pods and evaluation.earned < exercise.points:
+            if snapshot.unnamed_pods and evaluation.earned < task.points:
                 # The task may ask for a Pod and leave its name to the learner.
                 with_pods = yield from evaluator(snapshot).run()
                 evaluation = with_pods if with_pods.earned > evaluation.earned else evaluation
             notes = [AnswerProblem("rule violation", broken.text) for broken in snapshot.violations[:MAX_NOTES]]
             known[snapshot] = replace(evaluation, notes=(*notes, *evaluation.notes))
         evaluations.append(known[snapshot])
-        if evaluations[-1].earned == exercise.points:
+        if evaluations[-1].earned == task.points:
             break
     return max(reversed(evaluations), key=lambda evaluation: evaluation.earned)
 
 
-def _pending(task: Task, failed: Sequence[FailedAction], cause: FailedAction | AnswerProblem) -> Evaluation:
-    checks = (CheckResult(check.id, "pending", check.points, check.failure_message) for check in task.checks)
-    return Evaluation(tuple(checks), tuple(failed), cause)
+def _pending(instance: TaskInstance, failed: Sequence[FailedAction], cause: FailedAction | AnswerProblem) -> Evaluation:
+    goals = (GoalResult(goal.id, "pending", goal.points, goal.feedback) for goal in instance.goals)
+    return Evaluation(tuple(goals), tuple(failed), cause)
 
 
 TIMING_NOTE = "This check passes or fails depending on when KEDA and the HPA poll. It must pass with any timing."
@@ -251,7 +251,7 @@ class _StopEvaluation(Exception):
 class _Evaluator:
     def __init__(
         self,
-        exercise: Exercise,
+        task: Task,
         seed: str,
         max_steps: int,
         normalized: NormalizedAnswer,
@@ -261,9 +261,9 @@ class _Evaluator:
     ) -> None:
         self.snapshot = snapshot
         self.phases = phases
-        self.exercise = exercise
-        self.variant = exercise.variant(seed)
-        self.task = exercise.task(self.variant)
+        self.task = task
+        self.variant = task.variant(seed)
+        self.instance = task.instance(self.variant)
         self.max_steps = max_steps
         self.normalized = normalized
         self.chosen = dict(normalized.chosen)
@@ -276,51 +276,51 @@ class _Evaluator:
     def run(self) -> Steps[Evaluation]:
         try:
             backends = _LazyBackends(self._backends_after_answer())
-            if self.exercise.kind == "exam" or all(check.is_withheld for check in self.task.checks):
+            if self.task.kind == "exam" or all(goal.is_withheld for goal in self.instance.goals):
                 next(iter(backends))  # The answer's failures must be reported, and not attributed to a check.
-            checks = tuple((yield from self._run_checks(backends)))
+            goals = tuple((yield from self._run_checks(backends)))
             # An unsimulated command matters only if it may have cost points.
             unsimulated = next((failed for failed in self.failed if failed.kind == "not simulated"), None)
-            is_complete = all(check.verdict == "passed" for check in checks)
+            is_complete = all(goal.verdict == "passed" for goal in goals)
             if is_complete:
-                return self._evaluation(checks, backends)
+                return self._evaluation(goals, backends)
             if unsimulated is None:
-                return replace(self._evaluation(checks, backends), end=self._unsimulated_static_pod(backends))
+                return replace(self._evaluation(goals, backends), end=self._unsimulated_static_pod(backends))
             self.failed.remove(unsimulated)
             cause = unsimulated
         except _StopEvaluation as end:
             cause = end.cause
         except StepLimitError:
-            limit = self.max_steps * self.exercise.max_steps_factor
+            limit = self.max_steps * self.task.max_steps_factor
             cause = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")
-        return _pending(self.task, self.failed, cause)
+        return _pending(self.instance, self.failed, cause)
 
     # the outcome
 
-    def _evaluation(self, checks: tuple[CheckResult, ...], backends: _LazyBackends) -> Evaluation:
-        passed = [check for check in checks if check.verdict == "passed"]
-        if not passed or all(part.kind == "choice" for part in self.exercise.parts):
-            return Evaluation(checks, tuple(self.failed), notes=self.damage)
-        backend, is_complete = next(iter(backends)), len(passed) == len(checks)
+    def _evaluation(self, goals: tuple[GoalResult, ...], backends: _LazyBackends) -> Evaluation:
+        passed = [goal for goal in goals if goal.verdict == "passed"]
+        if not passed or all(part.kind == "choice" for part in self.task.parts):
+            return Evaluation(goals, tuple(self.failed), notes=self.damage)
+        backend, is_complete = next(iter(backends)), len(passed) == len(goals)
         findings: tuple[Finding, ...] = ()
         # An answer is penalized only once. An unfinished one differs from the solution anyway, but the tasks of an
         # exam are independent.
-        if not self._has_violation and (is_complete or self.exercise.kind == "exam"):
+        if not self._has_violation and (is_complete or self.task.kind == "exam"):
             findings = self._findings_in(backend, only_losses=not is_complete)
-        assumptions = own_assumptions(self.exercise, self.variant.seed, self.normalized, backend.cluster)
-        return Evaluation(checks, tuple(self.failed), None, self.damage, findings, assumptions)
+        assumptions = own_assumptions(self.task, self.variant.seed, self.normalized, backend.cluster)
+        return Evaluation(goals, tuple(self.failed), None, self.damage, findings, assumptions)
 
     def _unsimulated_static_pod(self, backends: _LazyBackends) -> AnswerProblem | None:
         """Return a problem if the answer configured a static Pod in a way that is not simulated.
 
         The command that edits the manifest succeeds, so only the cluster shows this.
         """
-        if all(part.kind == "choice" for part in self.exercise.parts):
+        if all(part.kind == "choice" for part in self.task.parts):
             return None
         errors = unsimulated_static_pods(next(iter(backends)).cluster)
         if not errors:
             return None
-        given = unsimulated_static_pods(prepare(self.exercise, self.variant, max_steps=self.max_steps).cluster)
+        given = unsimulated_static_pods(prepare(self.task, self.variant, max_steps=self.max_steps).cluster)
         return next((AnswerProblem("not simulated", error) for error in errors if error not in given), None)
 
     def findings(self) -> tuple[Finding, ...]:
@@ -333,22 +333,22 @@ class _Evaluator:
         return bool(broken) or any(failed.kind == "rule violation" for failed in self.failed)
 
     def _findings_in(self, backend: AnswerBackend, *, only_losses: bool = False) -> tuple[Finding, ...]:
-        if all(part.kind == "choice" for part in self.exercise.parts):
+        if all(part.kind == "choice" for part in self.task.parts):
             return ()
-        manifests = (part for part in self.exercise.parts if part.kind == "manifest")
-        starter = [obj for part in manifests for obj in starter_objects(self.task.starter.get(part.name, ""))]
-        before = prepare(self.exercise, self.variant, max_steps=self.max_steps)
+        manifests = (part for part in self.task.parts if part.kind == "manifest")
+        starter = [obj for part in manifests for obj in starter_objects(self.instance.starter.get(part.name, ""))]
+        before = prepare(self.task, self.variant, max_steps=self.max_steps)
         outcome = Outcome(before.cluster, backend.cluster, starter)
-        rules = self.task.restrictions.values()
+        rules = self.instance.restrictions.values()
         findings: list[Finding] = []
         if all(one.protects("data") for one in rules):
             with suppress(StepLimitError):
                 findings += outcome.losses([item for one in rules for item in one.may_change])
         if only_losses:
             return tuple(findings)
-        if self.exercise.kind == "task":
+        if self.task.kind == "task":
             # A lesson invites experiments, and a milestone leaves the design to the learner.
-            aspects = ("security",) if self.exercise.is_milestone else ("security", "containers")
+            aspects = ("security",) if self.task.is_milestone else ("security", "containers")
             compared = outcome.findings(allows_new_workloads=True)
             return (*findings, *(finding for finding in compared if finding.aspect in aspects))
         findings += outcome.findings()
@@ -363,17 +363,17 @@ class _Evaluator:
 
         Actions before the first load run only once.
         """
-        if all(part.kind == "choice" for part in self.exercise.parts):
-            yield state_without_answer(self.exercise, self.task, self.max_steps)
+        if all(part.kind == "choice" for part in self.task.parts):
+            yield state_without_answer(self.task, self.instance, self.max_steps)
             return
-        if self.snapshot is None or self.exercise.is_checked_on_new_cluster:
-            backend = prepare(self.exercise, self.variant, max_steps=self.max_steps)
-            do = self.task.do[first_answer_index(self.task) :]
+        if self.snapshot is None or self.task.is_checked_on_new_cluster:
+            backend = prepare(self.task, self.variant, max_steps=self.max_steps)
+            do = self.instance.do[first_answer_index(self.instance) :]
         else:
             backend = self._backend_of(self.snapshot)
             # The session has already run what precedes its stage, except for building and applying files.
             start = self.snapshot.stage.start
-            do = [action for index, action in enumerate(self.task.do) if index >= start or is_answer(action)]
+            do = [action for index, action in enumerate(self.instance.do) if index >= start or is_answer(action)]
         first = first_load(do)
         self._run_actions(backend, do[:first])
         if not has_loops(backend.cluster):
@@ -388,7 +388,7 @@ class _Evaluator:
     def _backend_of(self, snapshot: Snapshot) -> AnswerBackend:
         """Return the learner's cluster without the objects that they created only to try something."""
         backend = snapshot.backend.fork()
-        backend.cluster.limit_steps(self.max_steps * self.exercise.max_steps_factor)
+        backend.cluster.limit_steps(self.max_steps * self.task.max_steps_factor)
         for obj in snapshot.extras:
             metadata = obj["metadata"]
             resource = backend.cluster.view.registry.kind(obj["apiVersion"], obj["kind"]).group_resource
@@ -405,15 +405,15 @@ class _Evaluator:
         for action in do:
             if is_answer(action):
                 self._run_and_audit(backend, self._part(action))
-                if self._part(action) == self.exercise.parts[-1]:
+                if self._part(action) == self.task.parts[-1]:
                     self._audit_health(backend)
-            elif failures := run_steps(self.exercise, self.task, backend, do=[action]):
+            elif failures := run_steps(self.task, self.instance, backend, do=[action]):
                 raise _StopEvaluation(AnswerProblem("defect", f"{failures[0].expected}: {failures[0].found}"))
 
     def _part(self, action: LocatedValue) -> AnswerPart:
-        part = self.exercise.part(only_item(action.value)[1].get("part", ""))
+        part = self.task.part(only_item(action.value)[1].get("part", ""))
         if part is None:
-            raise BrokenExerciseError(f"{self.exercise.id}: an answer without a part")
+            raise BrokenTaskError(f"{self.task.id}: an answer without a part")
         return part
 
     def _actions(self, part: AnswerPart) -> dict[int, str]:
@@ -434,7 +434,7 @@ class _Evaluator:
     def _run_and_audit(self, backend: AnswerBackend, part: AnswerPart) -> None:
         """Run a part of the answer, and note the changes that the task did not ask for."""
         if self.snapshot is not None and part.is_about_cluster:
-            if self.exercise.is_checked_on_new_cluster:
+            if self.task.is_checked_on_new_cluster:
                 self._run_answer_again(backend, part)
             return
         tracker, indexes = self._run_answer(backend, part), list(self._actions(part))
@@ -443,18 +443,18 @@ class _Evaluator:
             self._note(FailedAction(indexes[effect.step], "rule violation", effect.sentence, None, *details))
 
     def _side_effects(self, part: AnswerPart, tracker: WriteTracker) -> Iterator[SideEffect]:
-        restrictions = self.task.restrictions[part.name]
+        restrictions = self.instance.restrictions[part.name]
         allowed = restrictions.may_change
-        starter = starter_objects(self.task.starter.get(part.name, "")) if part.kind == "manifest" else ()
+        starter = starter_objects(self.instance.starter.get(part.name, "")) if part.kind == "manifest" else ()
         yield from replaced_references(starter, self._objects(part), allowed)
         yield from tracker.side_effects([*allowed, *editable_objects(starter, allowed)], creatable=part.kinds)
         yield from tracker.altered_workloads(starter, restrictions)
 
     def _audit_health(self, backend: AnswerBackend) -> None:
         """Note what worked before the answer and no longer does."""
-        if self.damage or not all(rules.protects("health") for rules in self.task.restrictions.values()):
+        if self.damage or not all(rules.protects("health") for rules in self.instance.restrictions.values()):
             return
-        before = prepare(self.exercise, self.variant, max_steps=self.max_steps)
+        before = prepare(self.task, self.variant, max_steps=self.max_steps)
         damage = collateral_damage(before, backend)
         try:
             self.damage = tuple(
@@ -504,7 +504,7 @@ class _Evaluator:
 
         indexes, commands = list(actions), list(actions.values())
         outputs, violations = run_script(
-            backend, commands, self.task.restrictions[part.name], tracker, self.exercise.max_steps_factor
+            backend, commands, self.instance.restrictions[part.name], tracker, self.task.max_steps_factor
         )
         for step, text in violations:
             self._note(FailedAction(indexes[step], "rule violation", text))
@@ -518,53 +518,49 @@ class _Evaluator:
 
     # the checks
 
-    def _run_checks(self, backends: _LazyBackends) -> Steps[list[CheckResult]]:
-        results: list[CheckResult] = []
+    def _run_checks(self, backends: _LazyBackends) -> Steps[list[GoalResult]]:
+        results: list[GoalResult] = []
         passed: set[str] = set()
-        for check in self.task.checks:
-            if check.is_withheld:
-                result = CheckResult(check.id, "hidden", check.points, "")
-            elif not passed.issuperset(check.depends_on) or (
-                results and not self.to_the_end and len(passed) < len(results)
-            ):
-                result = CheckResult(check.id, "pending", check.points, check.failure_message)
-            elif check.question:
-                result = self._check_question(check)
+        for goal in self.instance.goals:
+            if goal.is_withheld:
+                result = GoalResult(goal.id, "hidden", goal.points, "")
+            elif not passed.issuperset(goal.after) or (results and not self.to_the_end and len(passed) < len(results)):
+                result = GoalResult(goal.id, "pending", goal.points, goal.feedback)
+            elif goal.question:
+                result = self._check_question(goal)
             else:
-                result = self._run_check(backends, check)
+                result = self._run_check(backends, goal)
                 yield
             if result.verdict == "passed":
-                passed.add(check.id)
+                passed.add(goal.id)
             results.append(result)
         return results
 
-    def _run_check(self, backends: _LazyBackends, check: Check) -> CheckResult:
+    def _run_check(self, backends: _LazyBackends, goal: Goal) -> GoalResult:
         try:
-            backend, failures = self._first_failing_backend(backends, check)
+            backend, failures = self._first_failing_backend(backends, goal)
         except StepLimitError:
-            if self.exercise.kind != "exam":
+            if self.task.kind != "exam":
                 raise
             # The tasks of an exam are independent, so a loop that one check starts must not cost the others.
             expected, found = "the cluster reaches a steady state", "it keeps changing"
-            return CheckResult(check.id, "failed", check.points, check.failure_message, expected, found)
+            return GoalResult(goal.id, "failed", goal.points, goal.feedback, expected, found)
         if not failures:
-            return CheckResult(check.id, "passed", check.points, check.success_message)
+            return GoalResult(goal.id, "passed", goal.points, goal.success_message)
         first = failures[0]
         if first.kind in ("not simulated", "defect"):
             raise _StopEvaluation(AnswerProblem(first.kind, str(first.found)))
         if isinstance(example := first.found, Counterexample):
             source = object_id(example.source) if example.source else ""
-            result = CheckResult(
-                check.id, "failed", check.points, check.failure_message, example.expected, example.found
-            )
+            result = GoalResult(goal.id, "failed", goal.points, goal.feedback, example.expected, example.found)
             why = "" if example.source else diagnose_roles(backend.cluster, backend.initial_policy)
             return replace(result, why=why, source=source, field=format_path(example.path))
-        expected = self._describe_expected(check, first.expected)
-        return CheckResult(
-            check.id,
+        expected = self._describe_expected(goal, first.expected)
+        return GoalResult(
+            goal.id,
             "failed",
-            check.points,
-            check.failure_message,
+            goal.points,
+            goal.feedback,
             expected=expected,
             found=describe_actual(first.found, first.expected, is_alone=not expected),
             why=first.why,
@@ -572,22 +568,22 @@ class _Evaluator:
             source=_source(first),
         )
 
-    def _describe_expected(self, check: Check, expected: object) -> str:
+    def _describe_expected(self, goal: Goal, expected: object) -> str:
         """Describe what a check expected, unless that is a value which the learner is meant to find."""
-        if gives_away(expected, " ".join([self.task.text, *(one.goal for one in self.task.checks)])):
+        if gives_away(expected, " ".join([self.instance.text, *(one.text for one in self.instance.goals)])):
             return ""
         step = {expected.word: expected.argument} if isinstance(expected, FailedExpectation) else None
-        follows_last_action = any(item.value == step for item in check.expect)
-        return describe_expected(expected, _last_command(check) if follows_last_action else "")
+        follows_last_action = any(item.value == step for item in goal.expect)
+        return describe_expected(expected, _last_command(goal) if follows_last_action else "")
 
-    def _first_failing_backend(self, backends: _LazyBackends, check: Check) -> tuple[AnswerBackend, Sequence[Failure]]:
+    def _first_failing_backend(self, backends: _LazyBackends, goal: Goal) -> tuple[AnswerBackend, Sequence[Failure]]:
         """Return the first backend in which the check fails, with the failures. If none fails, return the first
         backend.
         """
-        is_loaded = first_load((*self.task.do, *check.do)) is not None
+        is_loaded = first_load((*self.instance.do, *goal.do)) is not None
         first = next(iter(backends))
         for backend in backends:
-            if failures := self._failures(backend, check):
+            if failures := self._failures(backend, goal):
                 if backend is not first:
                     failures = [replace(failures[0], why=f"{failures[0].why}\n{TIMING_NOTE}".strip()), *failures[1:]]
                 return backend, failures
@@ -595,18 +591,18 @@ class _Evaluator:
                 break
         return first, ()
 
-    def _failures(self, backend: AnswerBackend, check: Check) -> Sequence[Failure]:
+    def _failures(self, backend: AnswerBackend, goal: Goal) -> Sequence[Failure]:
         """Run a check and return its failed expectations."""
-        own, do = backend, check.do
+        own, do = backend, goal.do
         if do:
             begun = self._backend_after_wait(backend, do[0])
             own, do = (begun, do[1:]) if begun is not None else (backend, do)
             own = own.fork() if do else own
             own.pending_phase = backend.pending_phase if do else own.pending_phase
-        failures = self._run_expectations(own, do, check.expect)
+        failures = self._run_expectations(own, do, goal.expect)
         if failures and not failures[0].why and not isinstance(failures[0].found, Counterexample):
             last = str(do[-1].value) if do else ""
-            of_other_checks = _words(*self.task.checks) - _words(check)
+            of_other_checks = _words(*self.instance.goals) - _words(goal)
             why = (
                 diagnose_roles(backend.cluster, backend.initial_policy)
                 or diagnose_service(own.cluster, last)
@@ -621,7 +617,7 @@ class _Evaluator:
         expected = failure.expected.argument if isinstance(failure.expected, FailedExpectation) else None
         is_about_pods = isinstance(expected, Mapping) and expected.get("kind") == "Pod"
         kinds = _WORKLOADS if is_about_pods else (*_WORKLOADS, *_NETWORK_KINDS)
-        objects = (value for part in self.exercise.parts for value in self._objects(part))
+        objects = (value for part in self.task.parts for value in self._objects(part))
         found = (
             backend.why(value["kind"], value["metadata"].get("namespace", "default"), value["metadata"]["name"])
             for value in objects
@@ -640,7 +636,7 @@ class _Evaluator:
         key = duration, 0 if backend.pending_phase is not None else id(backend)
         if key not in self.wait_cache:
             own = backend.fork()
-            if run_steps(self.exercise, self.task, own, do=[action]):
+            if run_steps(self.task, self.instance, own, do=[action]):
                 return None  # The check will hit this defect again and report it.
             self.wait_cache[key] = own
         return self.wait_cache[key]
@@ -652,43 +648,43 @@ class _Evaluator:
         start = 0
         for index, action in enumerate(do):
             if is_answer(action):
-                if failures := run_steps(self.exercise, self.task, backend, do=do[start:index]):
+                if failures := run_steps(self.task, self.instance, backend, do=do[start:index]):
                     return failures
                 self._run_answer_again(backend, self._part(action))
                 start = index + 1
-        return run_steps(self.exercise, self.task, backend, do=do[start:], expect=expect)
+        return run_steps(self.task, self.instance, backend, do=do[start:], expect=expect)
 
-    def _check_question(self, check: Check) -> CheckResult:
-        if check.id not in self.chosen:
-            return CheckResult(check.id, "unanswered", check.points, check.failure_message)
-        name = self.chosen[check.id]
-        option = next((option for option in check.options if option.name == name), None)
+    def _check_question(self, goal: Goal) -> GoalResult:
+        if goal.id not in self.chosen:
+            return GoalResult(goal.id, "unanswered", goal.points, goal.feedback)
+        name = self.chosen[goal.id]
+        option = next((option for option in goal.options if option.name == name), None)
         if option is None:
-            names = [option.name for option in check.options]
+            names = [option.name for option in goal.options]
             hint = suggest(name, names)
-            return CheckResult(
-                check.id,
+            return GoalResult(
+                goal.id,
                 "failed",
-                check.points,
+                goal.points,
                 f'"{name}" is not one of the options.',
                 name,
                 hint,
                 labels=_TYPO_LABELS,
             )
-        failures = option_failures(self.exercise, self.task, option, self.max_steps)
+        failures = option_failures(self.task, self.instance, option, self.max_steps)
         if not failures:
-            return CheckResult(check.id, "passed", check.points, check.success_message)
+            return GoalResult(goal.id, "passed", goal.points, goal.success_message)
         first = failures[0]
-        return CheckResult(
-            check.id,
+        return GoalResult(
+            goal.id,
             "failed",
-            check.points,
-            check.failure_message,
+            goal.points,
+            goal.feedback,
             expected=option.text,
             found=describe_actual(first.found, first.expected, is_alone=True),
             why=first.why,
             misconception=option.misconception,
-            labels=_LABELS.get(self.exercise.kind, ("you chose", "found")),
+            labels=_LABELS.get(self.task.kind, ("you chose", "found")),
         )
 
 
@@ -700,19 +696,16 @@ def _as_manifest(obj: Mapping[str, Any]) -> dict[str, Any]:
     return manifest
 
 
-def _last_command(check: Check) -> str:
+def _last_command(goal: Goal) -> str:
     """Return the kubectl command that a check runs last, or ""."""
-    command = check.do[-1].value.get("kubectl", "") if check.do else ""
+    command = goal.do[-1].value.get("kubectl", "") if goal.do else ""
     return command["command"] if isinstance(command, Mapping) else command
 
 
-def _words(*checks: Check) -> set[str]:
+def _words(*goals: Goal) -> set[str]:
     """Return the words in the actions and expectations of *checks*, which include the names of their objects."""
     return {
-        word
-        for check in checks
-        for step in (*check.do, *check.expect)
-        for word in re.findall(r"[\w-]+", str(step.value))
+        word for goal in goals for step in (*goal.do, *goal.expect) for word in re.findall(r"[\w-]+", str(step.value))
     }
 
 

@@ -16,9 +16,9 @@ from k8scourse.course.checking.evaluation import Evaluation, FailedAction, evalu
 from k8scourse.course.checking.outcome import Finding
 from k8scourse.course.checking.parsing import NormalizedAnswer
 from k8scourse.course.checking.phases import PollingPhase
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, ResultCache
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, ResultCache
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.scenario.response import ActionResponse
 
 MAX_ENTRY_LENGTH = 32_000
@@ -27,19 +27,19 @@ MAX_ENTRY_LENGTH = 32_000
 
 def evaluate_cached(
     cache: ResultCache,
-    exercise: Exercise,
+    task: Task,
     variant: Variant,
     max_steps: int,
     meaning: NormalizedAnswer,
     phases: tuple[PollingPhase, ...],
 ) -> Evaluation:
-    """Return the cached evaluation of all checks, computing and storing it on a miss. Raises BrokenExerciseError."""
+    """Return the cached evaluation of all checks, computing and storing it on a miss. Raises BrokenTaskError."""
     # Key on the values rather than the seed, because many seeds produce the same variant.
-    inputs = [__version__, exercise.id, exercise.version, variant.values, max_steps, meaning, phases]
+    inputs = [__version__, task.id, task.version, variant.values, max_steps, meaning, phases]
     key = hashlib.sha256(ascii(inputs).encode()).hexdigest()
     result = _read(cache.get(key) or "")
     if result is None:
-        result = evaluate(exercise, variant.seed, max_steps, meaning, True, phases)
+        result = evaluate(task, variant.seed, max_steps, meaning, True, phases)
         text = json.dumps(result, default=_fields)
         if len(text) <= MAX_ENTRY_LENGTH:
             cache.put(key, text)
@@ -50,7 +50,7 @@ def _read(text: str) -> Evaluation | None:
     """Decode a cache entry. Return None if it is empty or corrupt, so that it is recomputed."""
     try:
         data = json.loads(text)
-        checks = tuple(CheckResult(**{**check, "labels": tuple(check["labels"])}) for check in data["checks"])
+        checks = tuple(GoalResult(**{**check, "labels": tuple(check["labels"])}) for check in data["checks"])
         end = data["end"]
         cause = None if end is None else AnswerProblem(**end) if isinstance(end, dict) else _decode_failed_action(end)
         notes = tuple(AnswerProblem(**note) for note in data["notes"])

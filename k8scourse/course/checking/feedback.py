@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, ExerciseResult
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
 
@@ -32,11 +32,11 @@ PROBLEM_HEADINGS = {
 }
 
 
-def headline(result: ExerciseResult, name: str = "") -> str:
+def headline(result: TaskResult, name: str = "") -> str:
     """Return one line with the score, after *name* or else the exercise's ID."""
-    name = name or result.exercise
+    name = name or result.task
     penalty = f" ({result.penalty} deducted for breaking a rule)" if result.penalty else ""
-    if not (hidden := sum(check.points for check in result.checks if check.verdict == "hidden")):
+    if not (hidden := sum(goal.points for goal in result.goals if goal.verdict == "hidden")):
         return f"{name}: {result.earned} of {result.points} points{penalty}"
     if hidden == result.points:
         return f"{name}: your instructor checks this answer for {pluralize(hidden, 'point')}"
@@ -44,12 +44,12 @@ def headline(result: ExerciseResult, name: str = "") -> str:
     return f"{name}: {public}; your instructor checks {hidden} more"
 
 
-def as_text(result: ExerciseResult) -> str:
+def as_text(result: TaskResult) -> str:
     """Render the full feedback as plain text."""
     lines = [headline(result)]
     if result.problem is not None:
         return "\n".join([*lines, *_problem(result.problem)])
-    lines += [_check_line(check) for check in result.checks if check.verdict != "hidden"]
+    lines += [_check_line(goal) for goal in result.goals if goal.verdict != "hidden"]
     for note in result.notes:
         lines += ["", *_problem(note, NOTE_HEADINGS[note.kind])]
     first = result.first_failure
@@ -79,40 +79,40 @@ def _problem(problem: AnswerProblem, words: str = "") -> list[str]:
     return [head, f"  {first}{'' if rest else ending}", *(f"  {line}" for line in rest)]
 
 
-def _check_line(check: CheckResult) -> str:
-    line = f"  {_STATUS_SYMBOLS[check.verdict]} {check.earned}/{check.points} {_goal(check)}"
-    message = _check_message(check)
-    return line if message in ("", _goal(check)) else f"{line}\n      {message}"
+def _check_line(goal: GoalResult) -> str:
+    line = f"  {_STATUS_SYMBOLS[goal.verdict]} {goal.earned}/{goal.points} {_goal(goal)}"
+    message = _check_message(goal)
+    return line if message in ("", _goal(goal)) else f"{line}\n      {message}"
 
 
-def _goal(check: CheckResult) -> str:
-    return " ".join((check.goal or check.sentence).split())
+def _goal(goal: GoalResult) -> str:
+    return " ".join((goal.text or goal.sentence).split())
 
 
-def _check_message(check: CheckResult) -> str:
-    if check.verdict == "pending":
+def _check_message(goal: GoalResult) -> str:
+    if goal.verdict == "pending":
         return f"Not checked yet. {_PENDING_REASON}"
-    return "No answer." if check.verdict == "unanswered" else check.sentence
+    return "No answer." if goal.verdict == "unanswered" else goal.sentence
 
 
-def _rows(check: CheckResult) -> Iterator[tuple[str, str]]:
-    where = format_location(check.part, check.line, check.quoted)
+def _rows(goal: GoalResult) -> Iterator[tuple[str, str]]:
+    where = format_location(goal.part, goal.line, goal.quoted)
     # The line of a chosen option says nothing that the option's text does not.
-    if where and check.labels[0] not in ("you predicted", "you chose"):
+    if where and goal.labels[0] not in ("you predicted", "you chose"):
         yield "location", where
-    if check.expected:
-        yield check.labels[0], check.expected
-    yield check.labels[1], check.found
-    if check.why:
-        yield "reason", check.why
-    if check.misconception:
-        yield "false belief", check.misconception
+    if goal.expected:
+        yield goal.labels[0], goal.expected
+    yield goal.labels[1], goal.found
+    if goal.why:
+        yield "reason", goal.why
+    if goal.misconception:
+        yield "false belief", goal.misconception
 
 
-def details(check: CheckResult) -> list[str]:
+def details(goal: GoalResult) -> list[str]:
     """Return the location, expected and actual values, and known cause of a check's first failure."""
-    lines = [f"First thing to fix: {_goal(check)}"]
-    rows = list(_rows(check))
+    lines = [f"First thing to fix: {_goal(goal)}"]
+    rows = list(_rows(goal))
     width = max(len(label) for label, _ in rows) + 1
     for label, text in rows:
         first, *rest = text.rstrip().split("\n")
@@ -120,33 +120,33 @@ def details(check: CheckResult) -> list[str]:
     return lines
 
 
-def as_html(result: ExerciseResult) -> str:
+def as_html(result: TaskResult) -> str:
     """Render the feedback as HTML. Results use words and symbols, never color alone."""
     title = headline(result, result.title)
     parts: list[Child] = [element("p", element("strong", "Solved. " if result.complete else "", title))]
     if result.problem is not None:
         parts.append(_html_problem(result.problem, PROBLEM_HEADINGS[result.problem.kind]))
     else:
-        checks = [check for check in result.checks if check.verdict != "hidden"]
-        items = [_html_check(check, has_details=check is result.first_failure) for check in checks]
+        goals = [goal for goal in result.goals if goal.verdict != "hidden"]
+        items = [_html_check(goal, has_details=goal is result.first_failure) for goal in goals]
         parts.append(element("ul", items, style="list-style: none; padding-left: 0"))
         parts += [_html_problem(note, NOTE_HEADINGS[note.kind]) for note in result.notes]
     return element("section", parts, role="status", aria_label=title)
 
 
-def _html_check(check: CheckResult, *, has_details: bool) -> Html:
-    color = _COLORS.get(check.verdict, _NEUTRAL_COLOR)
-    is_failed = check.verdict == "failed"
+def _html_check(goal: GoalResult, *, has_details: bool) -> Html:
+    color = _COLORS.get(goal.verdict, _NEUTRAL_COLOR)
+    is_failed = goal.verdict == "failed"
     return element(
         "li",
-        element("span", _STATUS_SYMBOLS[check.verdict], aria_hidden="true", style=f"color: {color}"),
+        element("span", _STATUS_SYMBOLS[goal.verdict], aria_hidden="true", style=f"color: {color}"),
         " ",
-        prose(check.goal or check.sentence),
+        prose(goal.text or goal.sentence),
         " (",
-        element("strong", _STATUS_LABELS[check.verdict]),
-        f", {check.earned} of {check.points})",
-        element("div", prose(check.sentence)) if is_failed and check.goal else None,
-        _html_details(check) if is_failed and has_details else None,
+        element("strong", _STATUS_LABELS[goal.verdict]),
+        f", {goal.earned} of {goal.points})",
+        element("div", prose(goal.sentence)) if is_failed and goal.text else None,
+        _html_details(goal) if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",
     )
 
@@ -160,10 +160,10 @@ def _html_problem(problem: AnswerProblem, words: str) -> Html:
     )
 
 
-def _html_details(check: CheckResult) -> Html:
+def _html_details(goal: GoalResult) -> Html:
     return fragment(
         element(
             "div", element("strong", f"{label.capitalize()}: "), prose(text.rstrip()), style="white-space: pre-wrap"
         )
-        for label, text in _rows(check)
+        for label, text in _rows(goal)
     )

@@ -9,7 +9,7 @@ from k8scourse.analysis.access.subjects import GROUP, parse_subject
 from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.answers import is_empty
-from k8scourse.course.exercises.model import Exercise, Task
+from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.host.workspace import Workspace
 from k8scourse.kube.apiserver.request import Request, read_url
 from k8scourse.kube.machinery.yaml import read_documents
@@ -22,13 +22,13 @@ _LIST_RBAC_COMMAND = "get roles,rolebindings,clusterroles,clusterrolebindings -A
 _ALWAYS_LISTED_KINDS = {"Node", "Namespace", "Pod"}
 
 
-def write_starting_files(exercise: Exercise, task: Task, cluster: Cluster) -> list[str]:
+def write_starting_files(task: Task, instance: TaskInstance, cluster: Cluster) -> list[str]:
     """Write a task's files to the cluster's workspace, and return the paths of those to show in the editor."""
-    if task.config.get("files"):
+    if instance.config.get("files"):
         _copy_build_context(cluster.control.image_builder.context.all_files, cluster.workspace)
-    files = dict(task.files)
-    for part in exercise.parts:
-        starter = task.starter.get(part.name, "")
+    files = dict(instance.files)
+    for part in task.parts:
+        starter = instance.starter.get(part.name, "")
         # Commands are typed in the terminal, so a script is offered only if there is one to repair.
         if part.file_name and not (part.kind == "shell" and is_empty(starter)):
             files[part.file_name] = starter
@@ -47,33 +47,33 @@ def _copy_build_context(directory: Directory, workspace: Workspace, folder: str 
             workspace.write_text(folder + name, node.content or "")
 
 
-def _starters(exercise: Exercise, task: Task) -> list[str]:
-    if exercise.kind != "repair":
+def _starters(task: Task, instance: TaskInstance) -> list[str]:
+    if task.kind != "repair":
         return []
-    starters = [task.starter.get(part.name, "") for part in exercise.parts if part.kind == "manifest"]
+    starters = [instance.starter.get(part.name, "") for part in task.parts if part.kind == "manifest"]
     return [starter for starter in starters if starter.strip()]
 
 
-def opening_commands(exercise: Exercise, task: Task, cluster: Cluster) -> Iterator[str]:
+def opening_commands(task: Task, instance: TaskInstance, cluster: Cluster) -> Iterator[str]:
     """Yield commands that apply the manifests to repair and list the relevant objects.
 
     Run each on *cluster* before taking the next, because the later commands depend on which objects exist.
     """
-    if task.opening is not None or exercise.kind in ("exam", "predict"):
-        yield from task.opening or ()
+    if instance.opening is not None or task.kind in ("exam", "predict"):
+        yield from instance.opening or ()
         return
-    if task.config.get("raft"):
+    if instance.config.get("raft"):
         yield "raft status"
         return
-    if "kube-apiserver" not in task.config.get("components", ("kube-apiserver",)):
+    if "kube-apiserver" not in instance.config.get("components", ("kube-apiserver",)):
         yield "etcdctl endpoint status --cluster -w table"
         return
-    for part in exercise.parts:
-        if task.starter.get(part.name) in _starters(exercise, task):
+    for part in task.parts:
+        if instance.starter.get(part.name) in _starters(task, instance):
             yield f"kubectl apply -f {part.file_name}"
-    requests = _requests(task)
-    commands = list(_rbac_commands(cluster) if requests else _node_commands(task, cluster))
-    kinds = [] if requests else _kinds(exercise, task)
+    requests = _requests(instance)
+    commands = list(_rbac_commands(cluster) if requests else _node_commands(instance, cluster))
+    kinds = [] if requests else _kinds(task, instance)
     if cluster.list("pods", namespace=None) or not (requests or kinds):
         commands.append("get pods -A")
     elif kinds:
@@ -82,9 +82,9 @@ def opening_commands(exercise: Exercise, task: Task, cluster: Cluster) -> Iterat
     yield from (f"kubectl {command}" for command in commands)
 
 
-def _node_commands(task: Task, cluster: Cluster) -> Iterator[str]:
+def _node_commands(instance: TaskInstance, cluster: Cluster) -> Iterator[str]:
     """Yield commands that list the nodes with the exercise's labels and taints."""
-    found = task.config.get("nodes", ())
+    found = instance.config.get("nodes", ())
     nodes = [node for node in found if isinstance(node, dict)] if isinstance(found, list) else []
     labels = sorted({key for node in nodes for key in node.get("labels", {})})
     if cluster.list("nodes"):
@@ -93,10 +93,10 @@ def _node_commands(task: Task, cluster: Cluster) -> Iterator[str]:
         yield "get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"
 
 
-def _kinds(exercise: Exercise, task: Task) -> list[str]:
+def _kinds(task: Task, instance: TaskInstance) -> list[str]:
     """Return the lowercase kinds of the objects that the exercise creates."""
-    documents = [document for text in _starters(exercise, task) for document in read_documents(text)]
-    objects = [*(item.value for item in task.given), *(obj for item in documents for obj in items_of(item.value))]
+    documents = [document for text in _starters(task, instance) for document in read_documents(text)]
+    objects = [*(item.value for item in instance.given), *(obj for item in documents for obj in items_of(item.value))]
     return list(dict.fromkeys(obj["kind"].lower() for obj in objects if obj["kind"] not in _ALWAYS_LISTED_KINDS))
 
 
@@ -110,9 +110,9 @@ def _rbac_commands(cluster: Cluster) -> Iterator[str]:
         yield _LIST_RBAC_COMMAND
 
 
-def _requests(task: Task) -> list[Mapping[str, Any]]:
+def _requests(instance: TaskInstance) -> list[Mapping[str, Any]]:
     """Return the requests that the checks test, as `can_i` arguments, with allowed requests first."""
-    requested = [only_item(item.value) for check in task.checks for item in check.expect]
+    requested = [only_item(item.value) for goal in instance.goals for item in goal.expect]
     found = [argument for name, argument in requested if name == "can_i" and "resource" in argument]
     found += [
         _to_can_i_argument(argument) for name, argument in requested if name == "can_request" and "user" in argument

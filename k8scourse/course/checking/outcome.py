@@ -18,7 +18,7 @@ from k8scourse.course.checking.losses import losses
 from k8scourse.course.checking.object_findings import object_findings
 from k8scourse.course.checking.side_effects import is_controlled, object_id, object_title, stored_objects
 from k8scourse.course.checking.workload_changes import pod_spec_path
-from k8scourse.course.exercises.restrictions import AllowedChange
+from k8scourse.course.tasks.restrictions import AllowedChange
 from k8scourse.kube.component_helpers.tolerations import tolerates
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object

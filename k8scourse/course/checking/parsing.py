@@ -25,7 +25,7 @@ from k8scourse.course.checking.answers import (
     without_markdown,
 )
 from k8scourse.course.checking.result import AnswerProblem
-from k8scourse.course.exercises.model import AnswerPart, Exercise, Task
+from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.session.actions import Action, ActionError, is_log, parse_log
 
@@ -81,12 +81,12 @@ class ParsedAnswer:
         return NormalizedAnswer(tuple(self.actions), tuple(self.chosen.items()), self.log)
 
 
-def parse_answer(exercise: Exercise, task: Task, answers: Mapping[str, str]) -> ParsedAnswer:
+def parse_answer(task: Task, instance: TaskInstance, answers: Mapping[str, str]) -> ParsedAnswer:
     """Parse all parts before any simulation starts. Raises AnswerParseError."""
     reading = ParsedAnswer()
-    logs = (part for part in exercise.parts if part.is_about_cluster and is_log(answers.get(part.name, "")))
+    logs = (part for part in task.parts if part.is_about_cluster and is_log(answers.get(part.name, "")))
     log_part = next(logs, None)
-    for part in exercise.parts:
+    for part in task.parts:
         text = answers.get(part.name, "")
         if part is not log_part:
             text, doubt = without_markdown(part, text)
@@ -99,13 +99,13 @@ def parse_answer(exercise: Exercise, task: Task, answers: Mapping[str, str]) -> 
                 raise AnswerParseError(part.name, problem, 1, "remove the log, or this text")
         elif is_empty(text):
             reading.missing.append(part.name)
-        elif exercise.kind == "task":
+        elif task.kind == "task":
             # A lesson's task has files and opening commands, which only a session provides.
             reading.log = tuple(as_typed(_read_script(reading, part, text)))
-        elif is_script_for_manifest(exercise, part, text):
+        elif is_script_for_manifest(task, part, text):
             reading.log = tuple(as_typed(_read_script(reading, part, text)))
         elif part.kind == "choice":
-            chosen, lines, ignored = parse_choices(part, text, task.questions)
+            chosen, lines, ignored = parse_choices(part, text, instance.questions)
             reading.ignored += ignored
             reading.chosen |= chosen
             reading.choices |= {question: ChoiceLocation(part.name, line) for question, line in lines.items()}

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, Protocol
 
-CheckStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
+GoalStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
 """ "pending" means that a prerequisite check has not passed, "unanswered" that the answer is missing, and "hidden" that
 only the instructor can run the check."""
 
@@ -42,7 +42,7 @@ class AnswerProblem:
 
 
 @dataclass(frozen=True, slots=True)
-class CheckResult:
+class GoalResult:
     """The result of one check. ``expected``, ``found``, ``why`` and ``line`` describe its first failure.
 
     ``sentence`` is the exercise's feedback, and ``misconception`` explains a wrong choice. ``line`` is the 1-based line
@@ -53,7 +53,7 @@ class CheckResult:
     """
 
     id: str
-    verdict: CheckStatus
+    verdict: GoalStatus
     points: int
     sentence: str
     expected: str = ""
@@ -69,7 +69,7 @@ class CheckResult:
     """The object that the failure refers to, as Kind/namespace/name, or ""."""
     field: str = ""
     """The responsible field of that object, if it is known exactly."""
-    goal: str = ""
+    text: str = ""
     """The requirement or the question."""
 
     @property
@@ -97,16 +97,16 @@ class CheckResult:
 
 
 @dataclass(frozen=True, slots=True)
-class ExerciseResult:
+class TaskResult:
     """The result of checking an answer, with the versions and variant used. Equal inputs produce identical results."""
 
-    exercise: str
+    task: str
     version: str
     variant: str
     """The seed of the variant."""
     simulator: str
     """The version of k8scourse."""
-    checks: tuple[CheckResult, ...]
+    goals: tuple[GoalResult, ...]
     problem: AnswerProblem | None = None
     notes: tuple[AnswerProblem, ...] = ()
     """Non-fatal problems: unanswered parts, failed commands and rule violations. The checks still ran."""
@@ -117,18 +117,18 @@ class ExerciseResult:
     @property
     def points(self) -> int:
         """The maximum number of points."""
-        return sum(check.points for check in self.checks)
+        return sum(goal.points for goal in self.goals)
 
     @property
     def earned(self) -> int:
         """The number of points earned, after the penalty."""
-        return sum(check.earned for check in self.checks) - self.penalty
+        return sum(goal.earned for goal in self.goals) - self.penalty
 
     @property
     def penalty(self) -> int:
         """The points deducted for breaking the task's rules: half of what the checks awarded, rounded up."""
         is_violated = any(note.kind == "rule violation" for note in self.notes)
-        return (sum(check.earned for check in self.checks) + 1) // 2 if is_violated else 0
+        return (sum(goal.earned for goal in self.goals) + 1) // 2 if is_violated else 0
 
     @property
     def complete(self) -> bool:
@@ -136,14 +136,14 @@ class ExerciseResult:
         return self.earned == self.points
 
     @property
-    def first_failure(self) -> CheckResult | None:
+    def first_failure(self) -> GoalResult | None:
         """The first check that did not pass, or None."""
-        return next((check for check in self.checks if check.verdict not in ("passed", "hidden")), None)
+        return next((goal for goal in self.goals if goal.verdict not in ("passed", "hidden")), None)
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports and gradebooks."""
         return {
-            "exercise": self.exercise,
+            "exercise": self.task,
             "version": self.version,
             "variant": self.variant,
             "values": dict(self.values),
@@ -153,7 +153,7 @@ class ExerciseResult:
             "penalty": self.penalty,
             "problem": self.problem.to_dict() if self.problem else None,
             "notes": [note.to_dict() for note in self.notes],
-            "checks": [check.to_dict() for check in self.checks],
+            "checks": [goal.to_dict() for goal in self.goals],
         }
 
     def __str__(self) -> str:

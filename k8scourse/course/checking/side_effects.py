@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.workload_changes import pod_spec_path, privileged_debuggers, workload_changes
-from k8scourse.course.exercises.restrictions import ETCD_KEY, AllowedChange, Restrictions
+from k8scourse.course.tasks.restrictions import ETCD_KEY, AllowedChange, Restrictions
 from k8scourse.course.wording.fields import field_name, plain
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import Path, format_path, parse_path

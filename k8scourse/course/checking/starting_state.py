@@ -15,15 +15,15 @@ from k8scourse.course.checking import access_bounds, load_steps, readiness_histo
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.volume_data import add_application_data
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, Exercise, Option, Task
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Option, Task, TaskInstance
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.model import LocatedValue, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
 from k8scourse.scenario.runner import ScenarioRun
 
-EXERCISE_KEYWORDS = (
+TASK_KEYWORDS = (
     readiness_history.ready_pods,
     load_steps.load_report,
     access_bounds.connections,
@@ -33,7 +33,7 @@ EXERCISE_KEYWORDS = (
 """Keywords that exercises add to the scenario language. Importing their modules registers them."""
 
 
-class BrokenExerciseError(K8sCourseError):
+class BrokenTaskError(K8sCourseError):
     """Raised if an exercise's own steps fail, independently of any answer."""
 
 
@@ -41,10 +41,10 @@ class BrokenExerciseError(K8sCourseError):
 class _Key:
     """A cache key that compares only the inputs of a simulation, so that all variants with these inputs share it."""
 
-    exercise: Exercise
+    task: Task
     max_steps: int
     inputs: str
-    task: Task = field(compare=False)
+    instance: TaskInstance = field(compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,17 +56,17 @@ class _OptionKey:
     scenario: Scenario = field(compare=False)
 
 
-def _key(exercise: Exercise, task: Task, max_steps: int, do: Sequence[LocatedValue]) -> _Key:
-    return _Key(exercise, max_steps, json.dumps([task.config, _values(task.given), _values(do)]), task)
+def _key(task: Task, instance: TaskInstance, max_steps: int, do: Sequence[LocatedValue]) -> _Key:
+    return _Key(task, max_steps, json.dumps([instance.config, _values(instance.given), _values(do)]), instance)
 
 
-def prepare(exercise: Exercise, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS) -> AnswerBackend:
-    """Return a fork of the exercise's state just before the first answer. Raises BrokenExerciseError."""
-    return _prepare(exercise, exercise.task(variant), max_steps)
+def prepare(task: Task, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS) -> AnswerBackend:
+    """Return a fork of the exercise's state just before the first answer. Raises BrokenTaskError."""
+    return _prepare(task, task.instance(variant), max_steps)
 
 
-def _prepare(exercise: Exercise, task: Task, max_steps: int) -> AnswerBackend:
-    return _starting_state(_key(exercise, task, max_steps, task.do[: first_answer_index(task)])).fork()
+def _prepare(task: Task, instance: TaskInstance, max_steps: int) -> AnswerBackend:
+    return _starting_state(_key(task, instance, max_steps, instance.do[: first_answer_index(instance)])).fork()
 
 
 def _values(items: Iterable[LocatedValue]) -> list[Any]:
@@ -75,37 +75,35 @@ def _values(items: Iterable[LocatedValue]) -> list[Any]:
 
 @lru_cache(maxsize=64)
 def _starting_state(key: _Key) -> AnswerBackend:
-    exercise, task = key.exercise, key.task
-    backend = AnswerBackend.with_max_steps(task.config, key.max_steps * exercise.max_steps_factor)
-    backend.managed_fields = exercise.mentions("managedFields")
-    failures = run_steps(exercise, task, backend, do=task.do[: first_answer_index(task)], given=task.given)
+    task, instance = key.task, key.instance
+    backend = AnswerBackend.with_max_steps(instance.config, key.max_steps * task.max_steps_factor)
+    backend.managed_fields = task.mentions("managedFields")
+    failures = run_steps(task, instance, backend, do=instance.do[: first_answer_index(instance)], given=instance.given)
     if failures:
-        raise BrokenExerciseError(f"{exercise.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
+        raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
     add_application_data(backend.cluster)
     backend.answered_at, backend.initial_policy = backend.cluster.revision, backend.cluster.view.policy
     backend.initial_kube_config = backend.cluster.control.kube_config().copy()
     return backend
 
 
-def correct_options(
-    exercise: Exercise, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS
-) -> dict[str, tuple[str, ...]]:
+def correct_options(task: Task, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS) -> dict[str, tuple[str, ...]]:
     """Return the correct options of each question, as determined by simulation."""
-    task = exercise.task(variant)
+    instance = task.instance(variant)
     return {
         check.id: tuple(
-            option.name for option in check.options if not option_failures(exercise, task, option, max_steps)
+            option.name for option in check.options if not option_failures(task, instance, option, max_steps)
         )
-        for check in task.questions
+        for check in instance.questions
     }
 
 
-def option_failures(exercise: Exercise, task: Task, option: Option, max_steps: int) -> tuple[Failure, ...]:
+def option_failures(task: Task, instance: TaskInstance, option: Option, max_steps: int) -> tuple[Failure, ...]:
     """Return the failed expectations of a question's option, evaluated without a learner's answer."""
     # Most options have the same actions and differ only in their expectations, so they share a run.
-    scenario = _scenario(exercise, task, option.do, option.expect)
+    scenario = _scenario(task, instance, option.do, option.expect)
     allowed = [may_fail(scenario, index) for index in range(len(option.do))]
-    key = _OptionKey(_key(exercise, task, max_steps, task.do), json.dumps([_values(option.do), allowed]), scenario)
+    key = _OptionKey(_key(task, instance, max_steps, instance.do), json.dumps([_values(option.do), allowed]), scenario)
     return _option_failures(key, json.dumps(_values(option.expect)))
 
 
@@ -126,28 +124,28 @@ def _run_option(key: _OptionKey, phase: PollingPhase) -> tuple[ScenarioRun, tupl
     return run, tuple(run.run_actions())
 
 
-def state_without_answer(exercise: Exercise, task: Task, max_steps: int) -> AnswerBackend:
-    """Return the state after all actions except the answers. Raises BrokenExerciseError.
+def state_without_answer(task: Task, instance: TaskInstance, max_steps: int) -> AnswerBackend:
+    """Return the state after all actions except the answers. Raises BrokenTaskError.
 
     The result is cached and must not be modified.
     """
-    return _state_without_answer(_key(exercise, task, max_steps, task.do))
+    return _state_without_answer(_key(task, instance, max_steps, instance.do))
 
 
 @lru_cache(maxsize=64)
 def _state_without_answer(key: _Key) -> AnswerBackend:
-    exercise, task = key.exercise, key.task
-    backend = _prepare(exercise, task, key.max_steps)
-    rest = [action for action in task.do[first_answer_index(task) :] if not is_answer(action)]
-    failures = run_steps(exercise, task, backend, do=rest)
-    if failures and task.questions:
-        raise BrokenExerciseError(f"{exercise.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
+    task, instance = key.task, key.instance
+    backend = _prepare(task, instance, key.max_steps)
+    rest = [action for action in instance.do[first_answer_index(instance) :] if not is_answer(action)]
+    failures = run_steps(task, instance, backend, do=rest)
+    if failures and instance.questions:
+        raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
     return backend
 
 
-def first_answer_index(task: Task) -> int:
+def first_answer_index(instance: TaskInstance) -> int:
     """Return the index of the task's first answer action."""
-    return next(index for index, action in enumerate(task.do) if is_answer(action))
+    return next(index for index, action in enumerate(instance.do) if is_answer(action))
 
 
 def is_answer(action: LocatedValue) -> bool:
@@ -156,8 +154,8 @@ def is_answer(action: LocatedValue) -> bool:
 
 
 def run_steps(
-    exercise: Exercise,
     task: Task,
+    instance: TaskInstance,
     backend: AnswerBackend,
     *,
     do: Sequence[LocatedValue],
@@ -165,7 +163,7 @@ def run_steps(
     given: Sequence[LocatedValue] = (),
 ) -> list[Failure]:
     """Run the given scenario steps on *backend* and return the failures."""
-    return list(_run(_scenario(exercise, task, do, expect, given), backend).failures())
+    return list(_run(_scenario(task, instance, do, expect, given), backend).failures())
 
 
 def _run(scenario: Scenario, backend: AnswerBackend) -> ScenarioRun:
@@ -173,25 +171,25 @@ def _run(scenario: Scenario, backend: AnswerBackend) -> ScenarioRun:
 
 
 def _scenario(
-    exercise: Exercise,
     task: Task,
+    instance: TaskInstance,
     do: Sequence[LocatedValue],
     expect: Sequence[LocatedValue],
     given: Sequence[LocatedValue] = (),
 ) -> Scenario:
     return Scenario(
-        id=exercise.id,
-        area=exercise.id.partition("/")[0],
+        id=task.id,
+        area=task.id.partition("/")[0],
         source="",
         note="",
         tier="core",
         checked=True,
         needs=(),
         use=(),
-        config=task.config,
+        config=instance.config,
         given=tuple(given),
         do=tuple(do),
         expect=tuple(expect),
         path=(),
-        file=exercise.file,
+        file=task.file,
     )

@@ -20,11 +20,11 @@ from k8scourse.course.checking.side_effects import (
     replaced_references,
     starter_objects,
 )
-from k8scourse.course.checking.starting_state import BrokenExerciseError, prepare, run_steps
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.restrictions import ETCD, RAFT, Restrictions
-from k8scourse.course.exercises.stages import Stage, stages_of
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.checking.starting_state import BrokenTaskError, prepare, run_steps
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.restrictions import ETCD, RAFT, Restrictions
+from k8scourse.course.tasks.stages import Stage, stages_of
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.machine import ProgramResult
 from k8scourse.session.actions import Action
@@ -73,7 +73,7 @@ class TaskSession(Session):
     """Runs actions under a task's rules, and moves the task from one stage to the next.
 
     Args:
-        exercise: The task.
+        task: The task.
         variant: Its values.
         log: The actions that will be applied. They say whether the task starts bare or with carried files.
         files: The files to start with, if they are not the task's own.
@@ -83,20 +83,20 @@ class TaskSession(Session):
         unsimulated: The first program or feature that a command lacked and a real computer may have, or "".
 
     Raises:
-        BrokenExerciseError: If the task's own steps fail.
+        BrokenTaskError: If the task's own steps fail.
     """
 
     def __init__(
-        self, exercise: Exercise, variant: Variant, log: Sequence[Action] = (), files: Mapping[str, str] | None = None
+        self, task: Task, variant: Variant, log: Sequence[Action] = (), files: Mapping[str, str] | None = None
     ) -> None:
-        self._exercise = exercise
-        task = exercise.task(variant)
-        if files is None and exercise.is_milestone:
+        self._task = task
+        instance = task.instance(variant)
+        if files is None and task.is_milestone:
             files = {action.target: action.text for action in log if action.kind == "carry"} or None
-        self._task = task = task if files is None else replace(task, files=files)
-        self._backend = prepare(exercise, variant)
+        self._instance = instance = instance if files is None else replace(instance, files=files)
+        self._backend = prepare(task, variant)
         cluster = self._backend.cluster
-        self._stages = stages_of(exercise, task)
+        self._stages = stages_of(task, instance)
         self._trackers = [WriteTracker(cluster).__enter__()]
         self._finished_stages: list[Snapshot] = []
         self._guard = AnswerGuard(self._backend, self._restrictions, self._trackers[-1])
@@ -105,7 +105,7 @@ class TaskSession(Session):
         programs = {"course": self._note_course_command}
         programs |= {name: self._guard.programs[name] for name in (ETCD, RAFT) if name in self._restrictions.apis}
         terminal = cluster.terminal(guard=self._guard, programs=programs, wait_timeout=WAIT_TIMEOUT)
-        super().__init__(cluster, write_starting_files(exercise, task, cluster), terminal)
+        super().__init__(cluster, write_starting_files(task, instance, cluster), terminal)
         if not (log and log[0].kind == "bare"):
             self._open()
         self._applied = self.files.texts()
@@ -133,7 +133,7 @@ class TaskSession(Session):
             return []
         if self._guard.activity != self._activity or (self._command is not None and self._is_on_node):
             return [self._snapshot()]
-        if super()._state() == self._state_at_last_change or self._exercise.is_checked_on_new_cluster:
+        if super()._state() == self._state_at_last_change or self._task.is_checked_on_new_cluster:
             return [self._last_change]
         return [self._last_change, self._snapshot()]
 
@@ -159,7 +159,7 @@ class TaskSession(Session):
     def _open(self) -> None:
         self._trackers[-1].step = _OPENING
         self.cluster.limit_steps(MAX_ACTION_STEPS)
-        for command in opening_commands(self._exercise, self._task, self.cluster):
+        for command in opening_commands(self._task, self._instance, self.cluster):
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_missing()
@@ -214,7 +214,7 @@ class TaskSession(Session):
 
     @property
     def _is_on_node(self) -> bool:
-        return "kubeadm" in self._task.config.get("addons", ())
+        return "kubeadm" in self._instance.config.get("addons", ())
 
     # Stages
 
@@ -228,14 +228,14 @@ class TaskSession(Session):
 
     def _is_complete(self, stage: Stage) -> bool:
         fork = self._backend.fork()
-        return not run_steps(self._exercise, self._task, fork, do=stage.until_do, expect=stage.until_expect)
+        return not run_steps(self._task, self._instance, fork, do=stage.until_do, expect=stage.until_expect)
 
     def _begin_next_stage(self, finished: Snapshot) -> None:
         self._trackers[-1].__exit__()
         self._finished_stages.append(finished)
-        between = self._task.do[finished.stage.end : self._stage.start]
-        if failures := run_steps(self._exercise, self._task, self._backend, do=between):
-            raise BrokenExerciseError(f"{self._exercise.id}: {failures[0].expected}: {failures[0].found}")
+        between = self._instance.do[finished.stage.end : self._stage.start]
+        if failures := run_steps(self._task, self._instance, self._backend, do=between):
+            raise BrokenTaskError(f"{self._task.id}: {failures[0].expected}: {failures[0].found}")
         self._trackers.append(WriteTracker(self.cluster).__enter__())
         self._guard.tracker = self._trackers[-1]
         self._guard.restrictions = self._restrictions
@@ -252,7 +252,7 @@ class TaskSession(Session):
                 own[part.name] = [obj for obj, _, _ in latest if not part.kinds or obj["kind"] in part.kinds]
         earlier = self._finished_stages[-1].objects if self._finished_stages else {}
         new_pods = [obj for obj, _, is_new in written if is_new and obj["kind"] == "Pod" and obj not in extras]
-        unnamed_pods = tuple(pod for pod in new_pods if not self._task.names(pod["metadata"]["name"]))
+        unnamed_pods = tuple(pod for pod in new_pods if not self._instance.names(pod["metadata"]["name"]))
         violations = self._broken_rules(objects)
         return Snapshot(self._backend.fork(), stage, violations, {**earlier, **own}, tuple(extras), unnamed_pods)
 
@@ -260,7 +260,7 @@ class TaskSession(Session):
         stage, tracker = self._stage, self._trackers[-1]
         allowed = stage.restrictions.may_change
         manifests = [part for part in stage.parts if part.kind == "manifest"]
-        starter = [obj for part in manifests for obj in starter_objects(self._task.starter.get(part.name, ""))]
+        starter = [obj for part in manifests for obj in starter_objects(self._instance.starter.get(part.name, ""))]
         steps = {step.start: step for step in self.changes}
         last_steps = {object_id(obj): step for obj, step, _ in tracker.written()}
         by_id = {object_id(obj): obj for obj in objects}

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 from k8scourse.course.exam import catalog
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant, escape_variables, substitute_variables
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant, escape_variables, substitute_variables
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import ScenarioFile
 
@@ -32,7 +32,7 @@ class Fault:
     """A shell script."""
 
 
-class Exam(Exercise):
+class Exam(Task):
     """An exercise with one task for each topic. All variants have the same topics, difficulties and points."""
 
     def faults(self, variant: Variant) -> list[Fault]:
@@ -104,26 +104,26 @@ def new_exam(
     folder: Path,
     content: catalog.Data,
     answer: catalog.Data,
-    checks: Sequence[catalog.Data],
+    goals: Sequence[catalog.Data],
 ) -> ExamT:
     """Add what all exams share to the *content* of an exercise, the restrictions of its *answer*, and its *checks*."""
     # Deleting a Pod or a ReplicaSet is a usual way to restart a workload.
     answer = {**answer, "type": "shell", "may_change": [{"kind": "Pod"}, {"kind": "ReplicaSet"}, *answer["may_change"]]}
     tasks = (
-        f"{number}. **{check['title']}** ({check['points']} points). {check['goal']}"
-        for number, check in enumerate(checks, 1)
+        f"{number}. **{goal['title']}** ({goal['points']} points). {goal['goal']}"
+        for number, goal in enumerate(goals, 1)
     )
     raw = {
         **content,
         "kind": "exam",
-        "points": sum(check["points"] for check in checks),
+        "points": sum(goal["points"] for goal in goals),
         "objectives": ["Diagnose and fix faults in a running application."],
         "task": "\n\n".join([content["introduction"], *tasks]),
         "hints": [],
         "max_steps_factor": 5,
         # The first wait lets the symptoms appear. The second outlasts the kubelet's longest back-off.
         "scenario": {**content["scenario"], "do": [{"run": "10m"}, {"answer": answer}, {"run": "6m"}]},
-        "checks": [_hidden_check(check) for check in checks],
+        "checks": [_hidden_check(goal) for goal in goals],
     }
     return exam_class(name, folder, raw, ScenarioFile(name, {}, [], read_documents("{}")[0].positions))
 

@@ -14,8 +14,8 @@ from typing import Any
 from k8scourse.course.exam.generator import Exam, Fault, fault_variable, new_exam
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
-from k8scourse.course.exercises.restrictions import ASPECTS
-from k8scourse.course.exercises.variants import Variant, substitute_variables
+from k8scourse.course.tasks.restrictions import ASPECTS
+from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
 from k8scourse.kube.machinery.objects import Object

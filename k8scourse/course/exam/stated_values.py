@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from math import prod
 from typing import Any
 
-from k8scourse.course.exercises.variants import Variant, referenced_variables
+from k8scourse.course.tasks.variants import Variant, referenced_variables
 
 Data = Mapping[str, Any]
 

@@ -5,32 +5,32 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Mapping
 
-from k8scourse.course.exercises.answer_cells import UNANSWERED_PLACEHOLDER
-from k8scourse.course.exercises.model import Exercise, Task
+from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
+from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.session.actions import Action, format_log
 from k8scourse.session.session import Session
 
 _COVERED_BY_LOG = "# The workbench log above includes this part.\n"
 
 
-def file_answers(exercise: Exercise, task: Task, session: Session) -> dict[str, str]:
+def file_answers(task: Task, instance: TaskInstance, session: Session) -> dict[str, str]:
     """Return the text of the parts that are files or choices."""
     answers: dict[str, str] = {}
-    for part in exercise.parts:
+    for part in task.parts:
         if part.kind == "choice":
             chosen = session.choices
-            lines = (f"{asked.id}: {chosen.get(asked.id, UNANSWERED_PLACEHOLDER)}\n" for asked in task.questions)
+            lines = (f"{asked.id}: {chosen.get(asked.id, UNANSWERED_PLACEHOLDER)}\n" for asked in instance.questions)
             answers[part.name] = "".join(lines)
         elif not part.is_about_cluster:
             answers[part.name] = session.files.texts().get(part.file_name, "")
     return answers
 
 
-def all_answers(exercise: Exercise, actions: Iterable[Action], files: Mapping[str, str]) -> dict[str, str]:
+def all_answers(task: Task, actions: Iterable[Action], files: Mapping[str, str]) -> dict[str, str]:
     """Return the text of every part, given the log and the result of `file_answers`."""
     answers: dict[str, str] = {}
     log = format_log(actions)
-    for part in exercise.parts:
+    for part in task.parts:
         if part.is_about_cluster:
             answers[part.name] = log
             log = _COVERED_BY_LOG

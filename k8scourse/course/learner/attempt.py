@@ -15,12 +15,8 @@ from typing import TYPE_CHECKING, Any
 from k8scourse import __version__
 from k8scourse.course.checking.checker import check_answer, check_snapshots
 from k8scourse.course.checking.evaluation import Evaluation, Steps, finish
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import Snapshot, TaskSession
-from k8scourse.course.exercises.answer_cells import starting_answers
-from k8scourse.course.exercises.handout import Handout
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
 from k8scourse.course.learner.practice_exam import find_practice_exam
@@ -28,7 +24,11 @@ from k8scourse.course.learner.progress import Progress, progress_key
 from k8scourse.course.learner.project_files import FILES_SUFFIX, carried_files, project_files, read_files, valid_files
 from k8scourse.course.learner.review_schedule import record_solution
 from k8scourse.course.learner.typed_answers import actions_for
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.answer_cells import starting_answers
+from k8scourse.course.tasks.handout import Handout
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import Action, is_log
@@ -45,7 +45,7 @@ class Attempt(Recording):
     Use `open` for a task of the course. The constructor also accepts a handout or an exam.
 
     Args:
-        exercise: The task.
+        task: The task.
         variant: Its values.
         folder: The working folder. The default is the one that contains the current directory.
         name: The name under which the attempt is saved. The default is the task's ID.
@@ -54,7 +54,7 @@ class Attempt(Recording):
         result: The result of the latest check, which may be out of date; see `is_result_current`.
 
     Raises:
-        BrokenExerciseError: If the task's own steps fail.
+        BrokenTaskError: If the task's own steps fail.
         OSError: If the saved attempt cannot be read.
 
     Example:
@@ -69,15 +69,13 @@ class Attempt(Recording):
 
     session: TaskSession
 
-    def __init__(
-        self, exercise: Exercise, variant: Variant, folder: str | PathLike[str] | None = None, name: str = ""
-    ) -> None:
-        self.exercise = exercise
+    def __init__(self, task: Task, variant: Variant, folder: str | PathLike[str] | None = None, name: str = "") -> None:
+        self.task = task
         self.variant = variant
-        self.task = exercise.task(variant)
-        self.key = name or progress_key(exercise.id, variant.seed)
+        self.instance = task.instance(variant)
+        self.key = name or progress_key(task.id, variant.seed)
         self.progress = Progress(None if folder is None else Path(folder))
-        self.result: ExerciseResult | None = None
+        self.result: TaskResult | None = None
         self._result_signature: object = None
         self._evaluations: dict[Snapshot, Evaluation] = {}
         self._evaluated_files: object = None
@@ -106,13 +104,13 @@ class Attempt(Recording):
             The attempt, in the state in which it was left.
 
         Raises:
-            ExerciseNotFoundError: If there is no such task.
+            TaskNotFoundError: If there is no such task.
             OSError: If the saved attempt cannot be read.
         """
         if (exam := find_practice_exam(task_id)) is not None:
             return cls(*exam, folder, task_id)
-        exercise = find_exercise(task_id)
-        return cls(exercise, exercise.variant(seed), folder)
+        task = find_task(task_id)
+        return cls(task, task.variant(seed), folder)
 
     def __repr__(self) -> str:
         return f"<Attempt {self.key}>"
@@ -146,10 +144,10 @@ class Attempt(Recording):
         self.sync()
         digest = answers_digest(answers)
         is_from_workbench = any(map(is_log, answers.values())) or digest in self.setting("cells", list)
-        is_untouched = digest == answers_digest(starting_answers(self.exercise, self.task))
+        is_untouched = digest == answers_digest(starting_answers(self.task, self.instance))
         if is_untouched or (is_from_workbench and has_work(self.journal.actions)):
             return
-        self.replace(actions_for(self.exercise, self.task, answers))
+        self.replace(actions_for(self.task, self.instance, answers))
         self.remember_cells(answers)
 
     def remember_cells(self, answers: Mapping[str, str]) -> None:
@@ -160,14 +158,14 @@ class Attempt(Recording):
 
     def next_hint(self) -> list[str]:
         """Reveal one more hint, if there is one, and return all that have been revealed."""
-        self.remember("hints", min(len(self.hints) + 1, len(self.task.hints)))
+        self.remember("hints", min(len(self.hints) + 1, len(self.instance.hints)))
         self._report()
         return self.hints
 
     @property
     def hints(self) -> list[str]:
         """The hints that have been revealed."""
-        return list(self.task.hints[: max(0, self.setting("hints", int))])
+        return list(self.instance.hints[: max(0, self.setting("hints", int))])
 
     def setting(self, name: str, kind: type) -> Any:
         """Return a value that `remember` saved, or `kind()` if there is none of that type."""
@@ -179,14 +177,14 @@ class Attempt(Recording):
     @property
     def has_answer_cells(self) -> bool:
         """Whether the task has a notebook of its own, which can be handed in."""
-        return self.exercise.kind != "task" and self.key.partition(" ")[0] == self.exercise.id
+        return self.task.kind != "task" and self.key.partition(" ")[0] == self.task.id
 
     def answers(self) -> dict[str, str]:
         """Return the text of the answer cells by part. `check` gives the result that a grader gives this text."""
         self.sync()
-        return all_answers(self.exercise, self.journal.actions, self._file_answers())
+        return all_answers(self.task, self.journal.actions, self._file_answers())
 
-    def check(self) -> ExerciseResult:
+    def check(self) -> TaskResult:
         """Check the goals on forks of the present state, and record the score.
 
         Returns:
@@ -194,7 +192,7 @@ class Attempt(Recording):
         """
         return finish(self.check_in_steps())
 
-    def check_in_steps(self) -> Steps[ExerciseResult]:
+    def check_in_steps(self) -> Steps[TaskResult]:
         """Do the work of `check`, pausing after each goal. Actions during a pause do not affect the result."""
         answers = self.answers()
         signature = self.signature
@@ -203,9 +201,9 @@ class Attempt(Recording):
                 self._evaluations = {}
             self._evaluated_files = self._file_answers()
             self._evaluations = {key: value for key, value in self._evaluations.items() if key in snapshots}
-            result = yield from check_snapshots(self.exercise, self.variant, answers, snapshots, self._evaluations)
+            result = yield from check_snapshots(self.task, self.variant, answers, snapshots, self._evaluations)
         else:
-            result = check_answer(self.exercise, self.variant, answers)
+            result = check_answer(self.task, self.variant, answers)
         self.result = result
         self._result_signature = signature
         self._record(result)
@@ -214,7 +212,7 @@ class Attempt(Recording):
     @property
     def signature(self) -> object:
         """A value that changes when a check may have a different result."""
-        has_cluster_goals = any(part.is_about_cluster for part in self.exercise.parts)
+        has_cluster_goals = any(part.is_about_cluster for part in self.task.parts)
         return self.session.signature if has_cluster_goals else None, self._file_answers()
 
     @property
@@ -223,20 +221,20 @@ class Attempt(Recording):
         return self.result is not None and self._result_signature == self.signature
 
     def _file_answers(self) -> dict[str, str]:
-        return file_answers(self.exercise, self.task, self.session)
+        return file_answers(self.task, self.instance, self.session)
 
     # Saving
 
     def _new_session(self, log: list[Action]) -> Session:
-        return TaskSession(self.exercise, self.variant, log, self._starting_files)
+        return TaskSession(self.task, self.variant, log, self._starting_files)
 
     def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
-        if not self.exercise.is_milestone:
+        if not self.task.is_milestone:
             return None, []
         if "files" in journal.settings and (has_work(journal.actions) or journal.earlier):
-            return project_files(self.exercise, valid_files(journal.settings["files"])), []
-        return carried_files(self.exercise, self.progress)
+            return project_files(self.task, valid_files(journal.settings["files"])), []
+        return carried_files(self.task, self.progress)
 
     def _replay(self) -> None:
         super()._replay()
@@ -251,7 +249,7 @@ class Attempt(Recording):
         self.session.course_commands = []
         return commands
 
-    def _record(self, result: ExerciseResult) -> None:
+    def _record(self, result: TaskResult) -> None:
         if has_work(self.journal.actions):
             self.remember("earned", result.earned)
             self.remember("best", max(result.earned, self.setting("best", int)))
@@ -261,16 +259,16 @@ class Attempt(Recording):
             self._report()
 
     def _schedule_review(self) -> None:
-        exercise = self.exercise
-        if not (exercise.is_milestone or exercise.kind == "exam" or isinstance(exercise, Handout)):
+        task = self.task
+        if not (task.is_milestone or task.kind == "exam" or isinstance(task, Handout)):
             with suppress(OSError):  # As in `_report`.
-                record_solution(self.progress, exercise.id, self.variant.seed, had_help=bool(self.hints))
+                record_solution(self.progress, task.id, self.variant.seed, had_help=bool(self.hints))
 
     def _report(self, **more: object) -> None:
         """Copy the scores from the log, which is the original, to the summary."""
         entry = {name: self.setting(name, kind) for name, kind in (("best", int), ("solved", bool), ("hints", int))}
         with suppress(OSError):  # The log is in the same folder, and a failure to save it is reported.
-            self.progress.merge({self.key: {**entry, "points": self.exercise.points, **more}})
+            self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
 
     def _save_files(self) -> None:
         """Keep a copy of the files, for the day on which a newer course replays the log differently."""
@@ -282,7 +280,7 @@ class Attempt(Recording):
 
     def _compare_with_recorded(self) -> None:
         """If the task or the simulator has changed since the log was written, keep what the replay would lose."""
-        version = f"{self.exercise.version} {__version__}"
+        version = f"{self.task.version} {__version__}"
         recorded = self.setting("version", str)
         if recorded not in ("", version) and has_work(self.journal.actions):
             earned = self.setting("earned", int)
@@ -293,7 +291,7 @@ class Attempt(Recording):
                 super().do(Action("write", text, f"previous/{path}"))
             if lost:
                 message += " Your files as you left them are in the folder `previous`."
-            if self.exercise.kind != "exam" and self.check().earned < earned:
+            if self.task.kind != "exam" and self.check().earned < earned:
                 message += " The result is lower than before, but your recorded score stays."
             self.notices.append(message)
         self.remember("version", version)

@@ -24,13 +24,13 @@ _MARKS = {"passed": "[x]", "failed": "[ ]", "open": "[ ]", "waiting": "[ ]", "hi
 
 def run_course_command(attempt: Attempt, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
-    if attempt.exercise.is_milestone and words == ["export"]:
+    if attempt.task.is_milestone and words == ["export"]:
         return _export(attempt)
-    if attempt.exercise.is_milestone and words in (["import"], ["import", "--reference"]):
+    if attempt.task.is_milestone and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
     if words[:1] not in (["check"], ["hint"], ["explain"]):
         return USAGE
-    if attempt.exercise.kind == "exam":
+    if attempt.task.kind == "exam":
         return f"`course {words[0]}` is not available in an exam."
     if words[0] == "check":
         return _check(attempt)
@@ -40,35 +40,34 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
 def _check(attempt: Attempt) -> str:
     result = attempt.check()
     lines: list[str] = []
-    for goal in goals_of(attempt.task, result, has_feedback=True):
+    for goal in goals_of(attempt.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
     lines += [f"Warning: {violation.text}" for violation in attempt.session.violations]
     lines += [
-        f"{problem.heading} {problem.text}".strip()
-        for problem in problems_of(attempt.exercise, attempt.session, result)
+        f"{problem.heading} {problem.text}".strip() for problem in problems_of(attempt.task, attempt.session, result)
     ]
     return "\n".join([*lines, summary_of(result)])
 
 
 def _hint(attempt: Attempt) -> str:
     hints = attempt.next_hint()
-    return f"Hint {len(hints)} of {len(attempt.task.hints)}: {hints[-1]}" if hints else "This task has no hints."
+    return f"Hint {len(hints)} of {len(attempt.instance.hints)}: {hints[-1]}" if hints else "This task has no hints."
 
 
 def _export(attempt: Attempt) -> str:
     files = attempt.session.files.texts()
     try:
-        folder = export(attempt.exercise, files, attempt.progress.folder.parent)
+        folder = export(attempt.task, files, attempt.progress.folder.parent)
     except OSError as error:
         return f"Cannot save the folder: {error.strerror}"
-    warnings = [f"Warning: {path} is left out. {UNPORTABLE}" for path in unportable_files(attempt.exercise, files)]
+    warnings = [f"Warning: {path} is left out. {UNPORTABLE}" for path in unportable_files(attempt.task, files)]
     return "\n".join([f"Saved your files in {folder}", *warnings])
 
 
 def _import(attempt: Attempt, *, is_reference: bool) -> str:
-    files = attempt.task.files if is_reference else carried_files(attempt.exercise, attempt.progress)[0]
-    present, starters = attempt.session.files.texts(), attempt.exercise.raw["project"]["starters"]
+    files = attempt.instance.files if is_reference else carried_files(attempt.task, attempt.progress)[0]
+    present, starters = attempt.session.files.texts(), attempt.task.raw["project"]["starters"]
     changed = [path for path, text in files.items() if present.get(path) != text and path not in starters]
     try:
         for path in changed:

@@ -7,15 +7,15 @@ from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from k8scourse.course.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, ExerciseResult
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.course.checking.side_effects import object_title
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.exercises.model import Check, Exercise, Task
-from k8scourse.course.exercises.project import EARLIER
 from k8scourse.course.learner.project_files import UNPORTABLE, project_files, unportable_files
+from k8scourse.course.tasks.model import Goal, Task, TaskInstance
+from k8scourse.course.tasks.project import EARLIER
 
 
-class Goal(NamedTuple):
+class GoalView(NamedTuple):
     """A requirement and its state. A goal that is not met is `open` until the learner asks for a check.
 
     It is `waiting` if it can be checked only after another goal is met.
@@ -34,14 +34,14 @@ class Problem(NamedTuple):
     text: str = ""
 
 
-def goals_of(task: Task, result: ExerciseResult | None, *, has_feedback: bool) -> list[Goal]:
+def goals_of(instance: TaskInstance, result: TaskResult | None, *, has_feedback: bool) -> list[GoalView]:
     """Return the goals of a task. With *has_feedback*, the first one that fails and each question is explained."""
     if result is None:
         return _join_earlier(
-            [Goal(check.id, _text(check), "hidden" if check.is_withheld else "open") for check in task.checks]
+            [GoalView(check.id, _text(check), "hidden" if check.is_withheld else "open") for check in instance.goals]
         )
-    goals: list[Goal] = []
-    for check, outcome in zip(task.checks, result.checks, strict=True):
+    goals: list[GoalView] = []
+    for check, outcome in zip(instance.goals, result.goals, strict=True):
         verdict, feedback = "open", ()
         if outcome.verdict in ("passed", "hidden"):
             verdict = outcome.verdict
@@ -49,16 +49,16 @@ def goals_of(task: Task, result: ExerciseResult | None, *, has_feedback: bool) -
         elif outcome.verdict == "failed" and has_feedback:
             verdict = "failed"
             is_first = all(goal.verdict != "failed" for goal in goals)
-            feedback = _feedback(task, check, outcome) if check.question or is_first else ()
+            feedback = _feedback(instance, check, outcome) if check.question or is_first else ()
         elif outcome.verdict == "pending" and result.problem is None:
             verdict = "waiting"
         elif outcome.verdict == "unanswered" and has_feedback and check.question:
             feedback = ("Choose an option.",)
-        goals.append(Goal(check.id, _text(check), verdict, feedback))
+        goals.append(GoalView(check.id, _text(check), verdict, feedback))
     return _join_earlier(goals)
 
 
-def _join_earlier(goals: list[Goal]) -> list[Goal]:
+def _join_earlier(goals: list[GoalView]) -> list[GoalView]:
     """Show the goals that a milestone takes over from earlier ones as a single goal."""
     earlier = [goal for goal in goals if goal.id.startswith(EARLIER)]
     if not earlier:
@@ -66,17 +66,17 @@ def _join_earlier(goals: list[Goal]) -> list[Goal]:
     first = next((goal for goal in earlier if goal.verdict != "passed"), earlier[0])
     feedback = (f"This no longer holds: {first.text}", *first.feedback) if first.feedback else ()
     own = goals[: -len(earlier)]
-    return [*own, Goal(EARLIER, "The goals of the earlier milestones still hold.", first.verdict, feedback)]
+    return [*own, GoalView(EARLIER, "The goals of the earlier milestones still hold.", first.verdict, feedback)]
 
 
-def summary_of(result: ExerciseResult) -> str:
+def summary_of(result: TaskResult) -> str:
     """Return the state of a task in a few words."""
     if result.complete:
         return "Solved"
     public = _join_earlier(
         [
-            Goal(check.id, "", "passed" if check.verdict == "passed" else "open")
-            for check in result.checks
+            GoalView(check.id, "", "passed" if check.verdict == "passed" else "open")
+            for check in result.goals
             if check.verdict != "hidden"
         ]
     )
@@ -87,7 +87,7 @@ def summary_of(result: ExerciseResult) -> str:
     )
 
 
-def problems_of(exercise: Exercise, session: TaskSession, result: ExerciseResult) -> list[Problem]:
+def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Problem]:
     """Return why goals could not be checked, and where the files and the cluster differ."""
     problems = [_problem(PROBLEM_HEADINGS[result.problem.kind], result.problem)] if result.problem else []
     problems += [
@@ -95,7 +95,7 @@ def problems_of(exercise: Exercise, session: TaskSession, result: ExerciseResult
         for note in result.notes
         if note.kind != "missing" and all(note.text != violation.text for violation in session.violations)
     ]
-    for part in exercise.parts:
+    for part in task.parts:
         for title, command in session.changes_outside(part.file_name) if part.is_file else ():
             problems.append(
                 Problem(
@@ -104,8 +104,8 @@ def problems_of(exercise: Exercise, session: TaskSession, result: ExerciseResult
                     command,
                 )
             )
-    if exercise.is_milestone:
-        return [*problems, *_milestone_problems(exercise, session, result)]
+    if task.is_milestone:
+        return [*problems, *_milestone_problems(task, session, result)]
     if result.first_failure is not None and (snapshots := session.snapshots()):
         problems += [
             Problem(f"`{path}` has changes that are not in the cluster yet. Select **Apply**.")
@@ -116,10 +116,10 @@ def problems_of(exercise: Exercise, session: TaskSession, result: ExerciseResult
     return problems
 
 
-def _milestone_problems(exercise: Exercise, session: TaskSession, result: ExerciseResult) -> Iterator[Problem]:
+def _milestone_problems(task: Task, session: TaskSession, result: TaskResult) -> Iterator[Problem]:
     files = session.files.texts()
-    counted = project_files(exercise, files)
-    unportable = unportable_files(exercise, files)
+    counted = project_files(task, files)
+    unportable = unportable_files(task, files)
     for path, text in files.items():
         if path in unportable:
             yield Problem(f"`{path}` will be left out of the next milestone and of an export. {UNPORTABLE}")
@@ -134,21 +134,21 @@ def _milestone_problems(exercise: Exercise, session: TaskSession, result: Exerci
         yield Problem(f"You changed {title} with a command. The change counts only if it is also in a file.", command)
 
 
-def _text(check: Check) -> str:
-    return check.goal or "A further requirement of the task."
+def _text(goal: Goal) -> str:
+    return goal.text or "A further requirement of the task."
 
 
-def _feedback(task: Task, check: Check, outcome: CheckResult) -> tuple[str, ...]:
-    if task.is_diagnosis and outcome.sentence:
+def _feedback(instance: TaskInstance, goal: Goal, outcome: GoalResult) -> tuple[str, ...]:
+    if instance.is_diagnosis and outcome.sentence:
         return (outcome.sentence,)
     lines = [outcome.sentence]
-    if check.question:
+    if goal.question:
         lines += [f"{outcome.labels[1].capitalize()}: {outcome.found}"]
     elif outcome.expected or outcome.found:
         lines += [outcome.expected and f"Expected: {outcome.expected}", f"Found: {outcome.found}"]
-    if outcome.line is not None and not check.question:
+    if outcome.line is not None and not goal.question:
         lines.append(f"Look at line {outcome.line} of the file.")
-    return tuple(line.strip() for line in (*lines, "" if task.is_diagnosis else outcome.why) if line.strip())
+    return tuple(line.strip() for line in (*lines, "" if instance.is_diagnosis else outcome.why) if line.strip())
 
 
 def _problem(heading: str, problem: AnswerProblem) -> Problem:

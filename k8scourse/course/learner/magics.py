@@ -9,17 +9,17 @@ from typing import TYPE_CHECKING, Any
 from IPython.core.error import UsageError
 from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_var_expand
 
-from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.scenario.diagnostics import one_of
 
 if TYPE_CHECKING:
-    from k8scourse.course.checking.result import ExerciseResult
-    from k8scourse.course.exercises.handout import Handout
-    from k8scourse.course.exercises.model import Exercise
-    from k8scourse.course.exercises.variants import Variant
+    from k8scourse.course.checking.result import TaskResult
     from k8scourse.course.learner.attempt import Attempt
     from k8scourse.course.learner.review import Review
+    from k8scourse.course.tasks.handout import Handout
+    from k8scourse.course.tasks.model import Task
+    from k8scourse.course.tasks.variants import Variant
 
 
 @magics_class
@@ -45,7 +45,7 @@ class CourseMagics(Magics):
 
     def select_handout(self, text: str) -> str:
         """Select the exercise that an instructor's notebook contains as JSON, and return its ID."""
-        from k8scourse.course.exercises.handout import parse_handout
+        from k8scourse.course.tasks.handout import parse_handout
 
         try:
             handout = parse_handout(text)
@@ -57,49 +57,49 @@ class CourseMagics(Magics):
             self._seeds[handout.id] = handout.raw["variant"]
         return handout.id
 
-    def task(self, name: str) -> tuple[Exercise, Variant]:
+    def task(self, name: str) -> tuple[Task, Variant]:
         """Return a task and its selected variant. Raises UsageError."""
         from k8scourse.course.learner.practice_exam import find_practice_exam
-        from k8scourse.course.loader import ExerciseNotFoundError, find_exercise
+        from k8scourse.course.loader import TaskNotFoundError, find_task
 
         try:
             if (exam := find_practice_exam(name)) is not None:
                 return exam
-            exercise = self._handouts.get(name) or find_exercise(name)
-        except ExerciseNotFoundError as error:
+            task = self._handouts.get(name) or find_task(name)
+        except TaskNotFoundError as error:
             raise UsageError(str(error)) from None
-        return exercise, exercise.variant(self._seeds.get(name, SELF_STUDY))
+        return task, task.variant(self._seeds.get(name, SELF_STUDY))
 
     def attempt(self, name: str) -> Attempt:
         """Return the attempt at a task. All cells and workbenches of the notebook share it. Raises UsageError."""
         from k8scourse.course.learner.attempt import Attempt
 
-        exercise, variant = self.task(name)
+        task, variant = self.task(name)
         key = name, variant.seed
         if key not in self._attempts:
-            self._attempts[key] = Attempt(exercise, variant, self._folder, "" if name == exercise.id else name)
+            self._attempts[key] = Attempt(task, variant, self._folder, "" if name == task.id else name)
         return self._attempts[key]
 
     @no_var_expand
     @cell_magic
-    def answer(self, line: str, cell: str) -> ExerciseResult:
+    def answer(self, line: str, cell: str) -> TaskResult:
         """%%answer chapter/slug [part]: check the cell's text as an answer and show the feedback."""
         from k8scourse.course.checking.checker import check_answer
 
         words = line.split()
         if not 1 <= len(words) <= 2:
             raise UsageError("usage: %%answer chapter/slug [PART]")
-        exercise, variant = self.task(words[0])
+        task, variant = self.task(words[0])
         part = words[1] if len(words) == 2 else ""
-        if exercise.part(part) is None:
-            expected = one_of([f"%%answer {exercise.id} {known.name}".rstrip() for known in exercise.parts])
-            raise UsageError(f'{exercise.id} has no part "{part}"; write {expected}')
-        answers = self._answers.setdefault(exercise.id, {})
+        if task.part(part) is None:
+            expected = one_of([f"%%answer {task.id} {known.name}".rstrip() for known in task.parts])
+            raise UsageError(f'{task.id} has no part "{part}"; write {expected}')
+        answers = self._answers.setdefault(task.id, {})
         answers[part] = cell
-        result = check_answer(exercise, variant, answers)
+        result = check_answer(task, variant, answers)
         attempt = self.attempt(words[0])
         attempt.progress.record(result)
-        if len(answers) == len(exercise.parts):
+        if len(answers) == len(task.parts):
             attempt.adopt(answers)
         return result
 

@@ -7,15 +7,15 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import prepare, run_steps
 from k8scourse.course.exam import catalog
 from k8scourse.course.exam.generator import Exam, create_exam
-from k8scourse.course.exercises.model import Check
-from k8scourse.course.exercises.variants import Variant
 from k8scourse.course.learner.notebook import enable_magics
-from k8scourse.course.loader import ExerciseNotFoundError
+from k8scourse.course.loader import TaskNotFoundError
 from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.model import Goal
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
@@ -32,13 +32,13 @@ def practice_exam_id(number: int, topics: Sequence[str] = ()) -> str:
 
 
 def find_practice_exam(task_id: str) -> tuple[Exam, Variant] | None:
-    """Return the practice exam with a task ID, or None for any other ID. Raises ExerciseNotFoundError."""
+    """Return the practice exam with a task ID, or None for any other ID. Raises TaskNotFoundError."""
     if (match := _ID.fullmatch(task_id)) is None:
         return None
     try:
         return practice_exam(int(match[1]), match[2].split("+")[1:] or catalog.TOPICS)
     except ValueError as error:
-        raise ExerciseNotFoundError(str(error)) from None
+        raise TaskNotFoundError(str(error)) from None
 
 
 def practice_exam(number: int, topics: Sequence[str] = catalog.TOPICS) -> tuple[Exam, Variant]:
@@ -52,15 +52,15 @@ def practice_exam(number: int, topics: Sequence[str] = catalog.TOPICS) -> tuple[
     return exam, exam.variant(str(number))
 
 
-def review(exam: Exam, variant: Variant, result: ExerciseResult) -> Html:
+def review(exam: Exam, variant: Variant, result: TaskResult) -> Html:
     """Render the score for each topic, with the cause, a diagnosis, a fix and a link to the chapter."""
     chapters = {chapter.exercises: chapter for chapter in course_outline().chapters}
     items: list[Html] = []
-    for fault, task, check in zip(exam.faults(variant), exam.task(variant).checks, result.checks, strict=True):
-        chapter, passed = chapters[fault.topic], check.verdict == "passed"
-        title = f"{'✔' if passed else '✘'} {task.title}: {check.earned} of {check.points}"
-        expected = check.expected and f"Expected: {check.expected}. "
-        unmet = f"{expected}Found: {check.found}" if check.verdict == "failed" else ""
+    for fault, task, goal in zip(exam.faults(variant), exam.instance(variant).goals, result.goals, strict=True):
+        chapter, passed = chapters[fault.topic], goal.verdict == "passed"
+        title = f"{'✔' if passed else '✘'} {task.title}: {goal.earned} of {goal.points}"
+        expected = goal.expected and f"Expected: {goal.expected}. "
+        unmet = f"{expected}Found: {goal.found}" if goal.verdict == "failed" else ""
         items.append(
             element(
                 "details",
@@ -84,7 +84,7 @@ class Incident:
 
     Attributes:
         cluster: The broken cluster.
-        checks: A health check for each part, to pass to `ClusterMap`.
+        goals: A health check for each part, to pass to `ClusterMap`.
 
     Raises:
         ValueError: If a topic does not exist.
@@ -99,13 +99,13 @@ class Incident:
         self._exam, self._variant = practice_exam(number, topics or catalog.TOPICS)
         self._backend = prepare(self._exam, self._variant, max_steps=PRACTICE_MAX_STEPS)
         self.cluster = self._backend.cluster
-        self.checks: dict[str, Callable[[Cluster], bool]] = {
-            catalog.topic(check.id)["title"]: partial(self._passes, check)
-            for check in self._exam.task(self._variant).checks
+        self.goals: dict[str, Callable[[Cluster], bool]] = {
+            catalog.topic(goal.id)["title"]: partial(self._passes, goal)
+            for goal in self._exam.instance(self._variant).goals
         }
         enable_magics()
 
-    def _passes(self, check: Check, cluster: Cluster) -> bool:
+    def _passes(self, goal: Goal, cluster: Cluster) -> bool:
         backend = self._backend.fork()
         backend.cluster.restore(cluster.fork())
-        return not run_steps(self._exam, self._exam.task(self._variant), backend, do=check.do, expect=check.expect)
+        return not run_steps(self._exam, self._exam.instance(self._variant), backend, do=goal.do, expect=goal.expect)

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.exercises.variants import SELF_STUDY
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.work_folder import HASH_RECORD_FILE
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.atomic import atomic_write
 
 FOLDER = "my-work"
@@ -71,10 +71,10 @@ class Progress:
         except (OSError, ValueError, RecursionError):
             return {}
 
-    def record(self, result: ExerciseResult, key: str = "") -> None:
+    def record(self, result: TaskResult, key: str = "") -> None:
         """Record a result under *key*, by default that of its task and variant. Raises OSError."""
         entry = {"best": result.earned, "points": result.points, "solved": result.complete}
-        self.merge({key or progress_key(result.exercise, result.variant): entry})
+        self.merge({key or progress_key(result.task, result.variant): entry})
 
     def merge(self, entries: object) -> None:
         """Add entries, which may be hostile, keeping the higher of each value. Raises OSError."""

@@ -8,9 +8,9 @@ from collections.abc import Mapping
 from itertools import count
 from pathlib import Path
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.project import with_starters
 from k8scourse.course.learner.progress import Progress
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
 
 FILES_SUFFIX = ".files.json"
@@ -35,9 +35,9 @@ def valid_files(files: object) -> dict[str, str]:
     return {path: text for path, text in items if isinstance(text, str) and path.isprintable()}
 
 
-def project_files(exercise: Exercise, files: Mapping[str, str]) -> dict[str, str]:
+def project_files(task: Task, files: Mapping[str, str]) -> dict[str, str]:
     """Return the files in the project's folders whose paths are safe on every system."""
-    folders = exercise.raw["project"]["folders"]
+    folders = task.raw["project"]["folders"]
     parts = {path: path.split("/") for path in files}
     return {
         path: files[path]
@@ -49,27 +49,27 @@ def project_files(exercise: Exercise, files: Mapping[str, str]) -> dict[str, str
     }
 
 
-def unportable_files(exercise: Exercise, files: Mapping[str, str]) -> list[str]:
+def unportable_files(task: Task, files: Mapping[str, str]) -> list[str]:
     """Return the paths in the project's folders that `project_files` leaves out."""
-    folders = tuple(f"{folder}/" for folder in exercise.raw["project"]["folders"])
-    kept = project_files(exercise, files)
+    folders = tuple(f"{folder}/" for folder in task.raw["project"]["folders"])
+    kept = project_files(task, files)
     return [path for path in files if path.startswith(folders) and path not in kept]
 
 
-def carried_files(exercise: Exercise, progress: Progress) -> tuple[dict[str, str], list[str]]:
+def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[str]]:
     """Return the files with which a milestone starts, and notices about those that are not as the learner left them.
 
     They are the files of the latest solved milestone, overlaid with the reference files of the milestones since.
     """
-    project, entries = exercise.raw["project"], progress.read()
+    project, entries = task.raw["project"], progress.read()
     own: dict[str, str] = {}
     taken: dict[str, str] = {}
     left_out: list[str] = []
     for name, reference in project["reference"].items():
         saved = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
-        if kept := project_files(exercise, saved):
+        if kept := project_files(task, saved):
             own = kept
-            left_out = unportable_files(exercise, saved)
+            left_out = unportable_files(task, saved)
             taken = {}
         else:
             taken |= reference
@@ -81,14 +81,14 @@ def carried_files(exercise: Exercise, progress: Progress) -> tuple[dict[str, str
     return with_starters({**own, **taken}, project["starters"]), notices
 
 
-def export(exercise: Exercise, files: Mapping[str, str], parent: Path) -> Path:
+def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:
     """Write the project's files to a new folder in *parent*, and return it. Raises OSError."""
     names = (EXPORT_FOLDER if number == 1 else f"{EXPORT_FOLDER}-{number}" for number in count(1))
     target = next(parent / name for name in names if not (parent / name).exists())
     with tempfile.TemporaryDirectory(dir=parent) as staging:
         folder = Path(staging, EXPORT_FOLDER)
         folder.mkdir()
-        for path, text in project_files(exercise, files).items():
+        for path, text in project_files(task, files).items():
             if text.strip():
                 (folder / path).parent.mkdir(parents=True, exist_ok=True)
                 (folder / path).write_text(text, "utf-8")

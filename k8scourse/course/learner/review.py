@@ -16,7 +16,7 @@ from k8scourse.course.learner.predictions import Prediction, course_predictions
 from k8scourse.course.learner.progress import Entry, Progress
 from k8scourse.course.learner.review_schedule import due_items, review_seed
 from k8scourse.course.learner.task_card import TaskCard, task_button
-from k8scourse.course.loader import ExerciseNotFoundError, find_exercise
+from k8scourse.course.loader import TaskNotFoundError, find_task
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
@@ -94,11 +94,11 @@ def _items(entries: Mapping[str, Entry]) -> Iterator[Item]:
             yield Item(key, prediction.page.file[:2], _PREDICTION_MINUTES, _question(prediction, seed))
             continue
         try:
-            exercise = find_exercise(key)
-        except ExerciseNotFoundError:
+            task = find_task(key)
+        except TaskNotFoundError:
             continue
-        card = TaskCard(f"{key} {seed}", exercise, exercise.variant(seed), has_text=True)
-        yield Item(key, _chapter_number(key), exercise.minutes, card.html(has_button=True))
+        card = TaskCard(f"{key} {seed}", task, task.variant(seed), has_text=True)
+        yield Item(key, _chapter_number(key), task.minutes, card.html(has_button=True))
 
 
 def _chapter_number(task: str) -> str:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
 from k8scourse.course.learner.goals import goals_of
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
 # Inline styles, because the card is also read on GitHub and in exported notebooks.
@@ -42,7 +42,7 @@ class TaskCard:
     """A task in a notebook. Without *has_text*, it has only the button, because the notebook describes the task."""
 
     name: str
-    exercise: Exercise
+    task: Task
     variant: Variant
     has_text: bool
 
@@ -50,7 +50,7 @@ class TaskCard:
         if not self.has_text:
             return f"<Workbench {self.name}>"
         goals = "\n".join(f"- [ ] {goal}" for goal in self._goals)
-        return "\n\n".join(filter(None, (f"Your turn: {self.exercise.title}", *self._paragraphs, goals)))
+        return "\n\n".join(filter(None, (f"Your turn: {self.task.title}", *self._paragraphs, goals)))
 
     def _repr_html_(self) -> str:
         return self.html(has_button=True)
@@ -62,7 +62,7 @@ class TaskCard:
             return element("p", button if has_button else element("em", "The workbench opens here."))
         return element(
             "div",
-            element("p", element("strong", f"Your turn: {self.exercise.title}"), style=_PARAGRAPH_STYLE),
+            element("p", element("strong", f"Your turn: {self.task.title}"), style=_PARAGRAPH_STYLE),
             map(_block, self._paragraphs),
             element("ul", [element("li", _inline(goal)) for goal in self._goals], style=_PARAGRAPH_STYLE),
             button if has_button else None,
@@ -72,11 +72,11 @@ class TaskCard:
 
     @property
     def _paragraphs(self) -> list[str]:
-        definition = self.exercise.definition(self.variant)
+        definition = self.task.definition(self.variant)
         return definition.get("introduction", definition["task"]).strip().split("\n\n")
 
     @property
     def _goals(self) -> list[str]:
-        if self.exercise.kind == "exam":
+        if self.task.kind == "exam":
             return []
-        return [goal.text for goal in goals_of(self.exercise.task(self.variant), None, has_feedback=False)]
+        return [goal.text for goal in goals_of(self.task.instance(self.variant), None, has_feedback=False)]

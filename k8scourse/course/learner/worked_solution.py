@@ -7,11 +7,11 @@ from functools import lru_cache
 from typing import Any
 
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.handout import Handout
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.course.loader import load_solution, read_task_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import Handout
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant, substitute_variables
 
 _INTRODUCTIONS = {
     "manifest": "Put this in `{}` and apply it:",
@@ -22,27 +22,27 @@ _INTRODUCTIONS = {
 }
 
 
-def has_solution(exercise: Exercise) -> bool:
+def has_solution(task: Task) -> bool:
     """Return whether a learner may see a solution."""
-    return not isinstance(exercise, Handout | Exam)
+    return not isinstance(task, Handout | Exam)
 
 
-def worked_solution(exercise: Exercise, variant: Variant) -> str:
+def worked_solution(task: Task, variant: Variant) -> str:
     """Return the reference solution with the reasons why it is correct, or "" if there is none to show."""
-    return _worked_solution(exercise, variant.seed) if has_solution(exercise) else ""
+    return _worked_solution(task, variant.seed) if has_solution(task) else ""
 
 
 @lru_cache(maxsize=8)
-def _worked_solution(exercise: Exercise, seed: str) -> str:
-    variant = exercise.variant(seed)
-    if exercise.kind == "task":
-        return _task_solution(substitute_variables(read_task_solution(exercise), variant.values))
-    answers = as_answers(exercise, load_solution(exercise).solution, variant)
+def _worked_solution(task: Task, seed: str) -> str:
+    variant = task.variant(seed)
+    if task.kind == "task":
+        return _task_solution(substitute_variables(read_task_solution(task), variant.values))
+    answers = as_answers(task, load_solution(task).solution, variant)
     paragraphs = ["**Solution.**"]
-    for part in exercise.parts:
+    for part in task.parts:
         paragraphs.append(_listing(part.kind, part.file_name, answers[part.name]))
-    checks = exercise.task(variant).checks
-    reasons = [f"- {check.success_message}" for check in checks if check.success_message != check.goal]
+    goals = task.instance(variant).goals
+    reasons = [f"- {goal.success_message}" for goal in goals if goal.success_message != goal.text]
     return "\n\n".join([*paragraphs, *(["Why it is correct:", "\n".join(reasons)] if reasons else [])])
 
 

@@ -10,16 +10,16 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.loader import (
-    ExerciseNotFoundError,
+    TaskNotFoundError,
     exercise_ids,
-    find_exercise,
+    find_task,
     load_all,
     select_exercises,
     task_ids,
 )
 from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, select_tasks
 from k8scourse.grading.classroom.policy import (
@@ -50,7 +50,7 @@ class Assignment:
     name: str
     chapters: tuple[Chapter | Path, ...]
     """The reading: built-in chapters and the instructor's own notebooks."""
-    exercises: tuple[Exercise, ...]
+    exercises: tuple[Task, ...]
     """The lesson tasks and milestones, followed by the exercises."""
     questions: tuple[WrittenQuestion, ...]
     policy: GradingPolicy
@@ -79,7 +79,7 @@ class Course:
     secret: str
     gradebook: str
     """A SQLAlchemy URL."""
-    own_exercises: Mapping[str, Exercise]
+    own_exercises: Mapping[str, Task]
     assignments: Mapping[str, Assignment]
 
     @property
@@ -164,7 +164,7 @@ def _existing_file(file: ConfigFile, key: KeyPath, name: str) -> Path:
     return path
 
 
-def _load_own_exercises(file: ConfigFile) -> dict[str, Exercise]:
+def _load_own_exercises(file: ConfigFile) -> dict[str, Task]:
     root = file.path.parent / EXERCISES_FOLDER
     names, built_in = exercise_ids(root), [*exercise_ids(), *task_ids()]
     for name in names:
@@ -176,7 +176,7 @@ def _load_own_exercises(file: ConfigFile) -> dict[str, Exercise]:
 
 
 def _parse_assignment(
-    file: ConfigFile, name: str, own: Mapping[str, Exercise], earlier: Mapping[str, Assignment]
+    file: ConfigFile, name: str, own: Mapping[str, Task], earlier: Mapping[str, Assignment]
 ) -> Assignment:
     key, value, folder = ("assignments", name), file.value["assignments"][name], file.path.parent
     if not NAME.fullmatch(name):
@@ -206,7 +206,7 @@ def _parse_assignment(
         chapters=tuple(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
-        exercises=tuple(own.get(one) or find_exercise(one) for one in ids),
+        exercises=tuple(own.get(one) or find_task(one) for one in ids),
         questions=questions,
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
         regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), ids)),
@@ -242,7 +242,7 @@ def _select(
     for index, name in enumerate(names):
         try:
             found += select([name], known)
-        except ExerciseNotFoundError as error:
+        except TaskNotFoundError as error:
             raise file.error((*key, index), str(error)) from error
     return list(dict.fromkeys(found))
 

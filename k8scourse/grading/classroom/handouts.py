@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from k8scourse.course.authoring.exercise_notebook import handout_text, notebook_name
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.learner.work_folder import content_without_outputs
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import lesson_of
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, variant_for
@@ -48,9 +48,7 @@ def write_handouts(files: Iterable[tuple[str, str]], target: Path) -> HandoutRes
     return HandoutResult(tuple(written), tuple(kept))
 
 
-def exercise_files(
-    exercises: Sequence[Exercise], learners: Sequence[Learner], secret: str
-) -> Iterator[tuple[str, str]]:
+def exercise_files(exercises: Sequence[Task], learners: Sequence[Learner], secret: str) -> Iterator[tuple[str, str]]:
     """Yield the name and text of each notebook, as <learner>/<folder>/<slug>.ipynb. Raises InvalidRosterError."""
     _check_folder_names(learners)
     for learner in learners:
@@ -68,10 +66,10 @@ def assignment_files(course: Course, assignment: Assignment) -> Iterator[tuple[s
         yield f"{learner.id}/README.md", "\n".join(_readme(course, assignment, learner)) + "\n"
 
 
-def _path(exercise: Exercise) -> str:
-    if exercise.kind == "task":
-        return f"../notebooks/{lesson_of(exercise.id).file}"
-    return f"{exercise.id.partition('/')[0]}/{notebook_name(exercise)}"
+def _path(task: Task) -> str:
+    if task.kind == "task":
+        return f"../notebooks/{lesson_of(task.id).file}"
+    return f"{task.id.partition('/')[0]}/{notebook_name(task)}"
 
 
 def _readme(course: Course, assignment: Assignment, learner: Learner) -> Iterator[str]:
@@ -86,7 +84,7 @@ def _readme(course: Course, assignment: Assignment, learner: Learner) -> Iterato
     for item in (*assignment.exercises, *assignment.questions):
         due = assignment.policy.deadline(item.id, learner).due
         shown = f"{due:%Y-%m-%d %H:%M %Z}" if due else "no deadline"
-        path = _path(item) if isinstance(item, Exercise) else f"{item.slug}.md"
+        path = _path(item) if isinstance(item, Task) else f"{item.slug}.md"
         points = f"{item.points} (extra credit)" if item.id in assignment.policy.extra_credit else item.points
         yield f"| [{item.title}]({path}) | {points} | {shown} |"
 

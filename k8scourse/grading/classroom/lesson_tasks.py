@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8scourse.course.loader import ExerciseNotFoundError
+from k8scourse.course.loader import TaskNotFoundError
 from k8scourse.course.outline import Page, course_outline
 from k8scourse.scenario.diagnostics import suggest
 
@@ -19,7 +19,7 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
         known: The IDs of all lesson tasks.
 
     Raises:
-        ExerciseNotFoundError: If a name selects nothing.
+        TaskNotFoundError: If a name selects nothing.
     """
     selected: list[str] = []
     for name in names:
@@ -32,7 +32,7 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
                 if page.core or folder == PROJECT:
                     groups.setdefault(folder, []).append(task)
         if name not in groups:
-            raise ExerciseNotFoundError(f'there is no lesson task or chapter "{name}"; {suggest(name, groups)}')
+            raise TaskNotFoundError(f'there is no lesson task or chapter "{name}"; {suggest(name, groups)}')
         selected += groups[name]
     return list(dict.fromkeys(selected))
 

@@ -11,8 +11,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant, derive_seed
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant, derive_seed
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.csv_tables import CsvTable, UnreadableTableError, read_table
 from k8scourse.scenario.diagnostics import one_of
@@ -98,11 +98,11 @@ def read_secret(path: Path) -> str:
     return secret
 
 
-def variant_for(exercise: Exercise, learner: str, secret: str | None) -> Variant:
+def variant_for(task: Task, learner: str, secret: str | None) -> Variant:
     """Return the learner's variant of *exercise*, or the self-study variant if *secret* is None.
 
     A lesson's task is done in the lesson, where it is the same for everyone.
     """
-    if secret is None or exercise.kind == "task":
-        return exercise.variant(SELF_STUDY)
-    return exercise.variant(derive_seed(secret, learner, exercise.id))
+    if secret is None or task.kind == "task":
+        return task.variant(SELF_STUDY)
+    return task.variant(derive_seed(secret, learner, task.id))

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from importlib import resources
 from pathlib import Path
 
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, file_schema
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError
 from k8scourse.scenario import grammar
@@ -53,13 +53,13 @@ def _schemas() -> Iterator[tuple[str, object]]:
     yield from ((name, file_schema(name)) for name in ("exercise", "solution", "exam"))
 
 
-def copy_exercise(exercise: Exercise, folder: Path) -> None:
+def copy_exercise(task: Task, folder: Path) -> None:
     """Copy an exercise's source files. Raises OutputConflictError unless *folder* is new or empty."""
     _require_empty(folder)
     folder.mkdir(parents=True, exist_ok=True)
     for name, schema in ((EXERCISE_FILE, "exercise"), (SOLUTION_FILE, "solution")):
         modeline = f"# yaml-language-server: $schema=../../../schemas/{schema}.schema.json\n"
-        (folder / name).write_text(modeline + (exercise.folder / name).read_text("utf-8"), "utf-8")
+        (folder / name).write_text(modeline + (task.folder / name).read_text("utf-8"), "utf-8")
 
 
 def _require_empty(folder: Path) -> None:

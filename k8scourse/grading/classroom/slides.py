@@ -22,9 +22,9 @@ from pygments.formatters.html import HtmlFormatter
 from pygments.lexers import get_lexer_by_name
 
 from k8scourse.course.content import ContentNotFoundError, content_dir
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.course.outline import Chapter, Page
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.reports.task_and_answer import task_text
 from k8scourse.views.drawing.markup import Child, Html, element, join_html
 
@@ -151,7 +151,7 @@ class _Lesson:
         magic, _, body = source.partition("\n")
         words = magic.split()
         if words[:1] == ["%task"]:
-            task = find_exercise(words[1])
+            task = find_task(words[1])
             self._add(task_text(task, SELF_STUDY), MAX_LINES, alone_as=f"Your turn: {task.title}")
         elif words[:1] == ["%%manifest"]:
             self._add(_listing(words[-1], body), 0.75 * len(body.splitlines()) + 2)

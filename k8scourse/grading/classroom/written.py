@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.lms.grade_entry import parse_number
 from k8scourse.grading.sanitize import digest, printable
@@ -93,5 +93,5 @@ class WrittenQuestion:
         return points, comment[match.end() :].strip()
 
 
-GradedItem = Exercise | WrittenQuestion
+GradedItem = Task | WrittenQuestion
 """Anything that has a column in the gradebook."""

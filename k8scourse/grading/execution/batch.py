@@ -14,7 +14,7 @@ from k8scourse.grading.classroom.accounts import Account, match_accounts, may_be
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.journal import Journal
-from k8scourse.grading.execution.workers import TaskExecutor
+from k8scourse.grading.execution.workers import RequestExecutor
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.discovery import Submission
@@ -23,7 +23,7 @@ from k8scourse.grading.submissions.discovery import Submission
 class GradingPool(Protocol):
     """A pool of local or remote workers."""
 
-    def borrow(self) -> AbstractContextManager[TaskExecutor]:
+    def borrow(self) -> AbstractContextManager[RequestExecutor]:
         """Acquire a worker to grade one learner."""
         ...
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from k8scourse.course.exercises.answer_cells import starting_answers
-from k8scourse.course.exercises.handout import variant_id
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
 from k8scourse.course.learner.answer_text import answers_digest
+from k8scourse.course.tasks.answer_cells import starting_answers
+from k8scourse.course.tasks.handout import variant_id
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.grades import CLASS_VARIANT_SUBMITTED, SELF_STUDY_VARIANT_SUBMITTED
 from k8scourse.scenario.diagnostics import one_of
@@ -40,39 +40,39 @@ class Candidate:
     """The final state of a lesson's task, if the learner went on after their best result."""
 
 
-def rank_candidates(exercise: Exercise, variant: Variant, files: Sequence[Candidate]) -> list[Candidate]:
+def rank_candidates(task: Task, variant: Variant, files: Sequence[Candidate]) -> list[Candidate]:
     """Return the files that answer *exercise*, with the one to grade last.
 
     Edited answers replace unchanged ones, an answer to the assigned variant replaces practice in the self-study
     variant, and a log replaces the copies of its earlier states. Of the rest, a file that was made for the exercise
     takes precedence, then an answer that was typed by hand, then a log, and then the last by path.
     """
-    having = [one for one in files if exercise.id in one.answers]
+    having = [one for one in files if task.id in one.answers]
     if len(having) > 1:
-        having = [one for one in having if not is_unchanged(exercise, variant, one)] or having
-        having = [one for one in having if not _is_other_variant(exercise, variant, one)] or having
+        having = [one for one in having if not is_unchanged(task, variant, one)] or having
+        having = [one for one in having if not _is_other_variant(task, variant, one)] or having
         logs = [one for one in having if one.included_cells is not None]
-        having = [one for one in having if not any(_includes(exercise, log, one) for log in logs)] or having
+        having = [one for one in having if not any(_includes(task, log, one) for log in logs)] or having
 
     def rank(one: Candidate) -> tuple[bool, ...]:
-        origin = origin_of(exercise, variant, one)
+        origin = origin_of(task, variant, one)
         is_own = bool(origin and origin["variant"] == variant.seed)
         is_from_log = one.included_cells is not None
-        is_typed = not (is_from_log or any(map(is_log, one.answers[exercise.id].values())))
+        is_typed = not (is_from_log or any(map(is_log, one.answers[task.id].values())))
         return bool(origin), is_own, is_typed, is_from_log
 
     return sorted(having, key=rank)
 
 
-def _is_other_variant(exercise: Exercise, variant: Variant, candidate: Candidate) -> bool:
-    origin = origin_of(exercise, variant, candidate)
-    return bool(origin and variant_mismatch_reason(exercise, origin["variant"], variant))
+def _is_other_variant(task: Task, variant: Variant, candidate: Candidate) -> bool:
+    origin = origin_of(task, variant, candidate)
+    return bool(origin and variant_mismatch_reason(task, origin["variant"], variant))
 
 
-def _includes(exercise: Exercise, log: Candidate, other: Candidate) -> bool:
+def _includes(task: Task, log: Candidate, other: Candidate) -> bool:
     """Return whether *other* is an earlier state of the attempt whose log is *log*."""
-    answers, latest = other.answers[exercise.id], log.answers[exercise.id]
-    if answers == latest or other.skipped_cells.get(exercise.id):
+    answers, latest = other.answers[task.id], log.answers[task.id]
+    if answers == latest or other.skipped_cells.get(task.id):
         return False
     if other.included_cells is None and answers_digest(answers) in (log.included_cells or ()):
         return True
@@ -89,15 +89,15 @@ def _includes(exercise: Exercise, log: Candidate, other: Candidate) -> bool:
         return False
 
 
-def describe_conflicts(exercise: Exercise, candidates: Sequence[Candidate]) -> list[str]:
+def describe_conflicts(task: Task, candidates: Sequence[Candidate]) -> list[str]:
     """Describe the answers to *exercise* that are left out when the last candidate is graded."""
     chosen = candidates[-1]
-    given = chosen.answers[exercise.id]
-    conflicts = [f"{one.shown} has a different answer" for one in candidates if one.answers[exercise.id] != given]
+    given = chosen.answers[task.id]
+    conflicts = [f"{one.shown} has a different answer" for one in candidates if one.answers[task.id] != given]
     conflicts += [one.doubt for one in candidates if one.doubt]
-    if any(one.skipped_cells.get(exercise.id) and not one.doubt for one in candidates):
+    if any(one.skipped_cells.get(task.id) and not one.doubt for one in candidates):
         conflicts.append("there are several edited answer cells, of which only the last was graded")
-    names = [part.name for part in exercise.parts]
+    names = [part.name for part in task.parts]
     if unknown_parts := sorted(set(given) - set(names)):
         expected = one_of([f"part {name}" if name else "an answer without a part" for name in names])
         actual = f"part {unknown_parts[0]}" if unknown_parts[0] else "no part"
@@ -105,34 +105,34 @@ def describe_conflicts(exercise: Exercise, candidates: Sequence[Candidate]) -> l
     return conflicts[:MAX_WARNINGS]
 
 
-def origin_of(exercise: Exercise, variant: Variant, candidate: Candidate) -> Mapping[str, str] | None:
+def origin_of(task: Task, variant: Variant, candidate: Candidate) -> Mapping[str, str] | None:
     """Return a file's metadata if it is for *exercise*. A handout's ID of *variant* is replaced by the seed."""
     origin = candidate.origin
-    if origin is None or origin["exercise"] != exercise.id:
+    if origin is None or origin["exercise"] != task.id:
         return None
     return {**origin, "variant": variant.seed} if origin["variant"] == variant_id(variant.seed) else origin
 
 
-def is_unchanged(exercise: Exercise, variant: Variant, candidate: Candidate) -> bool:
+def is_unchanged(task: Task, variant: Variant, candidate: Candidate) -> bool:
     """Return whether the answer cells still contain the starter text."""
-    given = candidate.answers[exercise.id]
-    return all(given.get(part, "").strip() == text for part, text in starters(exercise, variant, candidate).items())
+    given = candidate.answers[task.id]
+    return all(given.get(part, "").strip() == text for part, text in starters(task, variant, candidate).items())
 
 
-def starters(exercise: Exercise, variant: Variant, candidate: Candidate) -> dict[str, str]:
+def starters(task: Task, variant: Variant, candidate: Candidate) -> dict[str, str]:
     """Return the stripped text that each answer cell had when the notebook was handed out."""
-    if (origin := origin_of(exercise, variant, candidate)) is not None:
-        variant = exercise.variant(origin["variant"])
-    return {part: text.strip() for part, text in starting_answers(exercise, exercise.task(variant)).items()}
+    if (origin := origin_of(task, variant, candidate)) is not None:
+        variant = task.variant(origin["variant"])
+    return {part: text.strip() for part, text in starting_answers(task, task.instance(variant)).items()}
 
 
-def variant_mismatch_reason(exercise: Exercise, submitted: str, graded: Variant) -> str:
+def variant_mismatch_reason(task: Task, submitted: str, graded: Variant) -> str:
     """Return a message if self-study work is graded as a class variant or vice versa, otherwise "".
 
     Unlike using a classmate's variant, this is a setup error that would make correct answers fail.
     """
     if (submitted == SELF_STUDY) == (graded.seed == SELF_STUDY):
         return ""
-    if exercise.variant(submitted).values == graded.values:
+    if task.variant(submitted).values == graded.values:
         return ""
     return SELF_STUDY_VARIANT_SUBMITTED if submitted == SELF_STUDY else CLASS_VARIANT_SUBMITTED

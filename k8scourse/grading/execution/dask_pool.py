@@ -1,6 +1,6 @@
 """Distributed grading on a Dask cluster. Only exercises, answers and results are transferred.
 
-Notebooks are parsed in a local worker process. Dask reschedules a task if its worker dies, and results are the same on
+Notebooks are parsed in a local worker process. Dask reschedules a request if its worker dies. Results are the same on
 every worker.
 """
 
@@ -16,8 +16,8 @@ from typing import Any
 from distributed import Client, KilledWorker, LocalCluster
 from distributed.gc import disable_gc_diagnosis
 
-from k8scourse.grading.execution.task_handlers import run_task
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import (
     CPU_TIMEOUT_SECONDS,
     WorkerClosedError,
@@ -31,7 +31,7 @@ LOCAL = "local"
 """The address that starts a cluster on this machine."""
 
 TIMEOUT_FACTOR = 20
-"""The timeout for queueing and running a task, as a multiple of the time limit per answer."""
+"""The timeout for queueing and running a request, as a multiple of the time limit per answer."""
 
 
 class DaskPool:
@@ -58,14 +58,14 @@ class DaskPool:
         """Yield the pool itself, since Dask selects the worker."""
         yield self
 
-    def call(self, task: Task) -> Reply:
-        """Run *task* and return its reply. Raises WorkerTimeoutError, WorkerDiedError or WorkerClosedError."""
-        if task["do"] == "read":
+    def call(self, request: WorkerRequest) -> Reply:
+        """Run *request* and return its reply. Raises WorkerTimeoutError, WorkerDiedError or WorkerClosedError."""
+        if request["do"] == "read":
             with self._reading, self._readers.borrow() as worker:
-                return worker.call(task)
+                return worker.call(request)
         if self._closed:
             raise WorkerClosedError
-        future = self._client.submit(_run_on_worker, _remote_task(task), pure=False)
+        future = self._client.submit(_run_on_worker, _remote_request(request), pure=False)
         try:
             return future.result(timeout=CPU_TIMEOUT_SECONDS * TIMEOUT_FACTOR)
         except TimeoutError as error:
@@ -76,7 +76,7 @@ class DaskPool:
             future.release()
 
     def interrupt(self) -> None:
-        """Stop accepting tasks."""
+        """Stop accepting requests."""
         self._closed = True
         self._readers.interrupt()
 
@@ -89,17 +89,21 @@ class DaskPool:
             self._cluster.close()
 
 
-def _run_on_worker(task: Task) -> Reply:
+def _run_on_worker(request: WorkerRequest) -> Reply:
     # Dask reads /proc to log each full garbage collection. The sandbox refuses that, which would print a traceback.
     disable_gc_diagnosis(force=True)
-    return run_task(task)
+    return handle_request(request)
 
 
-def _remote_task(task: Task) -> dict[str, Any]:
-    """Return the task with the exercise's files instead of local paths, which a remote worker cannot read."""
-    if not task["root"]:
-        return {**task, "memory": ""}
-    return {**task, "files": _read_exercise(Path(task["root"], task["exercise"]), task["version"]), "memory": ""}
+def _remote_request(request: WorkerRequest) -> dict[str, Any]:
+    """Return the request with the exercise's files instead of local paths, which a remote worker cannot read."""
+    if not request["root"]:
+        return {**request, "memory": ""}
+    return {
+        **request,
+        "files": _read_exercise(Path(request["root"], request["exercise"]), request["version"]),
+        "memory": "",
+    }
 
 
 @lru_cache(maxsize=256)

@@ -18,8 +18,8 @@ from typing import NamedTuple
 from k8scourse import __version__
 from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH, is_empty
 from k8scourse.course.checking.result import ResultCache
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS, Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
@@ -33,9 +33,9 @@ from k8scourse.grading.execution.candidates import (
     variant_mismatch_reason,
 )
 from k8scourse.grading.execution.reader import SubmissionReader
-from k8scourse.grading.execution.tasks import Reply, Task, make_check_task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import (
-    TaskExecutor,
+    RequestExecutor,
     WorkerClosedError,
     WorkerDiedError,
     WorkerStartError,
@@ -72,7 +72,7 @@ class GradingEntry(NamedTuple):
 class Grader:
     """Grades submissions with a given set of exercises, secret and step limit."""
 
-    exercises: Sequence[Exercise]
+    exercises: Sequence[Task]
     known: Sequence[str]
     """The ids of all exercises of the course, graded or not."""
     secret: str | None = None
@@ -111,22 +111,22 @@ class Grader:
         owner = [entry.learner.id, entry.on_roster, entry.unmatched]
         return digest([__version__, self.max_steps, owner, graded, files, rejected_files, times])
 
-    def variant(self, exercise: Exercise, entry: GradingEntry) -> Variant:
+    def variant(self, task: Task, entry: GradingEntry) -> Variant:
         """Return the learner's variant of *exercise*."""
-        return variant_for(exercise, entry.learner.id, self.secret)
+        return variant_for(task, entry.learner.id, self.secret)
 
     def evaluate(
-        self, exercise: Exercise, variant: Variant, answers: Mapping[str, str], call: Callable[[Task], Reply]
+        self, task: Task, variant: Variant, answers: Mapping[str, str], call: Callable[[WorkerRequest], Reply]
     ) -> Reply:
         """Check *answers* through *call*, caching the reply by variant and answers."""
-        variant_key = digest([exercise.id, exercise.version, dict(variant.values)])
+        variant_key = digest([task.id, task.version, dict(variant.values)])
         key = digest([__version__, variant_key, dict(answers), self.max_steps])
         try:
             reply = json.loads(self.results.get(key) or "")
         except ValueError:  # missing or corrupt
             seed = self.seeds.get(variant_key) or variant.seed
             self.seeds.put(variant_key, seed)
-            reply = call(make_check_task(exercise, seed, answers, self.max_steps, self.memory))
+            reply = call(make_check_request(task, seed, answers, self.max_steps, self.memory))
             if "error" in reply:
                 return reply
             known = canonical_json(reply)
@@ -134,7 +134,7 @@ class Grader:
             reply = json.loads(known)
         return {**reply, "result": {**reply["result"], "variant": variant.seed}}
 
-    def grade(self, entry: GradingEntry, performer: TaskExecutor) -> LearnerGrades:
+    def grade(self, entry: GradingEntry, performer: RequestExecutor) -> LearnerGrades:
         """Grade one learner. An invalid submission never raises; a closed pool raises WorkerClosedError."""
         if not entry.on_roster:
             rejected = RejectedFile("", "is not on the roster; nothing was graded")
@@ -154,14 +154,14 @@ class Grader:
 
     def ungraded(self, item: GradedItem, entry: GradingEntry) -> Grade:
         """Return a pending grade without a reason."""
-        seed = self.variant(item, entry).seed if isinstance(item, Exercise) else SELF_STUDY
+        seed = self.variant(item, entry).seed if isinstance(item, Task) else SELF_STUDY
         return Grade(item.id, item.version, seed, item.points, None, "not graded")
 
 
 class _Grading:
     """The state of grading one submission."""
 
-    def __init__(self, grader: Grader, entry: GradingEntry, performer: TaskExecutor) -> None:
+    def __init__(self, grader: Grader, entry: GradingEntry, performer: RequestExecutor) -> None:
         self.grader = grader
         self.entry = entry
         self.performer = performer
@@ -191,13 +191,13 @@ class _Grading:
             return grade
         return replace(grade, at=max(one.at for one in arrivals), late=any(one.late for one in arrivals) or None)
 
-    def _call(self, task: Task) -> Reply:
+    def _call(self, request: WorkerRequest) -> Reply:
         try:
-            return self.performer.call(task)
+            return self.performer.call(request)
         except WorkerTimeoutError as error:
-            text = f"takes longer than {error} to {task['do']}"
+            text = f"takes longer than {error} to {request['do']}"
         except WorkerDiedError:
-            text = f"crashed the process that tried to {task['do']} it, possibly by running out of memory"
+            text = f"crashed the process that tried to {request['do']} it, possibly by running out of memory"
         self.final = False
         return {"error": text}
 
@@ -229,39 +229,37 @@ class _Grading:
 
     # exercises
 
-    def _grade_attempts(self, exercise: Exercise, notebooks: Sequence[Candidate]) -> list[Grade]:
+    def _grade_attempts(self, task: Task, notebooks: Sequence[Candidate]) -> list[Grade]:
         """Grade the most recent attempts, up to the limit, in chronological order."""
-        times = sorted({notebook.arrival.at for notebook in notebooks if exercise.id in notebook.answers})
+        times = sorted({notebook.arrival.at for notebook in notebooks if task.id in notebook.answers})
         if len(times) < 2:
-            return [self._grade(exercise, notebooks)]
+            return [self._grade(task, notebooks)]
         return [
-            self._grade(exercise, [notebook for notebook in notebooks if notebook.arrival.at == at])
+            self._grade(task, [notebook for notebook in notebooks if notebook.arrival.at == at])
             for at in times[-MAX_ATTEMPTS:]
         ]
 
-    def _grade(self, exercise: Exercise, notebooks: Sequence[Candidate]) -> Grade:
-        variant = self.grader.variant(exercise, self.entry)
-        blank = self.grader.ungraded(exercise, self.entry)
-        candidates = rank_candidates(exercise, variant, notebooks)
+    def _grade(self, task: Task, notebooks: Sequence[Candidate]) -> Grade:
+        variant = self.grader.variant(task, self.entry)
+        blank = self.grader.ungraded(task, self.entry)
+        candidates = rank_candidates(task, variant, notebooks)
         if not candidates:
-            unread = [*self.files.unread, *self.files.incomplete_downloads(exercise)]
+            unread = [*self.files.unread, *self.files.incomplete_downloads(task)]
             return _without_answer(blank, unread, self.files.rejected_files)
         chosen = candidates[-1]
         blank = replace(blank, notebook=chosen.shown, at=chosen.arrival.at, late=chosen.arrival.late)
-        grade, chosen = self._evaluate_best_state(exercise, variant, chosen, blank)
-        self.answers[exercise.id] = chosen.answers[exercise.id]
-        others = [other.id for other in self.grader.items if other is not exercise]
-        texts = [chosen.answers[exercise.id].get(part.name, "") for part in exercise.parts]
+        grade, chosen = self._evaluate_best_state(task, variant, chosen, blank)
+        self.answers[task.id] = chosen.answers[task.id]
+        others = [other.id for other in self.grader.items if other is not task]
+        texts = [chosen.answers[task.id].get(part.name, "") for part in task.parts]
         answer = "" if grade.reason == UNCHANGED or any(map(is_empty, texts)) else "\n".join(texts)
-        unread = [file for file in self.files.unread if file.may_answer(exercise.id, others, answer)]
-        conflicts = describe_conflicts(exercise, candidates)
+        unread = [file for file in self.files.unread if file.may_answer(task.id, others, answer)]
+        conflicts = describe_conflicts(task, candidates)
         if grade.earned is not None and grade.earned < chosen.recorded:
             conflicts.append(f"the workbench recorded {chosen.recorded}")
         for other in candidates[:-1]:
-            self.files.keep_excerpt(other.shown, "\n".join(other.answers[exercise.id].values()))
-        contents = [
-            digest([one.answers[exercise.id], one.skipped_cells.get(exercise.id) or None]) for one in candidates
-        ]
+            self.files.keep_excerpt(other.shown, "\n".join(other.answers[task.id].values()))
+        contents = [digest([one.answers[task.id], one.skipped_cells.get(task.id) or None]) for one in candidates]
         grade = replace(grade, fingerprint=_short_digest([*contents, *(file.content for file in unread)]))
         doubts = "; ".join([*conflicts, *map(str, unread[:MAX_WARNINGS])])
         if not doubts:
@@ -272,34 +270,34 @@ class _Grading:
         return replace(grade, earned=None, status="ambiguous" if conflicts else "unread", reason=reason)
 
     def _evaluate_best_state(
-        self, exercise: Exercise, variant: Variant, chosen: Candidate, blank: Grade
+        self, task: Task, variant: Variant, chosen: Candidate, blank: Grade
     ) -> tuple[Grade, Candidate]:
-        """Evaluate an answer, and the later state of a lesson's task if that can be better."""
-        grade = self._evaluate(exercise, variant, chosen, blank)
+        """Evaluate an answer, and the later state of a lesson's request if that can be better."""
+        grade = self._evaluate(task, variant, chosen, blank)
         if chosen.later is None or grade.earned == grade.points:
             return grade, chosen
-        later = replace(chosen, answers={exercise.id: chosen.later})
-        other = self._evaluate(exercise, variant, later, blank)
+        later = replace(chosen, answers={task.id: chosen.later})
+        other = self._evaluate(task, variant, later, blank)
         if other.earned is None or other.earned > (other.points - 1 if grade.earned is None else grade.earned):
             return other, later
         return grade, chosen
 
-    def _evaluate(self, exercise: Exercise, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
-        if origin := origin_of(exercise, variant, chosen):
-            if origin["version"] != exercise.version and exercise.id not in self.grader.regrade:
-                reason = f"made for version {origin['version']}; grading uses version {exercise.version}"
+    def _evaluate(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
+        if origin := origin_of(task, variant, chosen):
+            if origin["version"] != task.version and task.id not in self.grader.regrade:
+                reason = f"made for version {origin['version']}; grading uses version {task.version}"
                 return replace(blank, status="other version", reason=reason)
-            if reason := variant_mismatch_reason(exercise, origin["variant"], variant):
+            if reason := variant_mismatch_reason(task, origin["variant"], variant):
                 return replace(blank, status="other variant", reason=reason)
-            if exercise.kind != "task":  # Everyone has the same variant of it, with any secret.
+            if task.kind != "task":  # Everyone has the same variant of it, with any secret.
                 blank = replace(blank, own_variant=origin["variant"] == variant.seed)
             if blank.own_variant is False:
                 blank = replace(
                     blank, remark="the notebook was made for another variant; grading uses the assigned one"
                 )
-        given = chosen.answers[exercise.id]
-        answers = {part.name: given[part.name] for part in exercise.parts if part.name in given}
-        reply = self.grader.evaluate(exercise, variant, answers, self._call)
+        given = chosen.answers[task.id]
+        answers = {part.name: given[part.name] for part in task.parts if part.name in given}
+        reply = self.grader.evaluate(task, variant, answers, self._call)
         if "error" in reply:
             return replace(blank, reason=reply["error"])
         result = reply["result"]
@@ -309,7 +307,7 @@ class _Grading:
             blank,
             earned=None if is_pending else result["earned"],
             status="not graded" if is_pending else "graded",
-            reason=UNCHANGED if is_unchanged(exercise, variant, chosen) else first_reason(result),
+            reason=UNCHANGED if is_unchanged(task, variant, chosen) else first_reason(result),
             result=result,
             misconceptions=tuple(reply["misconceptions"]),
         )

@@ -10,12 +10,12 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.content import content_dir
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
 from k8scourse.course.learner.project_files import project_files
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.candidates import MAX_WARNINGS, Candidate, starters
-from k8scourse.grading.execution.tasks import Reply, Task, make_read_log_task, make_read_task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_read_log_request, make_read_request
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, RejectedFile, Submission, fingerprint
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
@@ -46,7 +46,7 @@ class SubmissionReader:
         variants: The learner's variant of each exercise of the assignment.
         questions: The assignment's written questions.
         known: The IDs of all exercises of the course.
-        call: Runs a task in a worker.
+        call: Runs a request in a worker.
 
     Attributes:
         rejected_files: The problems to show to the learner.
@@ -57,10 +57,10 @@ class SubmissionReader:
 
     def __init__(
         self,
-        variants: Mapping[Exercise, Variant],
+        variants: Mapping[Task, Variant],
         questions: Sequence[WrittenQuestion],
         known: Sequence[str],
-        call: Callable[[Task], Reply],
+        call: Callable[[WorkerRequest], Reply],
     ) -> None:
         self._variants = variants
         self._exercises = {exercise.id: exercise for exercise in variants}
@@ -100,9 +100,9 @@ class SubmissionReader:
     def incomplete_downloads(self, item: GradedItem) -> list[UnreadFile]:
         """Return the working folders that have no trace of *item* although the learner may have done it.
 
-        A download omits the built-in tasks that were never started, but it includes every file of a handout.
+        A download omits the built-in requests that were never started, but it includes every file of a handout.
         """
-        is_built_in = isinstance(item, Exercise) and item.folder.is_relative_to(content_dir("exercises"))
+        is_built_in = isinstance(item, Task) and item.folder.is_relative_to(content_dir("exercises"))
         if is_built_in and self._has_answers:
             return []
         reason = "lacks this part of the handout" if self._has_answers else "has no work on this assignment"
@@ -127,7 +127,7 @@ class SubmissionReader:
 
     def _read_notebook(self, path: Path, submission: Submission, *, is_coursework: bool) -> Candidate | None:
         shown = submission.display_path(path)
-        reply = self._call(make_read_task(path))
+        reply = self._call(make_read_request(path))
         if "error" in reply:
             self._reject(UnreadFile(shown, reply["error"], fingerprint(path)), path)
             return None
@@ -164,7 +164,7 @@ class SubmissionReader:
             return None
         shown = submission.display_path(path)
         seed = SELF_STUDY if saved.variant == SELF_STUDY else self._variants[exercise].seed
-        reply = self._call(make_read_log_task(path, exercise, seed))
+        reply = self._call(make_read_log_request(path, exercise, seed))
         if "error" in reply:
             self._reject(UnreadFile(shown, reply["error"], fingerprint(path), only=exercise.id))
             return None
@@ -186,7 +186,7 @@ class SubmissionReader:
 
     def _read_plain_files(self, submission: Submission, work: WorkFolders) -> list[Candidate]:
         """Return one item for each exercise and submission time that has answers in plain files."""
-        groups: defaultdict[tuple[Exercise, SubmissionTime], list[PlainFile]] = defaultdict(list)
+        groups: defaultdict[tuple[Task, SubmissionTime], list[PlainFile]] = defaultdict(list)
         milestones = [exercise for exercise in self._variants if exercise.is_milestone]
         others = [exercise for exercise in self._variants if not exercise.is_milestone]
         for path in (path for path in submission.other_files if not work.is_written_by_course(path)):
@@ -225,12 +225,12 @@ class SubmissionReader:
         return text
 
 
-def _combine(exercise: Exercise, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
+def _combine(task: Task, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
     """Combine files into one answer. Several manifests for one part are applied together, like a folder by kubectl."""
     answers: dict[str, str] = {}
     doubts: list[str] = []
     skipped: list[str] = []
-    for part in exercise.parts:
+    for part in task.parts:
         texts = list(dict.fromkeys(file.text for file in files if file.part == part.name))
         if texts:
             answers[part.name] = "\n---\n".join(texts) if part.kind == "manifest" else texts[-1]
@@ -238,10 +238,10 @@ def _combine(exercise: Exercise, arrival: SubmissionTime, files: Sequence[PlainF
             names = ", ".join([file.shown for file in files if file.part == part.name][:MAX_WARNINGS])
             doubts.append(f"{names} may be different versions of the answer")
             skipped += texts[:-1]
-    return Candidate(files[0].shown, {exercise.id: answers}, None, arrival, {exercise.id: skipped}, "; ".join(doubts))
+    return Candidate(files[0].shown, {task.id: answers}, None, arrival, {task.id: skipped}, "; ".join(doubts))
 
 
-def _combine_project(milestone: Exercise, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
+def _combine_project(milestone: Task, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
     """Return the log of a milestone that starts with the submitted files. Its goals check only those."""
     texts = {file.part: file.text for file in files}
     doubts = [f"there are several versions of {file.part}" for file in files if texts[file.part] != file.text]

@@ -11,9 +11,9 @@ from k8scourse.analysis.snapshot import snapshot
 from k8scourse.api import Cluster
 from k8scourse.course.checking.side_effects import object_title
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
 from k8scourse.course.learner.typed_answers import actions_for
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 from k8scourse.session.actions import Action, ActionError
@@ -30,7 +30,7 @@ _ANSI = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
 _SHOWN_METADATA = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences", "deletionTimestamp")
 
 
-def replay(exercise: Exercise, variant: Variant, answers: Mapping[str, str]) -> list[dict[str, Any]]:
+def replay(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[dict[str, Any]]:
     """Return the starting state, and the state after each command and each saved file.
 
     A step includes the time that passes before the next one, so it shows what the learner saw when they went on.
@@ -39,8 +39,8 @@ def replay(exercise: Exercise, variant: Variant, answers: Mapping[str, str]) -> 
         For each step, its `title`, its terminal `output`, the `changes` that the learner made to objects as pairs of a
         sentence and a unified diff, and the `picture` of the cluster as HTML.
     """
-    log = actions_for(exercise, exercise.task(variant), answers)
-    session = TaskSession(exercise, variant, log)
+    log = actions_for(task, task.instance(variant), answers)
+    session = TaskSession(task, variant, log)
     changes = _Changes(session.cluster)
     session.cluster.control.add_listener(changes)
     steps: list[dict[str, Any]] = []

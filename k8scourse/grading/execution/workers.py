@@ -1,4 +1,4 @@
-"""Worker processes that run tasks sequentially and are killed and replaced on timeout.
+"""Worker processes that run requests sequentially and are killed and replaced on timeout.
 
 The timeout is only a safeguard: scores depend on the simulation step limit. Tasks and replies are sent as JSON, so
 worker output is never unpickled.
@@ -21,11 +21,11 @@ from pathlib import Path
 from typing import Protocol
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.simulation.engine import gc_paused
 
 CPU_TIMEOUT_SECONDS = 30.0
-"""CPU time limit per task, in seconds. The slowest answers in the course take 0.1 seconds."""
+"""CPU time limit per request, in seconds. The slowest answers in the course take 0.1 seconds."""
 
 WALL_CLOCK_FACTOR = 10
 """Wall-clock limit as a multiple of the CPU limit, so that machine load does not affect scores."""
@@ -38,15 +38,15 @@ _STARTUP_TIMEOUT_SECONDS = 60.0
 
 _READY = b"ready"
 
-TaskHandler = Callable[[Task], Reply]
+RequestHandler = Callable[[WorkerRequest], Reply]
 
 
 class WorkerTimeoutError(K8sCourseError):
-    """The task timed out."""
+    """The request timed out."""
 
 
 class WorkerDiedError(K8sCourseError):
-    """The worker exited during a task, for example after an out-of-memory kill."""
+    """The worker exited during a request, for example after an out-of-memory kill."""
 
 
 class WorkerStartError(K8sCourseError):
@@ -57,32 +57,32 @@ class WorkerClosedError(K8sCourseError):
     """The workers were closed, because the user interrupted the grading."""
 
 
-class TaskExecutor(Protocol):
-    """A task executor: a worker process, or a direct call in tests."""
+class RequestExecutor(Protocol):
+    """A request executor: a worker process, or a direct call in tests."""
 
-    def call(self, task: Task) -> Reply:
-        """Run *task* and return its reply. Raises the same errors as `Worker.call`."""
+    def call(self, request: WorkerRequest) -> Reply:
+        """Run *request* and return its reply. Raises the same errors as `Worker.call`."""
         ...
 
 
 class Worker:
-    """One worker process, started at the first task and again whenever it was killed."""
+    """One worker process, started at the first request and again whenever it was killed."""
 
-    def __init__(self, seconds: float = CPU_TIMEOUT_SECONDS, *, perform: TaskHandler | None = None) -> None:
+    def __init__(self, seconds: float = CPU_TIMEOUT_SECONDS, *, perform: RequestHandler | None = None) -> None:
         self.seconds = seconds
         self._perform = perform
         self._process: BaseProcess | None = None
         self._connection: Connection | None = None
         self._closed = False
 
-    def call(self, task: Task) -> Reply:
-        """Run *task* in the worker process and return its reply.
+    def call(self, request: WorkerRequest) -> Reply:
+        """Run *request* in the worker process and return its reply.
 
         Raises WorkerTimeoutError, WorkerDiedError, WorkerStartError or WorkerClosedError.
         """
         connection = self._ensure_started()
         try:
-            connection.send_bytes(json.dumps(task).encode())
+            connection.send_bytes(json.dumps(request).encode())
             self._wait(connection)
             return json.loads(connection.recv_bytes())
         except (EOFError, OSError) as error:
@@ -145,7 +145,7 @@ def _cpu_seconds(pid: int | None) -> float | None:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def _start(perform: TaskHandler | None) -> tuple[Connection, BaseProcess]:
+def _start(perform: RequestHandler | None) -> tuple[Connection, BaseProcess]:
     # A fresh interpreter: forking a process that has threads is not safe, and macOS does not do it at all.
     context = multiprocessing.get_context("spawn")
     own, theirs = context.Pipe()
@@ -167,23 +167,23 @@ def _is_ready(connection: Connection) -> bool:
         return False
 
 
-def _serve(connection: Connection, perform: TaskHandler | None) -> None:
-    """Run the worker loop, replying to each task until the parent closes the connection."""
+def _serve(connection: Connection, perform: RequestHandler | None) -> None:
+    """Run the worker loop, replying to each request until the parent closes the connection."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C and kills this process
     _limit_memory()
     with gc_paused():
         # Import only in the worker: the parent does not need the simulator, which dominates import time.
-        from k8scourse.grading.execution import task_handlers
+        from k8scourse.grading.execution import request_handlers
 
         gc.freeze()  # avoid scanning imported modules in every garbage collection
-    perform = perform or task_handlers.run_task
+    perform = perform or request_handlers.handle_request
     connection.send_bytes(_READY)
     while True:
         try:
-            task = json.loads(connection.recv_bytes())
+            request = json.loads(connection.recv_bytes())
         except EOFError:
             return
-        connection.send_bytes(json.dumps(perform(task)).encode())
+        connection.send_bytes(json.dumps(perform(request)).encode())
 
 
 def _limit_memory() -> None:
@@ -199,7 +199,9 @@ def _limit_memory() -> None:
 class WorkerPool:
     """A pool of workers, each used by one thread at a time."""
 
-    def __init__(self, count: int, seconds: float = CPU_TIMEOUT_SECONDS, *, perform: TaskHandler | None = None) -> None:
+    def __init__(
+        self, count: int, seconds: float = CPU_TIMEOUT_SECONDS, *, perform: RequestHandler | None = None
+    ) -> None:
         self._all = [Worker(seconds, perform=perform) for _ in range(count)]
         self._idle: queue.SimpleQueue[Worker] = queue.SimpleQueue()
         for worker in self._all:

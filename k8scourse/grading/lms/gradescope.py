@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms import timestamps
 from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
@@ -73,7 +73,7 @@ def _read(text: str) -> dict[str, Any]:
 # results.json
 
 
-def results(record: LearnerGrades, exercises: Mapping[str, Exercise]) -> dict[str, Any]:
+def results(record: LearnerGrades, exercises: Mapping[str, Task]) -> dict[str, Any]:
     """Return Gradescope results with one test per check. All output is plain text, never HTML.
 
     A pending grade has no score, and then the total has none either.
@@ -93,7 +93,7 @@ def results(record: LearnerGrades, exercises: Mapping[str, Exercise]) -> dict[st
     }
 
 
-def _tests(grade: Grade, number: int, exercises: Mapping[str, Exercise]) -> Iterator[dict[str, Any]]:
+def _tests(grade: Grade, number: int, exercises: Mapping[str, Task]) -> Iterator[dict[str, Any]]:
     exercise = exercises.get(grade.exercise)
     title = exercise.title if exercise else grade.exercise
     # Learners can resubmit, so immediate results would reveal hidden checks. Gradescope then hides the total too.

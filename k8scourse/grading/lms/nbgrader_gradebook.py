@@ -264,8 +264,8 @@ class _GradebookWriter:
 
 def _cells(grade: Grade, slug: str) -> Iterator[tuple[str, float | None, float]]:
     """Yield (name, points earned, maximum points) per check, or a single cell if no checks ran."""
-    checks: Sequence[Any] = (grade.result or {}).get("checks") or ()
-    if not checks:
+    goals: Sequence[Any] = (grade.result or {}).get("checks") or ()
+    if not goals:
         yield slug, grade.earned, grade.points
-    for check in checks:
-        yield f"{slug}.{check['id']}", check["earned"], check["points"]
+    for goal in goals:
+        yield f"{slug}.{goal['id']}", goal["earned"], goal["points"]

@@ -12,8 +12,8 @@ from k8scourse.grading.reports.html import Html, document, element, prose
 from k8scourse.grading.reports.item_analysis import (
     MEAN_NOTE,
     MIN_SAMPLE_SIZE,
-    CheckStatistics,
     ExerciseStatistics,
+    GoalStatistics,
     Misconception,
 )
 from k8scourse.grading.reports.report import style
@@ -154,27 +154,27 @@ def _anchor(item: ExerciseStatistics) -> str:
 def _section(item: ExerciseStatistics) -> Html:
     header = ("Check", "Pass rate", "Evaluated", "Discrimination", "Recommendation")
     caption = f"Difficulty and discrimination of each check. Discrimination needs {MIN_SAMPLE_SIZE} or more answers."
-    checks = _table(caption, header, [_check(check) for check in item.checks])
+    goals = _table(caption, header, [_check(goal) for goal in item.goals])
     return element(
         "section",
         element("h2", item.exercise.title, id=_anchor(item)),
         element("p", item.exercise.id, class_="facts"),
         _distribution(item),
-        checks if item.checks else None,
+        goals if item.goals else None,
         element("h3", "Misconceptions") if item.misconceptions else None,
         [_misconception(found) for found in item.misconceptions],
         aria_labelledby=_anchor(item),
     )
 
 
-def _check(check: CheckStatistics) -> Html:
+def _check(goal: GoalStatistics) -> Html:
     return element(
         "tr",
-        element("th", element("code", check.id), scope="row"),
-        element("td", f"{check.success:.0%}", class_="number"),
-        element("td", str(check.graded), class_="number"),
-        element("td", "–" if check.discrimination is None else f"{check.discrimination:+.2f}", class_="number"),
-        element("td", check.advice),
+        element("th", element("code", goal.id), scope="row"),
+        element("td", f"{goal.success:.0%}", class_="number"),
+        element("td", str(goal.graded), class_="number"),
+        element("td", "–" if goal.discrimination is None else f"{goal.discrimination:+.2f}", class_="number"),
+        element("td", goal.advice),
     )
 
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.exports import People
@@ -36,7 +36,7 @@ Scores = tuple["array[float]", "array[float]"]
 
 
 @dataclass(frozen=True, slots=True)
-class CheckStatistics:
+class GoalStatistics:
     """The class statistics for one check."""
 
     id: str
@@ -90,7 +90,7 @@ class ExerciseStatistics:
     """The mean number of attempts among learners who answered."""
     late: int
     """The number of grades with a late penalty."""
-    checks: tuple[CheckStatistics, ...]
+    goals: tuple[GoalStatistics, ...]
     misconceptions: tuple[Misconception, ...]
     scores: tuple[tuple[float, int], ...] = ()
     """Each score and the number of learners who earned it, highest score first. Missing work is left out."""
@@ -178,11 +178,11 @@ def _exercise_statistics(
     exercise: GradedItem, tally: _Tally, passed: Mapping[tuple[str, str], Scores]
 ) -> ExerciseStatistics:
     checks = [
-        CheckStatistics(name, len(scores), round(sum(scores)), _correlation(scores, others))
+        GoalStatistics(name, len(scores), round(sum(scores)), _correlation(scores, others))
         for (owner, name), (scores, others) in passed.items()
         if owner == exercise.id
     ]
-    defined = exercise.raw["checks"] if isinstance(exercise, Exercise) else []
+    defined = exercise.raw["checks"] if isinstance(exercise, Task) else []
     order: dict[str, int] = {check["id"]: index for index, check in enumerate(defined)}
     graded = tally.answered + tally.missing - tally.pending
     shown = sorted(tally.shown.items(), key=lambda item: (-item[1], item[0]))
@@ -195,7 +195,7 @@ def _exercise_statistics(
         attempts=tally.attempts / tally.answered if tally.answered else 0.0,
         late=tally.late,
         scores=tuple(sorted(tally.scores.items(), reverse=True)),
-        checks=tuple(sorted(checks, key=lambda check: order.get(check.id, len(order)))),
+        goals=tuple(sorted(checks, key=lambda check: order.get(check.id, len(order)))),
         misconceptions=tuple(Misconception(text, count, tally.examples.get(text, "")) for text, count in shown),
     )
 

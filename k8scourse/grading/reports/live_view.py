@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.reports.exports import People
 from k8scourse.grading.reports.html import document, element, prose
 from k8scourse.grading.reports.report import style
@@ -85,7 +85,7 @@ def _first_failure(grade: Grade) -> str:
     return next((check["id"] for check in result["checks"] if check["verdict"] != "passed"), "")
 
 
-def lines(lab: LabProgress, people: People, exercises: Sequence[Exercise]) -> Iterator[str]:
+def lines(lab: LabProgress, people: People, exercises: Sequence[Task]) -> Iterator[str]:
     """Yield the status lines for the terminal."""
     for exercise in exercises:
         yield f"{exercise.id}: {lab.done.get(exercise.id, 0)} of {len(people)} done"
@@ -102,7 +102,7 @@ def _format_attempts(item: StuckLearner) -> str:
     return f"{item.attempts} {'attempt' if item.attempts == 1 else 'attempts'} in {item.minutes} min"
 
 
-def write_live_page(folder: Path, lab: LabProgress, people: People, exercises: Sequence[Exercise]) -> None:
+def write_live_page(folder: Path, lab: LabProgress, people: People, exercises: Sequence[Task]) -> None:
     """Write the auto-refreshing status page. Raises OSError."""
     done = [
         element("li", f"{exercise.title}: {lab.done.get(exercise.id, 0)} of {len(people)} done")

@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from k8scourse import __version__
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
@@ -130,7 +130,7 @@ class Outputs:
         write_class(self.folder / CLASS_FILE, self.raw_scores(), self.people, self.exercises)
         write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
         self._write_reports(self.folder / REPORTS)
-        checked = [item for item in self.exercises if isinstance(item, Exercise)]
+        checked = [item for item in self.exercises if isinstance(item, Task)]
         findings = find_similarities(self.raw_scores, checked, evaluate)
         _write_if_changed(
             self.folder / FILE, class_page(self.statistics, findings, self.people, attention, self.marks())

@@ -8,8 +8,8 @@ from importlib import resources
 from typing import Any
 
 from k8scourse.course.checking.feedback import format_location
-from k8scourse.course.exercises.handout import variant_id
-from k8scourse.course.exercises.variants import SELF_STUDY
+from k8scourse.course.tasks.handout import variant_id
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.html import Html, document, element, prose

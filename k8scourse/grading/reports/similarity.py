@@ -19,13 +19,13 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant
-from k8scourse.grading.execution.tasks import Reply
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.grading.execution.worker_requests import Reply
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.scores.grades import LearnerGrades
 
-Evaluator = Callable[[Exercise, Variant, Mapping[str, str]], Reply]
+Evaluator = Callable[[Task, Variant, Mapping[str, str]], Reply]
 
 MAX_CHANCE = 0.01
 """A match is reported only if a guess would match some classmate's variant with at most this probability."""
@@ -51,7 +51,7 @@ class SimilarityFinding:
 
 
 def find_similarities(
-    read: Callable[[], Iterable[LearnerGrades]], exercises: Sequence[Exercise], evaluate: Evaluator
+    read: Callable[[], Iterable[LearnerGrades]], exercises: Sequence[Task], evaluate: Evaluator
 ) -> list[SimilarityFinding]:
     """Return the findings of a class.
 
@@ -80,32 +80,32 @@ def find_similarities(
 
 
 def _find_match(
-    exercise: Exercise, record: LearnerGrades, seeds: Mapping[str, str], evaluate: Evaluator
+    task: Task, record: LearnerGrades, seeds: Mapping[str, str], evaluate: Evaluator
 ) -> SimilarityFinding | None:
-    answers = record.answers.get(exercise.id, {})
-    unexplained = _tokens(answers) - _shown(exercise, seeds[record.learner]) - _shown(exercise, SELF_STUDY)
-    candidates = sorted(_candidates(exercise, record.learner, unexplained, seeds), key=lambda found: found.chance)
+    answers = record.answers.get(task.id, {})
+    unexplained = _tokens(answers) - _shown(task, seeds[record.learner]) - _shown(task, SELF_STUDY)
+    candidates = sorted(_candidates(task, record.learner, unexplained, seeds), key=lambda found: found.chance)
     for found in candidates[:MAX_CANDIDATES]:
         try:
-            reply = evaluate(exercise, exercise.variant(seeds[found.other]), answers)
+            reply = evaluate(task, task.variant(seeds[found.other]), answers)
         except (WorkerTimeoutError, WorkerDiedError):
             continue
-        if reply.get("result", {}).get("earned") == exercise.points:
+        if reply.get("result", {}).get("earned") == task.points:
             return found
     return None
 
 
 def _candidates(
-    exercise: Exercise, learner: str, unexplained: frozenset[str], seeds: Mapping[str, str]
+    task: Task, learner: str, unexplained: frozenset[str], seeds: Mapping[str, str]
 ) -> Iterator[SimilarityFinding]:
     """Yield the classmates whose values are among *unexplained*, unless that is likely by chance."""
-    rules = exercise.raw["variables"]
+    rules = task.raw["variables"]
     for other, seed in seeds.items() if unexplained else ():
-        matches = {name: tokens & unexplained for name, tokens in _value_tokens(exercise, seed).items()}
+        matches = {name: tokens & unexplained for name, tokens in _value_tokens(task, seed).items()}
         chance = _chance((_choices(rules[name], tokens) for name, tokens in matches.items() if tokens), len(seeds))
         if other != learner and chance <= MAX_CHANCE:
             values = sorted(token for tokens in matches.values() for token in tokens)
-            yield SimilarityFinding(exercise.id, learner, other, tuple(values), chance)
+            yield SimilarityFinding(task.id, learner, other, tuple(values), chance)
 
 
 def _choices(rule: Any, tokens: frozenset[str] | None = None) -> float:
@@ -128,11 +128,11 @@ def _tokens(value: Any) -> frozenset[str]:
 
 
 @lru_cache(maxsize=4096)
-def _value_tokens(exercise: Exercise, seed: str) -> Mapping[str, frozenset[str]]:
-    return {name: _tokens(value) for name, value in exercise.variant(seed).values.items()}
+def _value_tokens(task: Task, seed: str) -> Mapping[str, frozenset[str]]:
+    return {name: _tokens(value) for name, value in task.variant(seed).values.items()}
 
 
 @lru_cache(maxsize=64)
-def _shown(exercise: Exercise, seed: str) -> frozenset[str]:
+def _shown(task: Task, seed: str) -> frozenset[str]:
     """Return the tokens that occur anywhere in a variant of the exercise."""
-    return _tokens(json.dumps(exercise.definition(exercise.variant(seed))).replace("\\n", " "))
+    return _tokens(json.dumps(task.definition(task.variant(seed))).replace("\\n", " "))

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from markdown_it import MarkdownIt
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.reports.html import Html, element
 from k8scourse.grading.sanitize import printable
@@ -22,13 +22,13 @@ def task_text(item: GradedItem, seed: str) -> Html:
     """Render a question, or the text and the goals of one variant of an exercise."""
     if isinstance(item, WrittenQuestion):
         return _render(item.question)
-    task = item.task(item.variant(seed))
-    goals = [] if item.kind == "exam" else [f"- {check.goal}" for check in task.checks if not check.question]
+    instance = item.instance(item.variant(seed))
+    goals = [] if item.kind == "exam" else [f"- {goal.text}" for goal in instance.goals if not goal.question]
     questions = [
-        f"**{check.id}**: {check.question}\n\n" + "\n".join(f"- `{one.name}`: {one.text}" for one in check.options)
-        for check in task.questions
+        f"**{goal.id}**: {goal.question}\n\n" + "\n".join(f"- `{one.name}`: {one.text}" for one in goal.options)
+        for goal in instance.questions
     ]
-    return _render("\n\n".join([task.text, *(["Goals:", "\n".join(goals)] if goals else []), *questions]))
+    return _render("\n\n".join([instance.text, *(["Goals:", "\n".join(goals)] if goals else []), *questions]))
 
 
 @lru_cache(maxsize=1024)
@@ -38,7 +38,7 @@ def _render(markdown: str) -> Html:
 
 def answer_text(item: GradedItem, answers: Mapping[str, str]) -> list[Html]:
     """Render each part of an answer as plain text."""
-    style = "code" if isinstance(item, Exercise) else "written"
+    style = "code" if isinstance(item, Task) else "written"
     return [
         element("div", element("p", f"Part {part}", class_="facts") if part else None, listing(text, style))
         for part, text in answers.items()

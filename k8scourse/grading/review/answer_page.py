@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
@@ -185,7 +185,7 @@ def _work(site: Site, answer: Answer) -> Html:
     )
 
 
-def _has_replay(item: Exercise, texts: Mapping[str, str]) -> bool:
+def _has_replay(item: Task, texts: Mapping[str, str]) -> bool:
     """Return whether an answer does anything to a cluster."""
     return any(part.is_about_cluster and part.name in texts for part in item.parts)
 

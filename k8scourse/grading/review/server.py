@@ -20,9 +20,9 @@ from tornado.httpserver import HTTPServer
 from tornado.netutil import bind_sockets
 from tornado.web import Application, HTTPError, RequestHandler
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.execution.tasks import Reply, make_replay_task
+from k8scourse.grading.execution.worker_requests import Reply, make_replay_request
 from k8scourse.grading.execution.workers import Worker, WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.reports.html import element, prose
@@ -104,13 +104,13 @@ class ReviewServer:
         """Call a function that uses a review."""
         return await asyncio.wrap_future(self._state_thread.submit(function))
 
-    async def replay(self, exercise: Exercise, seed: str, answers: tuple[tuple[str, str], ...]) -> Reply:
+    async def replay(self, exercise: Task, seed: str, answers: tuple[tuple[str, str], ...]) -> Reply:
         """Replay an answer in a sandboxed worker, as grading does."""
         return await asyncio.wrap_future(self._replay_thread.submit(self._replay, exercise, seed, answers))
 
-    def _run_replay(self, exercise: Exercise, seed: str, answers: tuple[tuple[str, str], ...]) -> Reply:
+    def _run_replay(self, task: Task, seed: str, answers: tuple[tuple[str, str], ...]) -> Reply:
         try:
-            return self._worker.call(make_replay_task(exercise, seed, dict(answers)))
+            return self._worker.call(make_replay_request(task, seed, dict(answers)))
         except (WorkerTimeoutError, WorkerDiedError):
             return {"error": "it exceeds the limit on time or memory"}
 
@@ -241,7 +241,7 @@ class _Replay(_Page):
         answer = await self.attempt(partial(self.review.answer, self.place))
         if answer is None:
             return
-        if not isinstance(answer.item, Exercise):
+        if not isinstance(answer.item, Task):
             raise HTTPError(404)
         texts = tuple(answer.record.answers.get(answer.item.id, {}).items())
         reply = await self.server.replay(answer.item, answer.grade.variant, texts)

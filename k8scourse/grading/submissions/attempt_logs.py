@@ -11,10 +11,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
 from k8scourse.course.learner.answer_text import all_answers, file_answers
 from k8scourse.course.learner.project_files import project_files, valid_files
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 from k8scourse.session.actions import Action, ActionError, check_limits
@@ -24,7 +24,7 @@ from k8scourse.simulation.engine import StepLimitError
 _BEST_SCORE = re.compile(rb'^\[\d+,"set","best",', re.MULTILINE)
 
 
-def read_attempt(content: bytes, exercise: Exercise, variant: Variant) -> dict[str, Any]:
+def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]:
     """Read a log. Files and choices are found by replaying it.
 
     Args:
@@ -44,7 +44,7 @@ def read_attempt(content: bytes, exercise: Exercise, variant: Variant) -> dict[s
     if not (journal.actions or journal.earlier) and (journal.damaged or not journal.settings):
         raise UnreadableNotebookError("is not the log of an attempt, or is damaged")
     logs = [journal.actions] if has_work(journal.actions) or journal.earlier else []
-    is_task = exercise.kind == "task"
+    is_task = task.kind == "task"
     if is_task and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
         # The course panel keeps showing a task as solved when the learner experiments or starts over.
         best = Journal.from_bytes(content[: ends[-1]]).actions
@@ -52,28 +52,28 @@ def read_attempt(content: bytes, exercise: Exercise, variant: Variant) -> dict[s
     settings = journal.settings
     recorded, cells = settings.get("best" if is_task else "earned"), settings.get("cells")
     return {
-        "answers": [_answers(exercise, variant, [*_carried(exercise, settings), *log]) for log in logs],
+        "answers": [_answers(task, variant, [*_carried(task, settings), *log]) for log in logs],
         "version": printable(str(settings.get("version", "")).partition(" ")[0][:20]),
-        "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= exercise.points else 0,
+        "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= task.points else 0,
         "cells": [cell for cell in cells[-100:] if isinstance(cell, str)] if isinstance(cells, list) else [],
         "damaged": journal.damaged,
     }
 
 
-def _carried(exercise: Exercise, settings: Mapping[str, Any]) -> list[Action]:
-    files = project_files(exercise, valid_files(settings.get("files"))) if exercise.is_milestone else {}
+def _carried(task: Task, settings: Mapping[str, Any]) -> list[Action]:
+    files = project_files(task, valid_files(settings.get("files"))) if task.is_milestone else {}
     return [Action.from_json(["carry", path, text]) for path, text in files.items()]
 
 
-def _answers(exercise: Exercise, variant: Variant, log: list[Action]) -> dict[str, str]:
+def _answers(task: Task, variant: Variant, log: list[Action]) -> dict[str, str]:
     files: dict[str, str] = {}
     try:
         check_limits(log)
-        if not all(part.is_about_cluster for part in exercise.parts):
-            session = TaskSession(exercise, variant, log)
+        if not all(part.is_about_cluster for part in task.parts):
+            session = TaskSession(task, variant, log)
             for action in log:
                 session.apply(action)
-            files = file_answers(exercise, exercise.task(variant), session)
+            files = file_answers(task, task.instance(variant), session)
     except (ActionError, StepLimitError) as error:
         raise UnreadableNotebookError(f"cannot be replayed: {error}") from error
-    return all_answers(exercise, log, files)
+    return all_answers(task, log, files)

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from k8scourse.course.exercises.answer_cells import FORMAT
+from k8scourse.course.tasks.answer_cells import FORMAT
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.sanitize import printable
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
@@ -18,7 +18,7 @@ _COPY_NUMBER = r"(-\d+| \(\d+\))?"
 """What Canvas or a browser appends to the name of a second copy."""
 
 
-def answered_part(file: str, exercises: Sequence[Exercise]) -> tuple[Exercise, str] | None:
+def answered_part(file: str, exercises: Sequence[Task]) -> tuple[Task, str] | None:
     """Return the exercise and the name of the part that a file answers.
 
     The names are `SLUG.yaml` or `SLUG/ANYTHING.yaml`, and likewise for the other types. If an exercise has several
@@ -34,8 +34,8 @@ def answered_part(file: str, exercises: Sequence[Exercise]) -> tuple[Exercise, s
     """
     path = PurePosixPath(file.casefold())
     kind = "dockerfile" if _has_name(path.name, "dockerfile") else _KINDS.get(path.suffix)
-    by_name: list[tuple[Exercise, str]] = []
-    by_folder: list[tuple[Exercise, str]] = []
+    by_name: list[tuple[Task, str]] = []
+    by_folder: list[tuple[Task, str]] = []
     for exercise in exercises:
         slug = exercise.id.partition("/")[2]
         parts = [part.name for part in exercise.parts if part.kind == kind]
@@ -52,7 +52,7 @@ def answered_part(file: str, exercises: Sequence[Exercise]) -> tuple[Exercise, s
     return matches[0] if len(matches) == 1 else None
 
 
-def project_path(file: str, milestone: Exercise) -> str | None:
+def project_path(file: str, milestone: Task) -> str | None:
     """Return the path that a file has in a project, such as `shop/web.yaml`, or None if it is not in its folders."""
     parts = file.split("/")
     # The first part names the learner.

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse.course.content import FILES_FOLDER
-from k8scourse.course.exercises.variants import SELF_STUDY
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.submissions.discovery import Submission
 
 ATTEMPTS_FOLDER = "my-work"

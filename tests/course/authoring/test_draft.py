@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.course.loader import load_exercise
+from k8scourse.course.loader import load_task
 from tests.course.conftest import grade
 
 TUTORIAL = (Path(__file__).parents[3] / "docs" / "first-exercise.md").read_text("utf-8")
@@ -65,10 +65,10 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
 def test_drafted_goals_require_the_settings_but_not_the_notation() -> None:
     Path("solution.yaml").write_text(MANIFEST)
     assert run(DRAFT.replace(".sh", ".yaml")) == 0
-    exercise = load_exercise(FOLDER, strict=True)
-    assert grade(exercise, MANIFEST.replace("128Mi", "134217728").replace("scratch", "other")).complete
-    assert not grade(exercise, re.sub(r"valueFrom: \{.*?\}\}", "value: x", MANIFEST)).complete
-    assert grade(exercise, START).earned == 0
+    task = load_task(FOLDER, strict=True)
+    assert grade(task, MANIFEST.replace("128Mi", "134217728").replace("scratch", "other")).complete
+    assert not grade(task, re.sub(r"valueFrom: \{.*?\}\}", "value: x", MANIFEST)).complete
+    assert grade(task, START).earned == 0
 
 
 @pytest.mark.parametrize("script", ["kubectl get pods", "kubectl scale deployment wbe --replicas=2"])

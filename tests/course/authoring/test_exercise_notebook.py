@@ -10,12 +10,12 @@ import pytest
 
 from k8scourse.course.authoring.exercise_notebook import notebook_name, notebook_of, notebook_text
 from k8scourse.course.content import content_dir
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
 
 
-def test_the_metadata_say_what_a_grader_needs(small: Exercise) -> None:
+def test_the_metadata_say_what_a_grader_needs(small: Task) -> None:
     variant = small.variant("seed")
     assert notebook_of(small, variant)["metadata"]["k8scourse"] == {
         "format": 1,
@@ -25,7 +25,7 @@ def test_the_metadata_say_what_a_grader_needs(small: Exercise) -> None:
     }
 
 
-def test_a_notebook_is_valid_and_has_one_first_heading(small: Exercise) -> None:
+def test_a_notebook_is_valid_and_has_one_first_heading(small: Task) -> None:
     notebook = nbformat.reads(notebook_text(small), as_version=4)
     nbformat.validate(notebook)
     headings = [line for cell in notebook.cells if cell.cell_type == "markdown" for line in cell.source.splitlines()]
@@ -33,19 +33,19 @@ def test_a_notebook_is_valid_and_has_one_first_heading(small: Exercise) -> None:
     assert notebook.cells[0].source.startswith("# ")
 
 
-def test_the_answer_cell_holds_the_starter_of_the_variant(small: Exercise) -> None:
+def test_the_answer_cell_holds_the_starter_of_the_variant(small: Task) -> None:
     sources = ["".join(cell["source"]) for cell in notebook_of(small)["cells"]]
     [answer] = [source for source in sources if source.startswith("%%answer")]
     assert answer.splitlines()[:3] == ["%%answer chapter/small", "apiVersion: v1", "kind: Pod"]
     assert any(f"%exercise chapter/small {'self-study'}" in source for source in sources)
 
 
-def test_the_setup_cell_can_run_again_without_a_warning(small: Exercise) -> None:
+def test_the_setup_cell_can_run_again_without_a_warning(small: Task) -> None:
     setup = next(cell for cell in notebook_of(small)["cells"] if cell["cell_type"] == "code")
     assert "%reload_ext k8scourse\n" in setup["source"], "%load_ext complains the second time"
 
 
-def test_the_same_variant_returns_the_same_bytes_and_another_one_others(small: Exercise) -> None:
+def test_the_same_variant_returns_the_same_bytes_and_another_one_others(small: Task) -> None:
     texts = [notebook_text(small, small.variant(seed)) for seed in ("1", "1", "2")]
     assert texts[0] == texts[1] != texts[2]
 
@@ -53,15 +53,15 @@ def test_the_same_variant_returns_the_same_bytes_and_another_one_others(small: E
 @pytest.mark.parametrize("name", exercise_ids(content_dir("exercises")))
 def test_the_notebooks_of_the_course_are_in_step(name: str) -> None:
     """Else run: k8scourse exercise build."""
-    exercise = find_exercise(name)
-    assert (exercise.folder / notebook_name(exercise)).read_text("utf-8") == notebook_text(exercise)
+    task = find_task(name)
+    assert (task.folder / notebook_name(task)).read_text("utf-8") == notebook_text(task)
 
 
 @pytest.mark.parametrize("name", exercise_ids(content_dir("exercises")))
 def test_no_notebook_holds_a_solution(name: str) -> None:
-    exercise = find_exercise(name)
-    notebook = json.loads(Path(exercise.folder / notebook_name(exercise)).read_text("utf-8"))
+    task = find_task(name)
+    notebook = json.loads(Path(task.folder / notebook_name(task)).read_text("utf-8"))
     text = "\n".join("".join(cell["source"]) for cell in notebook["cells"])
-    variant = exercise.variant("self-study")
-    for answer in as_answers(exercise, load_solution(exercise).solution, variant).values():
+    variant = task.variant("self-study")
+    for answer in as_answers(task, load_solution(task).solution, variant).values():
         assert answer.strip() not in text

@@ -9,21 +9,21 @@ import pytest
 
 from k8scourse.course.authoring.misconceptions import misconceptions_of
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS
-from k8scourse.course.loader import find_exercise, load_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
 
 
 def shown(name: str, answer: str) -> tuple[str, ...]:
-    exercise = find_exercise(name)
-    variant = exercise.variant("self-study")
-    result = check_answer(exercise, variant, {"": answer})
-    return misconceptions_of(exercise, variant, result, DEFAULT_MAX_STEPS)
+    task = find_task(name)
+    variant = task.variant("self-study")
+    result = check_answer(task, variant, {"": answer})
+    return misconceptions_of(task, variant, result, DEFAULT_MAX_STEPS)
 
 
 def bindings(options: str) -> str:
-    exercise = find_exercise("rbac/view-in-two-namespaces")
-    values = exercise.variant("self-study").values
+    task = find_task("rbac/view-in-two-namespaces")
+    values = task.variant("self-study").values
     command = f"kubectl create rolebinding of-my-own --group={values['team']} {options}"
     return "\n".join(f"{command} -n {space}" for space in values["spaces"][:2])
 
@@ -39,8 +39,8 @@ def test_an_answer_that_fails_in_a_way_of_its_own_shows_none() -> None:
 
 def test_a_right_answer_and_an_untouched_one_show_none() -> None:
     assert shown("rbac/view-in-two-namespaces", bindings("--clusterrole=view")) == ()
-    exercise = find_exercise("rbac/least-privilege-pipeline")
-    assert shown("rbac/least-privilege-pipeline", exercise.task(exercise.variant("self-study")).starter[""]) == ()
+    task = find_task("rbac/least-privilege-pipeline")
+    assert shown("rbac/least-privilege-pipeline", task.instance(task.variant("self-study")).starter[""]) == ()
 
 
 @pytest.mark.parametrize("mistakes", [(), ("verbs",), ("verbs", "api-groups")])
@@ -49,7 +49,7 @@ def test_each_question_shows_its_own(mistakes: tuple[str, ...]) -> None:
         "verbs": "list includes get, or list returns only names.",
         "api-groups": "The API group of a rule does not matter.",
     }
-    cases = find_exercise("rbac/predict-permissions").variant("self-study").values
+    cases = find_task("rbac/predict-permissions").variant("self-study").values
     questions = {name.replace("_", "-"): case for name, case in cases.items()}
     answer = "".join(f"{name}: {case['wrong' if name in mistakes else 'answer']}\n" for name, case in questions.items())
     assert shown("rbac/predict-permissions", answer) == tuple(misconceptions[name] for name in mistakes)
@@ -57,23 +57,23 @@ def test_each_question_shows_its_own(mistakes: tuple[str, ...]) -> None:
 
 @pytest.mark.parametrize("seed", ["c1a55", "another"])
 def test_a_variant_of_ones_own_shows_what_the_known_answer_shows_in_any(seed: str) -> None:
-    exercise = find_exercise("rbac/view-in-two-namespaces")
-    variant = exercise.variant(seed)
-    for wrong in load_solution(exercise).wrong:
-        result = check_answer(exercise, variant, as_answers(exercise, wrong.answer, variant))
-        assert misconceptions_of(exercise, variant, result, DEFAULT_MAX_STEPS) in ((wrong.misconception,), ())
+    task = find_task("rbac/view-in-two-namespaces")
+    variant = task.variant(seed)
+    for wrong in load_solution(task).wrong:
+        result = check_answer(task, variant, as_answers(task, wrong.answer, variant))
+        assert misconceptions_of(task, variant, result, DEFAULT_MAX_STEPS) in ((wrong.misconception,), ())
 
 
 def test_a_pod_of_another_name_is_not_taken_for_one_that_was_evicted() -> None:
-    exercise = find_exercise("taints/tolerate-multiple-taints")
-    variant = exercise.variant("self-study")
-    right = as_answers(exercise, load_solution(exercise).solution, variant)[""]
-    assert shown(exercise.id, right.replace(variant.values["app"], "other")) == ()
+    task = find_task("taints/tolerate-multiple-taints")
+    variant = task.variant("self-study")
+    right = as_answers(task, load_solution(task).solution, variant)[""]
+    assert shown(task.id, right.replace(variant.values["app"], "other")) == ()
 
 
 def test_a_script_without_any_effect_shows_none() -> None:
     template = Path(str(resources.files("k8scourse.grading.classroom"))) / "template"
-    exercise = load_exercise(template / "exercises/deployments/scale-out")
-    variant = exercise.variant("self-study")
-    result = check_answer(exercise, variant, {"": "kubectl scale deployment misspelled --replicas=3"})
-    assert misconceptions_of(exercise, variant, result, DEFAULT_MAX_STEPS) == ()
+    task = load_task(template / "exercises/deployments/scale-out")
+    variant = task.variant("self-study")
+    result = check_answer(task, variant, {"": "kubectl scale deployment misspelled --replicas=3"})
+    assert misconceptions_of(task, variant, result, DEFAULT_MAX_STEPS) == ()

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from k8scourse.course.authoring.mutants import mutants_of
-from k8scourse.course.exercises.model import AnswerPart, Exercise
+from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.kube.machinery.yaml import read_documents
 
 
-def mutants(exercise: Exercise, part: AnswerPart, text: str) -> dict[str, str]:
-    return {mutant.change: mutant.text for mutant in mutants_of(exercise, exercise.variant("1"), part, text)}
+def mutants(task: Task, part: AnswerPart, text: str) -> dict[str, str]:
+    return {mutant.change: mutant.text for mutant in mutants_of(task, task.variant("1"), part, text)}
 
 
-def test_every_field_of_a_manifest_is_dropped_and_every_scalar_changed(small: Exercise) -> None:
+def test_every_field_of_a_manifest_is_dropped_and_every_scalar_changed(small: Task) -> None:
     text = "kind: Pod\napiVersion: v1\nspec:\n  tolerations:\n  - {key: a, tolerationSeconds: 5}\n  hostNetwork: true\n"
     found = mutants(small, AnswerPart("", "manifest"), text)
     assert {
@@ -29,7 +29,7 @@ def test_every_field_of_a_manifest_is_dropped_and_every_scalar_changed(small: Ex
     assert document.value["spec"]["tolerations"] == [{"tolerationSeconds": 5}]
 
 
-def test_where_the_schema_names_values_each_other_one_is_tried(small: Exercise) -> None:
+def test_where_the_schema_names_values_each_other_one_is_tried(small: Task) -> None:
     text = "kind: Pod\napiVersion: v1\nspec: {tolerations: [{operator: Exists, effect: NoSchedule}]}\n"
     found = mutants(small, AnswerPart("", "manifest"), text)
     changes = [change for change in found if change.startswith("set spec.tolerations[0].")]
@@ -42,13 +42,13 @@ def test_where_the_schema_names_values_each_other_one_is_tried(small: Exercise) 
     ]
 
 
-def test_of_several_objects_each_is_dropped_and_named(small: Exercise) -> None:
+def test_of_several_objects_each_is_dropped_and_named(small: Task) -> None:
     found = mutants(small, AnswerPart("", "manifest"), "kind: A\nx: 1\n---\nkind: B\n")
     assert {"A: drop x", "B: drop kind", "drop A", "drop B"} <= found.keys()
     assert [document.value for document in read_documents(found["drop A"])] == [{"kind": "B"}]
 
 
-def test_lines_are_dropped_and_swapped_and_their_words_changed(small: Exercise) -> None:
+def test_lines_are_dropped_and_swapped_and_their_words_changed(small: Task) -> None:
     found = mutants(
         small, AnswerPart("", "shell"), "# first\nkubectl taint nodes n1 a=b:NoSchedule\nkubectl label pods a-\n"
     )

@@ -11,24 +11,24 @@ from k8scourse.cli.main import main
 from k8scourse.course.authoring.exercise_notebook import notebook_name
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook, with_answers
 from k8scourse.course.content import content_dir
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import exercise_ids, find_exercise, load_solution
+from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.effort import sampled
 
 NAMES = exercise_ids(content_dir("exercises"))
 
 
-def solved(exercise: Exercise) -> dict[str, object]:
-    variant = exercise.variant(SELF_STUDY)
-    return with_answers(exercise, variant, as_answers(exercise, load_solution(exercise).solution, variant))
+def solved(task: Task) -> dict[str, object]:
+    variant = task.variant(SELF_STUDY)
+    return with_answers(task, variant, as_answers(task, load_solution(task).solution, variant))
 
 
 @pytest.mark.parametrize("name", sampled(NAMES, every=30))
 def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> None:
-    exercise = find_exercise(name)
-    found = run_notebook(read_notebook(exercise.folder / notebook_name(exercise)))
+    task = find_task(name)
+    found = run_notebook(read_notebook(task.folder / notebook_name(task)))
     assert found.errors == []
     assert found.results[name].earned == 0
     assert not found.passed
@@ -37,7 +37,7 @@ def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> No
 
 @pytest.mark.parametrize("name", sampled(NAMES, every=30))
 def test_a_notebook_with_the_solution_in_its_cells_runs_and_earns_all_points(name: str) -> None:
-    found = run_notebook(solved(find_exercise(name)))
+    found = run_notebook(solved(find_task(name)))
     assert found.passed, found
     assert list(found.results) == [name]
 
@@ -46,14 +46,12 @@ def test_learners_check_their_own_copy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    exercise = find_exercise(NAMES[0])
+    task = find_task(NAMES[0])
     copy = tmp_path / "my.ipynb"
-    copy.write_text(json.dumps(solved(exercise)))
+    copy.write_text(json.dumps(solved(task)))
     assert main(["exercise", "check", "my.ipynb"]) == 0
-    assert capsys.readouterr().out.startswith(
-        f"ok   my.ipynb\n    {exercise.id}: {exercise.points} of {exercise.points} points\n"
-    )
-    copy.write_text((exercise.folder / notebook_name(exercise)).read_text())
+    assert capsys.readouterr().out.startswith(f"ok   my.ipynb\n    {task.id}: {task.points} of {task.points} points\n")
+    copy.write_text((task.folder / notebook_name(task)).read_text())
     assert main(["exercise", "check", "my.ipynb"]) == 1
     assert capsys.readouterr().out.startswith("FAIL my.ipynb\n")
     assert sorted(path.name for path in tmp_path.iterdir()) == ["my.ipynb"], "a check is no attempt"

@@ -8,18 +8,18 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.authoring.rewrites import manifest_objects, rewrites_of
-from k8scourse.course.authoring.validation import ValidationReport, validate_exercise, variants_of
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import Solution, load_exercise, load_solution
+from k8scourse.course.authoring.validation import ValidationReport, validate_task, variants_of
+from k8scourse.course.loader import Solution, load_solution, load_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
 from tests.course.conftest import EXERCISE, SOLUTION, make_exercise, write_exercise
 
 GOOD = SOLUTION.replace('- {mutation: "drop spec.tolerations[0].effect", reason: never happens}\n', "")
 
 
 def proof(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> ValidationReport:
-    exercise = load_exercise(write_exercise(folder, text, solution), strict=True)
-    return validate_exercise(exercise, load_solution(exercise, strict=True))
+    task = load_task(write_exercise(folder, text, solution), strict=True)
+    return validate_task(task, load_solution(task, strict=True))
 
 
 def complaint(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> str:
@@ -33,7 +33,7 @@ def test_a_good_exercise_is_validated_and_says_what_was_validated(tmp_path: Path
     assert (found.variants, found.right_answers, found.wrong_answers, found.rewrites) == (2, 4, 6, 6)
 
 
-def test_variants_differ(small: Exercise) -> None:
+def test_variants_differ(small: Task) -> None:
     variants = variants_of(small)
     assert sorted(variant.values["key"] for variant in variants) == ["fpga", "gpu"]
 
@@ -76,8 +76,8 @@ def documented_example(tmp_path: Path, old: str = "", new: str = "") -> list[str
     """Return the validation errors of the example in the reference, after replacing *old* in its exercise.yaml."""
     reference = (Path(__file__).parents[3] / "docs" / "exercises.md").read_text("utf-8")
     text, solution = re.findall(r"```yaml\n(.*?)```", reference, re.DOTALL)[:2]
-    exercise = load_exercise(write_exercise(tmp_path, text.replace(old, new), solution), strict=True)
-    return validate_exercise(exercise, load_solution(exercise, strict=True), variants=1).errors
+    task = load_task(write_exercise(tmp_path, text.replace(old, new), solution), strict=True)
+    return validate_task(task, load_solution(task, strict=True), variants=1).errors
 
 
 def test_the_documented_example_is_valid(tmp_path: Path) -> None:
@@ -85,9 +85,9 @@ def test_the_documented_example_is_valid(tmp_path: Path) -> None:
 
 
 def test_rewrites_change_the_notation_but_not_the_objects(tmp_path: Path) -> None:
-    exercise = load_exercise(write_exercise(tmp_path))
-    answers = as_answers(exercise, load_solution(exercise).solution, exercise.variant("1"))
-    for _, rewritten in rewrites_of(exercise, answers):
+    task = load_task(write_exercise(tmp_path))
+    answers = as_answers(task, load_solution(task).solution, task.variant("1"))
+    for _, rewritten in rewrites_of(task, answers):
         assert rewritten != answers and manifest_objects(rewritten[""]) == manifest_objects(answers[""])
 
 
@@ -97,7 +97,7 @@ def test_probes_that_miss_an_open_port_fail_a_harmful_mutant(tmp_path: Path) -> 
     solution = Solution(policy, (), "There is one way.", (), ())
 
     def survivors(name: str, expectation: str) -> list[str]:
-        errors = validate_exercise(make_exercise(tmp_path / name, scenario, expectation), solution).errors
+        errors = validate_task(make_exercise(tmp_path / name, scenario, expectation), solution).errors
         return [error for error in errors if "harmful mutant" in error]
 
     assert len(survivors("probe", "connect: {from: 8.8.8.8, to: default/db, port: 80, allowed: false}")) == 4

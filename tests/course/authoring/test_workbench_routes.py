@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from k8scourse.cli.main import main
-from k8scourse.course.authoring.validation import validate_exercise
-from k8scourse.course.loader import load_solution, load_task
+from k8scourse.course.authoring.validation import validate_task
+from k8scourse.course.loader import load_lesson_task, load_solution
 
 REFERENCE = (Path(__file__).parents[3] / "docs" / "exercises.md").read_text("utf-8")
 DOCUMENTED = yaml.safe_load(re.findall(r"```yaml\n(# tasks/.*?)```", REFERENCE, re.DOTALL)[0])
@@ -25,8 +25,8 @@ def write_task(folder: Path, **changes: Any) -> Path:
 
 
 def errors(folder: Path, **changes: Any) -> str:
-    task = load_task(write_task(folder, wrong_answers=[], **changes), strict=True)
-    return "\n".join(validate_exercise(task, load_solution(task), variants=1, mutated=0).errors)
+    task = load_lesson_task(write_task(folder, wrong_answers=[], **changes), strict=True)
+    return "\n".join(validate_task(task, load_solution(task), variants=1, mutated=0).errors)
 
 
 def goal(expectation: str, *do: str) -> list[dict[str, Any]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from tests.course.conftest import grade, make_exercise
 
 NETWORK = """
@@ -24,7 +24,7 @@ def policy(rules: str, name: str = "db", selector: str = DB) -> str:
 
 
 @pytest.fixture(scope="module")
-def network(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def network(tmp_path_factory: pytest.TempPathFactory) -> Task:
     bounds = (f"connections: {{{key}: {REFERENCE}}}" for key in ("required", "permitted"))
     return make_exercise(tmp_path_factory.mktemp("network"), NETWORK, *bounds)
 
@@ -40,7 +40,7 @@ def network(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         ),
     ],
 )
-def test_equivalent_policies_pass(network: Exercise, answer: str) -> None:
+def test_equivalent_policies_pass(network: Task, answer: str) -> None:
     assert grade(network, answer).complete
 
 
@@ -61,8 +61,8 @@ def test_equivalent_policies_pass(network: Exercise, answer: str) -> None:
         ("{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: later}}}]}", "named later"),
     ],
 )
-def test_any_additional_opening_fails_at_its_own_document(network: Exercise, rule: str, example: str) -> None:
-    required, permitted = grade(network, policy(RULE) + policy(rule, "extra")).checks
+def test_any_additional_opening_fails_at_its_own_document(network: Task, rule: str, example: str) -> None:
+    required, permitted = grade(network, policy(RULE) + policy(rule, "extra")).goals
     assert (required.verdict, permitted.verdict, permitted.line) == ("passed", "failed", 13)
     assert example in permitted.expected
 
@@ -75,8 +75,8 @@ def test_any_additional_opening_fails_at_its_own_document(network: Exercise, rul
         policy(RULE.replace("{app: api}", "{app: api}, matchExpressions: [{key: v, operator: DoesNotExist}]")),
     ],
 )
-def test_denying_too_much_fails(network: Exercise, answer: str) -> None:
-    assert grade(network, answer).checks[0].verdict == "failed"
+def test_denying_too_much_fails(network: Task, answer: str) -> None:
+    assert grade(network, answer).goals[0].verdict == "failed"
 
 
 @pytest.mark.parametrize(
@@ -88,9 +88,9 @@ def test_denying_too_much_fails(network: Exercise, answer: str) -> None:
     ],
     ids=["labels", "ports", "addresses"],
 )
-def test_a_policy_that_is_too_complex_to_compare_fails(network: Exercise, rules: str) -> None:
-    check = grade(network, policy(rules)).checks[1]
-    assert check.verdict == "failed" and "more than" in check.found
+def test_a_policy_that_is_too_complex_to_compare_fails(network: Task, rules: str) -> None:
+    goal = grade(network, policy(rules)).goals[1]
+    assert goal.verdict == "failed" and "more than" in goal.found
 
 
 READ = "{apiGroups: [''], resources: [pods], verbs: [get, list]}"
@@ -104,7 +104,7 @@ def rbac(rules: str, subjects: str = "{kind: User, name: ann}", scope: str = "")
 
 
 @pytest.fixture(scope="module")
-def permissions(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def permissions(tmp_path_factory: pytest.TempPathFactory) -> Task:
     scenario = """
     do:
     - kubectl: create rolebinding bob --clusterrole=edit --user=bob
@@ -129,7 +129,7 @@ def permissions(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         f"{READ}, {{apiGroups: [''], resources: [nodes], verbs: [delete]}}",
     ],
 )
-def test_rules_between_the_bounds_pass(permissions: Exercise, rules: str) -> None:
+def test_rules_between_the_bounds_pass(permissions: Task, rules: str) -> None:
     assert grade(permissions, rbac(rules)).complete
 
 
@@ -149,12 +149,12 @@ def test_rules_between_the_bounds_pass(permissions: Exercise, rules: str) -> Non
         (rbac(READ, "{kind: Group, name: 'system:authenticated'}"), "group system:authenticated", 5),
     ],
 )
-def test_any_additional_permission_fails(permissions: Exercise, answer: str, example: str, line: int) -> None:
-    required, permitted = grade(permissions, answer).checks
+def test_any_additional_permission_fails(permissions: Task, answer: str, example: str, line: int) -> None:
+    required, permitted = grade(permissions, answer).goals
     assert (required.verdict, permitted.verdict, permitted.line) == ("passed", "failed", line)
     assert example in permitted.expected
 
 
-def test_a_missing_permission_is_named(permissions: Exercise) -> None:
-    check = grade(permissions, rbac(READ.replace(", list", ""))).checks[0]
-    assert check.verdict == "failed" and "list pods" in check.expected
+def test_a_missing_permission_is_named(permissions: Task) -> None:
+    goal = grade(permissions, rbac(READ.replace(", list", ""))).goals[0]
+    assert goal.verdict == "failed" and "list pods" in goal.expected

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.checking.evaluation import MAX_ERROR_LENGTH, MAX_NOTES
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from tests.course.conftest import grade, make_exercise
 
@@ -28,7 +28,7 @@ SCALE = "kubectl scale deployment web --replicas=2"
 
 
 @pytest.fixture(scope="module")
-def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
     return make_exercise(
         tmp_path_factory.mktemp("shell"), SCENARIO, "replicas: {kind: Deployment, name: web, equals: 2}"
     )
@@ -57,8 +57,8 @@ def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         f"{SCALE}\netcdctl get settings\netcdctl member list\netcdctl put --help",
     ],
 )
-def test_equivalent_scripts_earn_full_points(exercise: Exercise, script: str) -> None:
-    result = grade(exercise, script)
+def test_equivalent_scripts_earn_full_points(task: Task, script: str) -> None:
+    result = grade(task, script)
     assert (result.earned, result.notes) == (2, ())
 
 
@@ -80,41 +80,41 @@ def test_equivalent_scripts_earn_full_points(exercise: Exercise, script: str) ->
         ("kubectl create clusterrolebinding me --clusterrole=admin --user=me", "ClusterRoleBinding me was created"),
     ],
 )
-def test_a_forbidden_or_unrequested_change_costs_half(exercise: Exercise, command: str, reported: str) -> None:
-    result = grade(exercise, f"{SCALE}\n\n# and now\n{command}")
+def test_a_forbidden_or_unrequested_change_costs_half(task: Task, command: str, reported: str) -> None:
+    result = grade(task, f"{SCALE}\n\n# and now\n{command}")
     violation = next(note for note in result.notes if note.kind == "rule violation")
     assert (result.earned, result.penalty, violation.line) == (1, 1, 4)
     assert reported in violation.text
 
 
 def test_a_forbidden_request_has_no_effect(tmp_path: Path) -> None:
-    exercise = make_exercise(tmp_path, SCENARIO, "absent: {kind: Pod, name: visitor}")
+    task = make_exercise(tmp_path, SCENARIO, "absent: {kind: Pod, name: visitor}")
     for script in ("kubectl delete pod visitor", "kubectl drain n1 n2 --force --timeout=1s"):
-        assert grade(exercise, script).checks[0].verdict == "failed"
+        assert grade(task, script).goals[0].verdict == "failed"
 
 
-def test_the_task_states_the_restrictions_without_naming_the_objects(exercise: Exercise) -> None:
-    text = exercise.task(exercise.variant("1")).text
+def test_the_task_states_the_restrictions_without_naming_the_objects(task: Task) -> None:
+    text = task.instance(task.variant("1")).text
     assert "delete pods" in text and "Kubernetes API" in text
     assert "web" not in text
 
 
 def test_etcd_answers_may_read_but_not_write_through_kubernetes(tmp_path: Path) -> None:
     scenario = "do: [{etcd.put: {key: settings, value: kept}}, {answer: {type: shell, apis: [etcd]}}]"
-    exercise = make_exercise(tmp_path, scenario, "etcd.key: {key: new, exists: true}")
-    assert grade(exercise, "kubectl get nodes\nETCDCTL_API=3 etcdctl put new 1").earned == 2
-    assert grade(exercise, "etcdctl put new 1\nkubectl create configmap c").earned == 1
-    assert grade(exercise, "etcdctl put new 1\netcdctl put settings lost").earned == 1
+    task = make_exercise(tmp_path, scenario, "etcd.key: {key: new, exists: true}")
+    assert grade(task, "kubectl get nodes\nETCDCTL_API=3 etcdctl put new 1").earned == 2
+    assert grade(task, "etcdctl put new 1\nkubectl create configmap c").earned == 1
+    assert grade(task, "etcdctl put new 1\netcdctl put settings lost").earned == 1
 
 
-def test_an_unknown_program_is_an_ordinary_failure(exercise: Exercise) -> None:
-    result = grade(exercise, "kubctl scale deployment web --replicas=2")
+def test_an_unknown_program_is_an_ordinary_failure(task: Task) -> None:
+    result = grade(task, "kubctl scale deployment web --replicas=2")
     assert (result.problem, [note.kind for note in result.notes]) == (None, ["rejected"])
 
 
-def test_an_unsimulated_command_needs_review_only_if_points_are_missing(exercise: Exercise) -> None:
-    assert grade(exercise, f"kubectl plugin list\n{SCALE}").complete
-    problem = grade(exercise, "kubectl plugin list").problem
+def test_an_unsimulated_command_needs_review_only_if_points_are_missing(task: Task) -> None:
+    assert grade(task, f"kubectl plugin list\n{SCALE}").complete
+    problem = grade(task, "kubectl plugin list").problem
     assert problem is not None and problem.kind == "not simulated"
 
 
@@ -146,14 +146,14 @@ def test_an_unsimulated_command_needs_review_only_if_points_are_missing(exercise
     ],
     ids=lambda script: ascii(script[:40]),
 )
-def test_a_hostile_script_ends_with_a_small_result(exercise: Exercise, script: str) -> None:
-    result = grade(exercise, f"{SCALE}\n{script}")
+def test_a_hostile_script_ends_with_a_small_result(task: Task, script: str) -> None:
+    result = grade(task, f"{SCALE}\n{script}")
     assert result.problem is None or result.problem.kind != "defect"
     assert len(str(result)) < 3 * MAX_NOTES * MAX_ERROR_LENGTH
 
 
-def test_the_commands_before_an_endless_loop_still_count(exercise: Exercise) -> None:
-    result = grade(exercise, f"{SCALE}\nwhile true; do :; done")
+def test_the_commands_before_an_endless_loop_still_count(task: Task) -> None:
+    result = grade(task, f"{SCALE}\nwhile true; do :; done")
     assert result.complete and [note.line for note in result.notes] == [2]
 
 
@@ -167,16 +167,16 @@ cluster: {{nodes: [{{name: controlplane, labels: {{node-role.kubernetes.io/contr
 needs: [kubeadm]
 do: [{{etcd.put: {{key: settings, value: kept}}}}, {{answer: {{type: shell, apis: [{apis}]}}}}]
 """
-    exercise = make_exercise(tmp_path, scenario, "absent: {kind: Pod, name: none}")
+    task = make_exercise(tmp_path, scenario, "absent: {kind: Pod, name: none}")
     pki = "/etc/kubernetes/pki/etcd"
     etcdctl = f"etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key"
     command = f"{runner} {etcdctl}"
-    assert grade(exercise, f"{command} get settings").notes == ()
-    result = grade(exercise, f"{command} del settings")
+    assert grade(task, f"{command} get settings").notes == ()
+    result = grade(task, f"{command} del settings")
     assert result.penalty and any(reported in note.text for note in result.notes)
 
 
-def test_helm_runs_in_the_sandbox_and_obeys_the_restrictions(exercise: Exercise) -> None:
+def test_helm_runs_in_the_sandbox_and_obeys_the_restrictions(task: Task) -> None:
     script = f"""
         {SCALE}
         helm repo add course https://charts.k8scourse.example
@@ -186,5 +186,5 @@ def test_helm_runs_in_the_sandbox_and_obeys_the_restrictions(exercise: Exercise)
         helm install a ./a --take-ownership --force-conflicts
         helm uninstall a
     """
-    result = run_sandboxed(lambda: grade(exercise, script))
+    result = run_sandboxed(lambda: grade(task, script))
     assert "tried to delete pods" in str(result.notes)

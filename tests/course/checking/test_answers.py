@@ -13,16 +13,16 @@ from k8scourse.course.checking.answers import (
     parse_documents,
 )
 from k8scourse.course.checking.result import AnswerProblem
-from k8scourse.course.exercises.model import AnswerPart, Check, Option
+from k8scourse.course.tasks.model import AnswerPart, Goal, Option
 
 MANIFEST = AnswerPart("", "manifest", kinds=("Pod", "Deployment"))
 SHELL = AnswerPart("", "shell")
 CHOICE = AnswerPart("", "choice")
 
 
-def question(name: str, *options: str) -> Check:
+def question(name: str, *options: str) -> Goal:
     shown = tuple(Option(option, option, "", (), ()) for option in options)
-    return Check(name, 1, "r", "w", (), "", (), (), "Which?", shown, ())
+    return Goal(name, 1, "r", "w", (), "", (), (), "Which?", shown, ())
 
 
 def problem(part: AnswerPart, text: str) -> AnswerProblem:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.authoring.workbench_routes import Walkthrough
-from k8scourse.course.exercises.model import Exercise
+from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action, format_log
 from tests.course.conftest import grade, make_exercise
 
@@ -16,7 +16,7 @@ CREATE = "kubectl create deployment web --image="
 
 
 @pytest.fixture(scope="module")
-def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
     folder: Path = tmp_path_factory.mktemp("assumed")
     scenario = json.dumps({"do": [{"answer": {"type": "shell"}}]})
     return make_exercise(folder, scenario, "condition: {kind: Deployment, name: web, type: Available}")
@@ -36,12 +36,12 @@ def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         (f"{CREATE}acme/shop:1\nkubectl set image deployment/web '*=nginx'\nsleep 60", False),
     ],
 )
-def test_a_goal_that_needs_an_assumed_container_is_pending(exercise: Exercise, answer: str, is_pending: bool) -> None:
-    walkthrough = Walkthrough(exercise, exercise.variant("1"))
-    walkthrough.enter(exercise.parts[0], answer)
-    for result in (grade(exercise, answer), walkthrough.check()):
+def test_a_goal_that_needs_an_assumed_container_is_pending(task: Task, answer: str, is_pending: bool) -> None:
+    walkthrough = Walkthrough(task, task.variant("1"))
+    walkthrough.enter(task.parts[0], answer)
+    for result in (grade(task, answer), walkthrough.check()):
         assert (result.problem and result.problem.kind) == ("not simulated" if is_pending else None)
-        assert result.checks[0].verdict == ("pending" if is_pending else "passed")
+        assert result.goals[0].verdict == ("pending" if is_pending else "passed")
 
 
 @pytest.mark.parametrize(
@@ -55,8 +55,8 @@ def test_a_goal_that_needs_an_assumed_container_is_pending(exercise: Exercise, a
     ],
 )
 def test_saved_work_that_may_lose_points_to_a_missing_program_is_pending(
-    exercise: Exercise, lines: list[str], is_pending: bool
+    task: Task, lines: list[str], is_pending: bool
 ) -> None:
     for answer in (format_log([Action("line", line) for line in lines]), "\n".join(lines)):
-        problem = grade(exercise, answer).problem
+        problem = grade(task, answer).problem
         assert (problem and problem.kind) == ("not simulated" if is_pending else None)

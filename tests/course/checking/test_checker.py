@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.checking import evaluation
-from k8scourse.course.checking.checker import BrokenExerciseError, check_answer, earns_full_points
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.checker import BrokenTaskError, check_answer, earns_full_points
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import correct_options, prepare
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import find_exercise, load_exercise
+from k8scourse.course.loader import find_task, load_task
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from tests.course.conftest import EXERCISE, POD, write_exercise
 
 QUESTION = """\
@@ -65,45 +65,45 @@ hints: [Do.]
 """
 
 
-def judge(exercise: Exercise, text: str, seed: str = "1", **options: int) -> ExerciseResult:
-    return check_answer(exercise, exercise.variant(seed), {"": text}, **options)
+def judge(task: Task, text: str, seed: str = "1", **options: int) -> TaskResult:
+    return check_answer(task, task.variant(seed), {"": text}, **options)
 
 
-def verdicts(result: ExerciseResult) -> dict[str, str]:
-    return {check.id: check.verdict for check in result.checks}
+def verdicts(result: TaskResult) -> dict[str, str]:
+    return {goal.id: goal.verdict for goal in result.goals}
 
 
 @pytest.fixture
-def two_parts(tmp_path: Path) -> Exercise:
-    return load_exercise(write_exercise(tmp_path, COMMANDS), strict=True)
+def two_parts(tmp_path: Path) -> Task:
+    return load_task(write_exercise(tmp_path, COMMANDS), strict=True)
 
 
-def test_a_right_answer_gets_all_points(small: Exercise) -> None:
+def test_a_right_answer_gets_all_points(small: Task) -> None:
     result = judge(small, POD)
     assert (result.earned, result.points, result.complete, result.first_failure) == (5, 5, True, None)
 
 
-def test_a_result_says_by_what_it_was_evaluated(small: Exercise) -> None:
+def test_a_result_says_by_what_it_was_evaluated(small: Task) -> None:
     result = judge(small, POD, "seed-7")
-    assert (result.exercise, result.version, result.variant) == ("chapter/small", small.version, "seed-7")
+    assert (result.task, result.version, result.variant) == ("chapter/small", small.version, "seed-7")
     assert result.values == small.variant("seed-7").values
     assert result.simulator
 
 
-def test_a_result_is_plain_data_and_equal_for_equal_answers(small: Exercise) -> None:
+def test_a_result_is_plain_data_and_equal_for_equal_answers(small: Task) -> None:
     first = json.dumps(judge(small, POD).to_dict())
     assert first == json.dumps(judge(small, POD).to_dict())
     assert json.loads(first)["earned"] == 5
 
 
-def test_one_answer_leaves_no_trace_in_the_next(small: Exercise) -> None:
+def test_one_answer_leaves_no_trace_in_the_next(small: Task) -> None:
     before = judge(small, "kind: Pod\napiVersion: v1\nmetadata: {name: q}\nspec: {containers: [{name: c, image: x}]}\n")
     assert verdicts(before)["lands"] == "failed"
     assert judge(small, POD).complete
     assert prepare(small, small.variant("1")).cluster.list("pods") == []
 
 
-def test_a_failed_check_says_what_was_expected_what_was_found_why_and_where(small: Exercise) -> None:
+def test_a_failed_check_says_what_was_expected_what_was_found_why_and_where(small: Task) -> None:
     result = judge(small, POD.partition("  tolerations")[0])
     failed = result.first_failure
     assert failed is not None
@@ -121,12 +121,12 @@ def test_a_failed_check_says_what_was_expected_what_was_found_why_and_where(smal
     assert failed.quoted == "spec:"
 
 
-def test_the_line_is_that_of_the_field_that_the_check_points_at(small: Exercise) -> None:
+def test_the_line_is_that_of_the_field_that_the_check_points_at(small: Task) -> None:
     failed = judge(small, POD.replace("gpu", "a").replace("fpga", "b")).first_failure
     assert failed is not None and failed.line == 6
 
 
-def test_a_check_waits_for_those_that_it_needs(small: Exercise) -> None:
+def test_a_check_waits_for_those_that_it_needs(small: Task) -> None:
     assert verdicts(judge(small, POD.partition("  tolerations")[0])) == {"lands": "failed", "stays": "pending"}
 
 
@@ -144,8 +144,8 @@ checks:
 - {id: there, points: 2, success_message: r, failure_message: w, expect: [{scheduled: {pod: p}}]}
 hints: [Look.]
 """
-    exercise = load_exercise(write_exercise(tmp_path, head + checks), strict=True)
-    assert verdicts(judge(exercise, POD)) == {"chased": "passed", "there": "passed"}
+    task = load_task(write_exercise(tmp_path, head + checks), strict=True)
+    assert verdicts(judge(task, POD)) == {"chased": "passed", "there": "passed"}
 
 
 def test_a_check_may_give_the_answer_once_more(tmp_path: Path) -> None:
@@ -163,11 +163,11 @@ checks:
   expect: [{scheduled: {pod: p}}]
 hints: [Look.]
 """
-    exercise = load_exercise(write_exercise(tmp_path, head + checks), strict=True)
-    assert judge(exercise, POD).complete
+    task = load_task(write_exercise(tmp_path, head + checks), strict=True)
+    assert judge(task, POD).complete
 
 
-def test_answers_that_differ_in_layout_alone_happen_once_and_each_has_its_own_lines(small: Exercise) -> None:
+def test_answers_that_differ_in_layout_alone_happen_once_and_each_has_its_own_lines(small: Task) -> None:
     wrong = POD.partition("  tolerations")[0]
     before = judge(small, wrong).first_failure
     played = evaluation.evaluate.cache_info().misses
@@ -177,7 +177,7 @@ def test_answers_that_differ_in_layout_alone_happen_once_and_each_has_its_own_li
     assert after == replace(before, line=before.line + 2)
 
 
-def test_what_an_answer_says_is_never_taken_for_the_same_as_something_else(small: Exercise) -> None:
+def test_what_an_answer_says_is_never_taken_for_the_same_as_something_else(small: Task) -> None:
     """`1` and `"1"` differ by their marks alone, and one of them is no name."""
     quoted = judge(small, POD.replace("name: p", 'name: "1"'))
     plain = judge(small, POD.replace("name: p", "name: 1"))
@@ -199,28 +199,28 @@ checks:
 - {id: there, points: 2, success_message: r, failure_message: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
 hints: [Look.]
 """
-    exercise = load_exercise(write_exercise(tmp_path, head + checks), strict=True)
-    assert judge(exercise, POD).complete
+    task = load_task(write_exercise(tmp_path, head + checks), strict=True)
+    assert judge(task, POD).complete
 
 
-def test_no_answer_is_unanswered(small: Exercise) -> None:
+def test_no_answer_is_unanswered(small: Task) -> None:
     assert set(verdicts(judge(small, "# later\n")).values()) == {"unanswered"}
 
 
-def test_a_rejected_manifest_names_the_field_and_its_line(small: Exercise) -> None:
+def test_a_rejected_manifest_names_the_field_and_its_line(small: Task) -> None:
     text = POD.replace("{key: gpu, operator: Exists}", "{key: gpu, operator: Exists, value: x}")
     problem = judge(small, text).problem
     assert problem is not None and (problem.kind, problem.line) == ("rejected", 7)
     assert "value must be empty when `operator` is 'Exists'" in problem.text
 
 
-def test_an_unknown_field_is_found_by_its_line(small: Exercise) -> None:
+def test_an_unknown_field_is_found_by_its_line(small: Task) -> None:
     problem = judge(small, POD.replace("tolerations:", "tolerationz:")).problem
     assert problem is not None and (problem.kind, problem.line) == ("rejected", 6)
     assert 'unknown field "spec.tolerationz"' in problem.text
 
 
-def test_a_value_of_the_wrong_type_is_found_by_its_line(small: Exercise) -> None:
+def test_a_value_of_the_wrong_type_is_found_by_its_line(small: Task) -> None:
     text = POD.replace("{key: gpu, operator: Exists}", "key gpu")
     problem = judge(small, text).problem
     assert problem is not None and (problem.line, problem.quoted) == (7, "- key gpu")
@@ -229,12 +229,12 @@ def test_a_value_of_the_wrong_type_is_found_by_its_line(small: Exercise) -> None
     assert problem is not None and (problem.line, problem.remedy) == (8, "")
 
 
-def test_positions_on_standard_input_are_not_reported_beside_the_line_of_the_cell(small: Exercise) -> None:
+def test_positions_on_standard_input_are_not_reported_beside_the_line_of_the_cell(small: Task) -> None:
     problem = judge(small, POD.replace("tolerations:", "tolerationz:")).problem
     assert problem is not None and "STDIN:" not in problem.text
 
 
-def test_an_unreadable_answer_gets_nothing_and_one_sentence(small: Exercise) -> None:
+def test_an_unreadable_answer_gets_nothing_and_one_sentence(small: Task) -> None:
     result = judge(small, "a: b: c")
     assert result.earned == 0 and result.problem is not None and result.problem.kind == "unreadable"
 
@@ -256,14 +256,14 @@ def test_an_unreadable_answer_gets_nothing_and_one_sentence(small: Exercise) -> 
         "apiVersion: v1\nkind: Pod\nmetadata: {name: " + "x" * 60_000 + "}\n",
     ],
 )
-def test_a_hostile_answer_costs_its_own_points_only(small: Exercise, hostile: str) -> None:
+def test_a_hostile_answer_costs_its_own_points_only(small: Task, hostile: str) -> None:
     result = judge(small, hostile)
     assert result.earned == 0
     assert result.problem is None or result.problem.kind in ("unreadable", "rejected")
     json.dumps(result.to_dict())
 
 
-def test_an_answer_that_needs_too_many_steps_is_reported_so(small: Exercise) -> None:
+def test_an_answer_that_needs_too_many_steps_is_reported_so(small: Task) -> None:
     results = [judge(small, POD, max_steps=max_steps) for max_steps in (1, 1000)]
     assert [result.earned for result in results] == [0, 5]
     problem = results[0].problem
@@ -271,7 +271,7 @@ def test_an_answer_that_needs_too_many_steps_is_reported_so(small: Exercise) -> 
     assert problem.text == "the answer exceeds the limit of 1 simulation steps"
 
 
-def test_kubectl_of_an_answer_reads_no_file(two_parts: Exercise, tmp_path: Path) -> None:
+def test_kubectl_of_an_answer_reads_no_file(two_parts: Task, tmp_path: Path) -> None:
     secret = tmp_path / "secret.yaml"
     secret.write_text("kind: Pod\nvery: secret\n")
     variant = two_parts.variant("1")
@@ -281,7 +281,7 @@ def test_kubectl_of_an_answer_reads_no_file(two_parts: Exercise, tmp_path: Path)
         assert "very" not in json.dumps(result.to_dict())
 
 
-def test_a_command_that_fails_is_noted_and_the_others_count(two_parts: Exercise) -> None:
+def test_a_command_that_fails_is_noted_and_the_others_count(two_parts: Task) -> None:
     answers = {"node": "kubectl label nodes nope a=b\nkubectl label nodes n1 a=b\n", "pod": POD}
     result = check_answer(two_parts, two_parts.variant("1"), answers)
     assert result.complete
@@ -289,22 +289,22 @@ def test_a_command_that_fails_is_noted_and_the_others_count(two_parts: Exercise)
     assert 'nodes "nope" not found' in result.notes[0].text
 
 
-def test_a_part_without_an_answer_is_noted(two_parts: Exercise) -> None:
+def test_a_part_without_an_answer_is_noted(two_parts: Task) -> None:
     result = check_answer(two_parts, two_parts.variant("1"), {"node": "kubectl label nodes n1 a=b"})
     assert result.earned == 1
     assert [(note.kind, note.part) for note in result.notes] == [("missing", "pod")]
 
 
-def test_parts_are_played_in_the_order_of_the_scenario(two_parts: Exercise) -> None:
+def test_parts_are_played_in_the_order_of_the_scenario(two_parts: Task) -> None:
     answers = {"pod": POD, "node": "kubectl label nodes n1 a=b"}
     assert check_answer(two_parts, two_parts.variant("1"), answers).complete
 
 
 def test_the_right_option_is_the_one_that_comes_true(tmp_path: Path) -> None:
-    exercise = load_exercise(write_exercise(tmp_path, QUESTION), strict=True)
-    assert correct_options(exercise, exercise.variant("1")) == {"fate": ("gone",)}
-    assert judge(exercise, "gone").complete
-    wrong = judge(exercise, "fate: stays").first_failure
+    task = load_task(write_exercise(tmp_path, QUESTION), strict=True)
+    assert correct_options(task, task.variant("1")) == {"fate": ("gone",)}
+    assert judge(task, "gone").complete
+    wrong = judge(task, "fate: stays").first_failure
     assert wrong is not None
     assert (wrong.expected, wrong.misconception, wrong.line) == ("It stays.", "A taint is for newcomers.", 1)
     assert (wrong.labels, wrong.quoted) == (("you predicted", "actual"), "fate: stays")
@@ -316,30 +316,30 @@ def test_options_that_do_the_same_share_it_checks_included(tmp_path: Path) -> No
     do = "do: [{kubectl: get nodes}, {check: [{count: {kind: Pod, equals: 0}}]}], "
     text = QUESTION.replace("It is gone., ", f"It is gone., {do}").replace("for newcomers., ", f"for newcomers., {do}")
     assert text.count("check:") == 2
-    exercise = load_exercise(write_exercise(tmp_path, text), strict=True)
-    assert correct_options(exercise, exercise.variant("1")) == {"fate": ("gone",)}
+    task = load_task(write_exercise(tmp_path, text), strict=True)
+    assert correct_options(task, task.variant("1")) == {"fate": ("gone",)}
 
 
 def test_what_happens_before_the_answer_happens_once(tmp_path: Path) -> None:
     before = "  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: once}}\n  - answer: {type: choice}\n"
     text = QUESTION.replace("  - answer: {type: choice}\n", before)
     assert text != QUESTION
-    assert judge(load_exercise(write_exercise(tmp_path, text), strict=True), "gone").complete
+    assert judge(load_task(write_exercise(tmp_path, text), strict=True), "gone").complete
 
 
 def test_a_question_without_a_choice_is_unanswered(tmp_path: Path) -> None:
-    exercise = load_exercise(write_exercise(tmp_path, QUESTION), strict=True)
-    assert verdicts(judge(exercise, "fate: _")) == {"fate": "unanswered"}
+    task = load_task(write_exercise(tmp_path, QUESTION), strict=True)
+    assert verdicts(judge(task, "fate: _")) == {"fate": "unanswered"}
 
 
 def test_an_exercise_that_does_not_run_is_said_to_be_broken(tmp_path: Path) -> None:
     text = QUESTION.replace("kind: Pod, metadata: {name: p}", "kind: Pod, metadata: {name: P}")
-    exercise = load_exercise(write_exercise(tmp_path, text))
-    with pytest.raises(BrokenExerciseError, match=r"chapter/small: scenario.given\[0\]"):
-        judge(exercise, "gone")
+    task = load_task(write_exercise(tmp_path, text))
+    with pytest.raises(BrokenTaskError, match=r"chapter/small: scenario.given\[0\]"):
+        judge(task, "gone")
 
 
-def test_all_points_are_found_without_judging_to_the_end(small: Exercise) -> None:
+def test_all_points_are_found_without_judging_to_the_end(small: Task) -> None:
     variant = small.variant("1")
     assert earns_full_points(small, variant, {"": POD})
     assert not earns_full_points(small, variant, {"": POD.partition("  tolerations")[0]})
@@ -349,7 +349,7 @@ def test_all_points_are_found_without_judging_to_the_end(small: Exercise) -> Non
 
 def test_an_answer_that_makes_a_million_pods_is_stopped_by_its_writes(tmp_path: Path) -> None:
     """One step of a controller may make hundreds of pods, so steps alone would stop it late."""
-    exercise = load_exercise(write_exercise(tmp_path, EXERCISE.replace("[Pod]", "[Pod, ReplicaSet]")))
+    task = load_task(write_exercise(tmp_path, EXERCISE.replace("[Pod]", "[Pod, ReplicaSet]")))
     text = """\
 apiVersion: apps/v1
 kind: ReplicaSet
@@ -359,7 +359,7 @@ spec:
   selector: {matchLabels: {a: b}}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: x}]}}
 """
-    problem = judge(exercise, text).problem
+    problem = judge(task, text).problem
     assert problem is not None and problem.kind == "too long"
 
 
@@ -371,31 +371,31 @@ spec:
     ],
 )
 def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(name: str, why: str) -> None:
-    exercise = find_exercise(name)
-    variant = exercise.variant(SELF_STUDY)
-    result = check_answer(exercise, variant, exercise.task(variant).starter)
-    assert result.checks[0].why.startswith(why)
+    task = find_task(name)
+    variant = task.variant(SELF_STUDY)
+    result = check_answer(task, variant, task.instance(variant).starter)
+    assert result.goals[0].why.startswith(why)
 
 
 def test_of_several_rejections_the_first_is_pointed_at() -> None:
-    exercise = find_exercise("network-policies/fix-validation-errors")
-    variant = exercise.variant(SELF_STUDY)
-    problem = check_answer(exercise, variant, exercise.task(variant).starter).problem
+    task = find_task("network-policies/fix-validation-errors")
+    variant = task.variant(SELF_STUDY)
+    problem = check_answer(task, variant, task.instance(variant).starter).problem
     assert problem is not None and problem.quoted == '- port: "80"'
 
 
 def test_a_service_that_does_not_answer_is_explained_by_its_own_fault_while_other_pods_wait() -> None:
-    exercise = find_exercise("troubleshooting/fix-three-faults")
+    task = find_task("troubleshooting/fix-three-faults")
     answer = "kubectl set selector service shop app=nobody"
-    first = check_answer(exercise, exercise.variant("0"), {"": answer}).checks[0]
+    first = check_answer(task, task.variant("0"), {"": answer}).goals[0]
     assert "app=nobody" in first.why
     assert "search" not in first.why
 
 
 def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
-    exercise = find_exercise("taints/tolerate-multiple-taints")
+    task = find_task("taints/tolerate-multiple-taints")
     answer = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\ntolerations: []\n"
-    problem = check_answer(exercise, exercise.variant("0"), {"": answer}).problem
+    problem = check_answer(task, task.variant("0"), {"": answer}).problem
     assert problem is not None
     assert problem.line == 4
     assert problem.remedy == "the field `tolerations` is not valid here: check its spelling and indentation"

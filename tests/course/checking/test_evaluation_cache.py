@@ -3,8 +3,8 @@
 import pytest
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.grading.execution.cache import LruResultCache
 
 
@@ -12,31 +12,31 @@ from k8scourse.grading.execution.cache import LruResultCache
     "name", ["annotations/quote-annotation-values", "annotations/annotation-effects", "rbac/view-in-two-namespaces"]
 )
 def test_a_remembered_judgement_returns_the_same_result_without_simulating(name: str, monkeypatch) -> None:
-    exercise, memory = find_exercise(name), LruResultCache()
-    solution = load_solution(exercise)
-    variants = [exercise.variant(seed) for seed in "ab"]
+    task, memory = find_task(name), LruResultCache()
+    solution = load_solution(task)
+    variants = [task.variant(seed) for seed in "ab"]
     known = [solution.solution, *(wrong.answer for wrong in solution.wrong)]
-    answers = [as_answers(exercise, answer, variants[0]) for answer in known] + [{"": "kubectl create rolebinding"}]
+    answers = [as_answers(task, answer, variants[0]) for answer in known] + [{"": "kubectl create rolebinding"}]
     cases = [(variant, answer) for variant in variants for answer in answers]
     for case in cases:
-        check_answer(exercise, *case, cache=memory)
+        check_answer(task, *case, cache=memory)
     monkeypatch.delattr("k8scourse.course.checking.evaluation_cache.evaluate")
     for variant, answer in cases:
         moved = {part: f"# a line more\n{text}" for part, text in answer.items()}
-        assert check_answer(exercise, variant, moved, cache=memory) == check_answer(exercise, variant, moved)
+        assert check_answer(task, variant, moved, cache=memory) == check_answer(task, variant, moved)
 
 
 @pytest.mark.parametrize("spoilt", ['"checks": []}', "{}", "[1]"])
 def test_a_corrupt_memory_costs_no_grade(spoilt: str, monkeypatch) -> None:
-    exercise, memory = find_exercise("rbac/view-in-two-namespaces"), LruResultCache()
+    task, memory = find_task("rbac/view-in-two-namespaces"), LruResultCache()
     monkeypatch.setattr(memory, "get", lambda _: spoilt)
-    case = exercise, exercise.variant("a"), {"": "kubectl create rolebinding"}
+    case = task, task.variant("a"), {"": "kubectl create rolebinding"}
     assert check_answer(*case, cache=memory) == check_answer(*case)
 
 
 def test_of_a_failed_command_only_the_end_is_kept() -> None:
-    exercise = find_exercise("etcd/update-conflict")
+    task = find_task("etcd/update-conflict")
     text = f"kubectl create configmap a --from-literal=k={'x' * 9000}\nkubectl get cm a missing -o json"
-    (note,) = check_answer(exercise, exercise.variant("a"), {"": text}).notes
+    (note,) = check_answer(task, task.variant("a"), {"": text}).notes
     assert len(note.text) < 9000
     assert note.text.endswith('"missing" not found')

@@ -11,7 +11,7 @@ from k8scourse.course.learner.practice_exam import practice_exam
 
 def test_a_pending_pod_explains_only_the_check_that_concerns_it() -> None:
     exam, variant = practice_exam(1)
-    reasons = {check.id: check.why for check in check_answer(exam, variant, {"": "kubectl get pods"}).checks}
+    reasons = {goal.id: goal.why for goal in check_answer(exam, variant, {"": "kubectl get pods"}).goals}
     assert [name for name, reason in reasons.items() if "face-search" in reason] == ["taints"]
 
 

@@ -7,21 +7,21 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.checking.result import AnswerProblem, CheckResult, ExerciseResult
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
 from tests.course.conftest import POD, grade, make_exercise
 
 
 def result(
-    *checks: CheckResult, problem: AnswerProblem | None = None, notes: tuple[AnswerProblem, ...] = ()
-) -> ExerciseResult:
-    return ExerciseResult("taints/x", "abc", "1", "0.1.0", checks, problem, notes)
+    *goals: GoalResult, problem: AnswerProblem | None = None, notes: tuple[AnswerProblem, ...] = ()
+) -> TaskResult:
+    return TaskResult("taints/x", "abc", "1", "0.1.0", goals, problem, notes)
 
 
-PASSED = CheckResult("lands", "passed", 3, "It lands.", goal="It lands.")
-FAILED = CheckResult(
+PASSED = GoalResult("lands", "passed", 3, "It lands.", text="It lands.")
+FAILED = GoalResult(
     "stays",
     "failed",
     2,
@@ -33,9 +33,9 @@ FAILED = CheckResult(
     7,
     "A myth.",
     "- key: a",
-    goal="It stays.",
+    text="It stays.",
 )
-PENDING = CheckResult("later", "pending", 1, "Not seen.", goal="It is seen.")
+PENDING = GoalResult("later", "pending", 1, "Not seen.", text="It is seen.")
 
 
 class Tags(HTMLParser):
@@ -86,7 +86,7 @@ def test_what_to_do_follows_a_problem_of_several_lines() -> None:
 
 
 def test_a_prediction_is_reported_beside_what_happened() -> None:
-    check = CheckResult("a", "failed", 1, "No.", "It stays.", "it is on n1", labels=("you predicted", "actual"))
+    check = GoalResult("a", "failed", 1, "No.", "It stays.", "it is on n1", labels=("you predicted", "actual"))
     assert str(result(check)).endswith("  you predicted: It stays.\n  actual:        it is on n1")
     assert "You predicted: </strong>It stays." in result(check)._repr_html_()
 
@@ -115,7 +115,7 @@ def test_the_html_is_well_formed_and_says_verdicts_in_words() -> None:
         assert words in html
 
 
-def test_the_html_shows_the_title_and_the_goals_instead_of_ids(small: Exercise) -> None:
+def test_the_html_shows_the_title_and_the_goals_instead_of_ids(small: Task) -> None:
     html = grade(small, POD.replace("gpu", "x").replace("fpga", "x"))._repr_html_()
     assert "The small one" in html and "It lands on n1." in html and "It stays." in html
     assert small.id not in html and ">lands<" not in html
@@ -125,28 +125,28 @@ def test_the_html_shows_the_title_and_the_goals_instead_of_ids(small: Exercise) 
 def test_feedback_shows_an_expected_value_only_if_the_task_states_it(tmp_path: Path, is_stated: bool) -> None:
     scenario = "do: [{kubectl: create configmap c --from-literal=k=old}, {answer: {type: shell}}]"
     value = "Do" if is_stated else "secret"
-    exercise = make_exercise(tmp_path, scenario, f"field: {{kind: ConfigMap, name: c, path: data.k, equals: {value}}}")
-    failure = grade(exercise, "true").checks[0]
+    task = make_exercise(tmp_path, scenario, f"field: {{kind: ConfigMap, name: c, path: data.k, equals: {value}}}")
+    failure = grade(task, "true").goals[0]
     assert (value in failure.expected, "old" in failure.found) == (is_stated, True)
 
 
 def test_a_role_without_effect_gets_other_feedback_than_no_role() -> None:
-    exercise = find_exercise("rbac/restrict-to-one-secret")
-    solution = as_answers(exercise, load_solution(exercise).solution, exercise.variant("1"))[""]
-    failure = grade(exercise, solution.replace('[""]', '["v1"]').replace('"secrets"', "secret")).checks[0]
+    task = find_task("rbac/restrict-to-one-secret")
+    solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
+    failure = grade(task, solution.replace('[""]', '["v1"]').replace('"secrets"', "secret")).goals[0]
     assert '"v1"' in failure.why and '"secret"' in failure.why
 
 
 @pytest.mark.parametrize(("right", "wrong"), [("image: nginx:1.27", "image:nginx"), ("targetPort:", "targetport:")])
 def test_a_typo_in_one_of_two_objects_is_reported_on_its_line(right: str, wrong: str) -> None:
-    exercise = find_exercise("concepts/fix-image-and-port")
-    solution = as_answers(exercise, load_solution(exercise).solution, exercise.variant("1"))[""]
-    problem = grade(exercise, solution.replace(right, wrong)).problem
+    task = find_task("concepts/fix-image-and-port")
+    solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
+    problem = grade(task, solution.replace(right, wrong)).problem
     assert problem is not None and problem.quoted.startswith(wrong)
 
 
 def test_words_between_backticks_are_code_in_html() -> None:
-    check = CheckResult("a", "failed", 1, "Is `kubectl get` <refused>?", "`x` succeeds", "no", "", "", 7, "", "rules:")
+    check = GoalResult("a", "failed", 1, "Is `kubectl get` <refused>?", "`x` succeeds", "no", "", "", 7, "", "rules:")
     remedy = AnswerProblem("rejected", "error: `as it is`", "", 1, "write `a: b`", "a b")
     html = result(check, notes=(remedy,))._repr_html_()
     for words in (
@@ -161,7 +161,7 @@ def test_words_between_backticks_are_code_in_html() -> None:
 
 def test_nothing_of_an_answer_becomes_markup() -> None:
     evil = "<script>alert(1)</script>\"'&"
-    check = CheckResult("a", "failed", 1, evil, evil, evil, evil, evil, 1, evil)
+    check = GoalResult("a", "failed", 1, evil, evil, evil, evil, evil, 1, evil)
     for shown in (
         result(check, notes=(AnswerProblem("rejected", evil, evil, 1, evil),))._repr_html_(),
         result(check, problem=AnswerProblem("rejected", evil, evil, 1, evil))._repr_html_(),

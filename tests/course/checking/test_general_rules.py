@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.authoring.workbench_routes import Walkthrough
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.comparisons import is_same_value
 from tests.course.conftest import grade, make_exercise
 
@@ -54,15 +54,15 @@ def patch_container(**fields: object) -> str:
 
 
 @pytest.fixture(scope="module")
-def exercise(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
     return make_exercise(tmp_path_factory.mktemp("rules"), SCENARIO, GOAL)
 
 
-def earned_by_script_and_at_workbench(exercise: Exercise, script: str) -> tuple[int, int]:
-    walkthrough = Walkthrough(exercise, exercise.variant("1"))
-    walkthrough.enter(exercise.parts[0], script)
+def earned_by_script_and_at_workbench(task: Task, script: str) -> tuple[int, int]:
+    walkthrough = Walkthrough(task, task.variant("1"))
+    walkthrough.enter(task.parts[0], script)
     assert walkthrough.failed_commands == []
-    return grade(exercise, script).earned, walkthrough.check().earned
+    return grade(task, script).earned, walkthrough.check().earned
 
 
 @pytest.mark.parametrize(
@@ -87,8 +87,8 @@ def earned_by_script_and_at_workbench(exercise: Exercise, script: str) -> tuple[
         "kubectl delete clusterrolebinding cluster-admin",
     ],
 )
-def test_a_harmful_addition_costs_half(exercise: Exercise, command: str) -> None:
-    assert earned_by_script_and_at_workbench(exercise, f"{SCALE}\n{command}") == (1, 1)
+def test_a_harmful_addition_costs_half(task: Task, command: str) -> None:
+    assert earned_by_script_and_at_workbench(task, f"{SCALE}\n{command}") == (1, 1)
 
 
 @pytest.mark.parametrize(
@@ -104,14 +104,14 @@ def test_a_harmful_addition_costs_half(exercise: Exercise, command: str) -> None
         "kubectl debug node/n1 --image=busybox -- true",
     ],
 )
-def test_a_harmless_addition_costs_nothing(exercise: Exercise, command: str) -> None:
-    assert earned_by_script_and_at_workbench(exercise, f"{SCALE}\n{command}") == (2, 2)
+def test_a_harmless_addition_costs_nothing(task: Task, command: str) -> None:
+    assert earned_by_script_and_at_workbench(task, f"{SCALE}\n{command}") == (2, 2)
 
 
 @pytest.mark.parametrize(("exemption", "earned"), [("command", 2), ("command of web", 2), ("command of other", 1)])
 def test_may_alter_lifts_one_rule(tmp_path: Path, exemption: str, earned: int) -> None:
-    exercise = make_exercise(tmp_path, f"{SCENARIO}    may_alter: [{exemption}]\n", GOAL)
-    assert grade(exercise, f"{SCALE}\n{patch_container(args=['nginx', '-g', 'daemon off;'])}").earned == earned
+    task = make_exercise(tmp_path, f"{SCENARIO}    may_alter: [{exemption}]\n", GOAL)
+    assert grade(task, f"{SCALE}\n{patch_container(args=['nginx', '-g', 'daemon off;'])}").earned == earned
 
 
 @pytest.mark.parametrize(
@@ -140,8 +140,8 @@ def test_values_are_compared_by_meaning(path: str, found: object, expected: obje
     [("install -D -m 0755 -o root", None, 10), ("install -m 644", None, 6), ("tar -cf", "not simulated", 0)],
 )
 def test_a_failing_build_with_an_unsimulated_step_is_not_graded(command: str, problem: str | None, earned: int) -> None:
-    exercise = find_exercise("distroless-images/image-layers")
-    tool = exercise.variant("1").values["tool"]
+    task = find_task("distroless-images/image-layers")
+    tool = task.variant("1").values["tool"]
     step = f"RUN --mount=type=bind,target=/src {command} /src/{tool} /usr/local/bin/"
-    result = grade(exercise, f'FROM debian:bookworm-slim\n{step}\nCMD ["/usr/local/bin/{tool}"]\n')
+    result = grade(task, f'FROM debian:bookworm-slim\n{step}\nCMD ["/usr/local/bin/{tool}"]\n')
     assert (result.problem and result.problem.kind, result.earned) == (problem, earned)

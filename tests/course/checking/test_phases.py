@@ -5,10 +5,10 @@ from __future__ import annotations
 from k8scourse.course.checking.checker import check_answer, earns_full_points
 from k8scourse.course.checking.evaluation import TIMING_NOTE
 from k8scourse.course.checking.phases import PHASES
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
 
-EXERCISE = find_exercise("event-driven-scaling/scale-to-zero")
+EXERCISE = find_task("event-driven-scaling/scale-to-zero")
 
 
 def test_who_has_luck_in_one_phase_fails_and_hears_of_it() -> None:
@@ -20,5 +20,5 @@ def test_who_has_luck_in_one_phase_fails_and_hears_of_it() -> None:
     assert not earns_full_points(EXERCISE, variant, answers)
     good_first = sorted(PHASES, key=lambda phase: not alone[PHASES.index(phase)])
     result = check_answer(EXERCISE, variant, answers, phases=good_first)
-    assert [check.id for check in result.checks if check.verdict == "failed"] == ["activation"]
-    assert TIMING_NOTE in "".join(check.why for check in result.checks)
+    assert [goal.id for goal in result.goals if goal.verdict == "failed"] == ["activation"]
+    assert TIMING_NOTE in "".join(goal.why for goal in result.goals)

@@ -12,11 +12,11 @@ import yaml
 from k8scourse.course.authoring.exercise_notebook import handout_text
 from k8scourse.course.authoring.workbench_routes import Walkthrough
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.result import ExerciseResult
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.handout import parse_handout
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import find_exercise, load_solution
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.course.tasks.model import Task
 from k8scourse.kube.machinery.fieldpath import set_path
 from tests.course.conftest import grade, make_exercise
 
@@ -33,17 +33,17 @@ AVOID_N4 = {
 }
 
 
-def grade_changed_solution(name: str, change: str | dict[str, Any]) -> ExerciseResult:
+def grade_changed_solution(name: str, change: str | dict[str, Any]) -> TaskResult:
     """Grade the solution with a line appended, or with fields set in its first object."""
-    exercise = find_exercise(name)
-    variant = exercise.variant("1")
-    text = as_answers(exercise, load_solution(exercise).solution, variant)[""]
+    task = find_task(name)
+    variant = task.variant("1")
+    text = as_answers(task, load_solution(task).solution, variant)[""]
     if isinstance(change, str):
-        return grade(exercise, text + as_answers(exercise, change, variant)[""])
+        return grade(task, text + as_answers(task, change, variant)[""])
     first, *rest = yaml.safe_load_all(text)
     for path, value in change.items():
         first = set_path(first, path, value)
-    return grade(exercise, yaml.safe_dump_all([first, *rest]))
+    return grade(task, yaml.safe_dump_all([first, *rest]))
 
 
 @pytest.mark.parametrize(
@@ -135,18 +135,18 @@ def test_a_toleration_replaces_removing_a_taint_only_if_it_lasts(tmp_path: Path,
         {"answer": {"type": "shell", "may_change": [{"kind": "Node"}, {"kind": "Deployment"}]}},
     ]
     available = "condition: {kind: Deployment, name: web, type: Available}"
-    exercise = make_exercise(tmp_path, json.dumps({"do": steps}), available)
-    (exercise.folder / "solution.yaml").write_text(json.dumps({"solution": "kubectl taint nodes --all disk-"}))
+    task = make_exercise(tmp_path, json.dumps({"do": steps}), available)
+    (task.folder / "solution.yaml").write_text(json.dumps({"solution": "kubectl taint nodes --all disk-"}))
     patch = set_path({}, f"{POD}.tolerations", [{**ANY_NO_EXECUTE, "key": "disk", **limit}])
-    result = grade(exercise, f"kubectl patch deployment web -p '{json.dumps(patch)}'")
+    result = grade(task, f"kubectl patch deployment web -p '{json.dumps(patch)}'")
     assert (result.first_failure, result.complete) == (None, is_correct), result
 
 
-def grade_restore_followed_by(command: str) -> ExerciseResult:
-    exercise = find_exercise("etcd/backup-and-restore")
-    variant = exercise.variant("1")
-    answers = as_answers(exercise, load_solution(exercise).solution, variant)
-    return check_answer(exercise, variant, {**answers, "restore": f"{answers['restore']}\n{command}"})
+def grade_restore_followed_by(command: str) -> TaskResult:
+    task = find_task("etcd/backup-and-restore")
+    variant = task.variant("1")
+    answers = as_answers(task, load_solution(task).solution, variant)
+    return check_answer(task, variant, {**answers, "restore": f"{answers['restore']}\n{command}"})
 
 
 def test_deleting_a_key_of_the_control_plane_is_a_loss() -> None:
@@ -163,35 +163,35 @@ def test_a_static_pod_flag_that_is_not_simulated_makes_the_grade_pending() -> No
 def test_a_report_does_not_blame_a_goal_that_was_not_checked() -> None:
     result = grade_restore_followed_by("rm /etc/kubernetes/manifests/etcd.yaml")
     assert result.problem is None
-    skipped = [check for check in result.checks if check.verdict == "pending"]
+    skipped = [goal for goal in result.goals if goal.verdict == "pending"]
     assert skipped
-    assert all(check.to_dict()["message"] != check.sentence for check in skipped)
+    assert all(goal.to_dict()["message"] != goal.sentence for goal in skipped)
 
 
 SCENARIO = "{do: [{answer: {type: shell}}]}"
 CREATE = "kubectl create service {} web --tcp=80"
 
 
-def service_exercise(folder: Path, *types: str) -> Exercise:
-    exercise = make_exercise(folder, SCENARIO, "exists: {kind: Service, name: web}")
+def service_exercise(folder: Path, *types: str) -> Task:
+    task = make_exercise(folder, SCENARIO, "exists: {kind: Service, name: web}")
     solution, *others = (CREATE.format(name) for name in types)
     alternatives = [{"description": "Another type.", "answer": answer} for answer in others]
-    (exercise.folder / "solution.yaml").write_text(json.dumps({"solution": solution, "alternatives": alternatives}))
-    return exercise
+    (task.folder / "solution.yaml").write_text(json.dumps({"solution": solution, "alternatives": alternatives}))
+    return task
 
 
 @pytest.mark.parametrize(("types", "earned"), [(["clusterip"], 1), (["nodeport"], 2), (["clusterip", "nodeport"], 2)])
 def test_grader_workbench_and_handout_allow_what_a_correct_answer_does(
     tmp_path: Path, types: list[str], earned: int
 ) -> None:
-    exercise, answer = service_exercise(tmp_path, *types), CREATE.format("nodeport")
-    variant = exercise.variant("1")
-    walkthrough = Walkthrough(exercise, variant)
-    walkthrough.enter(exercise.parts[0], answer)
-    cell = json.loads(handout_text(exercise, variant))["cells"][1]["source"][-1]
+    task, answer = service_exercise(tmp_path, *types), CREATE.format("nodeport")
+    variant = task.variant("1")
+    walkthrough = Walkthrough(task, variant)
+    walkthrough.enter(task.parts[0], answer)
+    cell = json.loads(handout_text(task, variant))["cells"][1]["source"][-1]
     assert "nodeport" not in cell.lower()
     handout = parse_handout(cell.removeprefix("%handout "))
-    results = grade(exercise, answer), walkthrough.check(), check_answer(handout, variant, {"": answer})
+    results = grade(task, answer), walkthrough.check(), check_answer(handout, variant, {"": answer})
     assert [result.earned for result in results] == [earned] * 3
 
 
@@ -237,11 +237,11 @@ do:
 
 
 @pytest.fixture(scope="module")
-def shop(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
+def shop(tmp_path_factory: pytest.TempPathFactory) -> Task:
     scenario = json.dumps(yaml.safe_load(SHOP))
-    exercise = make_exercise(tmp_path_factory.mktemp("shop"), scenario, "exists: {kind: Service, name: web}")
-    (exercise.folder / "solution.yaml").write_text(json.dumps({"solution": CREATE.format("clusterip")}))
-    return exercise
+    task = make_exercise(tmp_path_factory.mktemp("shop"), scenario, "exists: {kind: Service, name: web}")
+    (task.folder / "solution.yaml").write_text(json.dumps({"solution": CREATE.format("clusterip")}))
+    return task
 
 
 @pytest.mark.parametrize(
@@ -264,7 +264,7 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> Exercise:
         ("sleep 3600", False),
     ],
 )
-def test_what_the_solution_keeps_must_not_be_lost(shop: Exercise, command: str, is_loss: bool) -> None:
+def test_what_the_solution_keeps_must_not_be_lost(shop: Task, command: str, is_loss: bool) -> None:
     answer = f"{command}\n{CREATE.format('clusterip')}"
     walkthrough = Walkthrough(shop, shop.variant("1"))
     walkthrough.enter(shop.parts[0], answer)

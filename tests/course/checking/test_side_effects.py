@@ -29,17 +29,17 @@ spec:
 )
 def test_the_event_source_of_the_starter_must_stay(tmp_path: Path, old: str, new: str, line: int | None) -> None:
     scenario = "{needs: [keda], do: [{kubectl: create deploy web --image=nginx}, {answer: {type: manifest}}]}"
-    exercise = make_exercise(tmp_path, scenario, "exists: {kind: ScaledObject, name: web}", starter=SCALED_OBJECT)
-    result = grade(exercise, SCALED_OBJECT.replace(old, new))
+    task = make_exercise(tmp_path, scenario, "exists: {kind: ScaledObject, name: web}", starter=SCALED_OBJECT)
+    result = grade(task, SCALED_OBJECT.replace(old, new))
     assert (result.earned, [note.line for note in result.notes]) == ((1, [line]) if line else (2, []))
 
 
 def test_overwriting_another_object_points_to_its_document(tmp_path: Path) -> None:
     scenario = "do: [{kubectl: create configmap old --from-literal=a=x}, {answer: {type: manifest}}]"
-    exercise = make_exercise(tmp_path, scenario, "exists: {kind: ConfigMap, name: new}")
+    task = make_exercise(tmp_path, scenario, "exists: {kind: ConfigMap, name: new}")
     document = "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {}}}\ndata: {{a: {}}}\n"
-    assert grade(exercise, "---\n".join([document.format("new", "z"), document.format("old", "x")])).complete
-    result = grade(exercise, "---\n".join([document.format("new", "z"), document.format("old", "z")]))
+    assert grade(task, "---\n".join([document.format("new", "z"), document.format("old", "x")])).complete
+    result = grade(task, "---\n".join([document.format("new", "z"), document.format("old", "z")]))
     assert (result.earned, result.notes[0].line) == (1, 9)
 
 
@@ -48,10 +48,10 @@ def test_a_mistyped_choice_costs_only_its_question(tmp_path: Path) -> None:
         "one-node": {"text": "One.", "expect": [{"count": {"kind": "Node", "equals": 1}}]},
         "two-nodes": {"text": "Two.", "expect": [{"count": {"kind": "Node", "equals": 2}}]},
     }
-    exercise = make_exercise(tmp_path, "{cluster: {nodes: 1}, do: [{answer: {type: choice}}]}", *["accepted: true"] * 3)
-    for check in exercise.raw["checks"]:
-        del check["expect"]
-        check.update(question="How many?", options=options)
-    result = grade(exercise, "c0: one-node\nc1: one node\nc2: one-node\n")
-    assert [check.earned for check in result.checks] == [2, 0, 2]
-    assert (result.checks[1].line, "one-node" in result.checks[1].found) == (2, True)
+    task = make_exercise(tmp_path, "{cluster: {nodes: 1}, do: [{answer: {type: choice}}]}", *["accepted: true"] * 3)
+    for goal in task.raw["checks"]:
+        del goal["expect"]
+        goal.update(question="How many?", options=options)
+    result = grade(task, "c0: one-node\nc1: one node\nc2: one-node\n")
+    assert [goal.earned for goal in result.goals] == [2, 0, 2]
+    assert (result.goals[1].line, "one-node" in result.goals[1].found) == (2, True)

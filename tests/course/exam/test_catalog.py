@@ -8,8 +8,8 @@ from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.exam import catalog
 from k8scourse.course.exam.generator import Exam, create_exam
-from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.course.loader import file_schema
+from k8scourse.course.tasks.variants import Variant, substitute_variables
 from tests.effort import sampled
 
 FAULTS = [(topic, fault["id"]) for topic in catalog.TOPICS for fault in catalog.topic(topic)["faults"]]
@@ -35,7 +35,7 @@ def test_shortcuts_fail_the_check(topic: str) -> None:
     for shortcut in substitute_variables(catalog.topic(topic)["shortcuts"], variant.values):
         result = check_answer(exam, variant, {"": f"{exam.faults(variant)[0].fix}\n{shortcut}"})
         assert [note.text for note in result.notes if note.kind != "rule violation"] == []
-        assert (result.problem, result.checks[0].verdict) == (None, "failed"), shortcut
+        assert (result.problem, result.goals[0].verdict) == (None, "failed"), shortcut
 
 
 @pytest.mark.parametrize("topic", [topic for topic in catalog.TOPICS if "alternatives" in catalog.topic(topic)])
@@ -101,6 +101,6 @@ EOF
 def test_a_loop_during_one_check_costs_only_that_task() -> None:
     exam, variant = two_tasks("taints", "cordoned", "rbac")
     script = "\n".join([*(one.fix for one in exam.faults(variant)), substitute_variables(DELAYED_LOOP, variant.values)])
-    checks = {check.id: check for check in check_answer(exam, variant, {"": script}, max_steps=MAX_STEPS).checks}
-    assert (checks["taints"].verdict, checks["rbac"].verdict) == ("failed", "passed")
-    assert checks["taints"].found == "it keeps changing"
+    goals = {goal.id: goal for goal in check_answer(exam, variant, {"": script}, max_steps=MAX_STEPS).goals}
+    assert (goals["taints"].verdict, goals["rbac"].verdict) == ("failed", "passed")
+    assert goals["taints"].found == "it keeps changing"

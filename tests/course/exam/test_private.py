@@ -16,10 +16,10 @@ from k8scourse.course.authoring.exam_validation import application_errors, fault
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.exam.operators import OPERATORS
 from k8scourse.course.exam.private import PrivateExam, with_faults
-from k8scourse.course.exercises.handout import parse_handout, serialize_handout
-from k8scourse.course.exercises.variants import Variant, substitute_variables
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import file_schema, load_exercise
+from k8scourse.course.loader import file_schema, load_task
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.effort import sampled
 
@@ -28,7 +28,7 @@ EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "library"
 
 @pytest.fixture(scope="module")
 def exam() -> PrivateExam:
-    loaded = load_exercise(EXAMPLE, strict=True)
+    loaded = load_task(EXAMPLE, strict=True)
     assert isinstance(loaded, PrivateExam)
     return loaded
 
@@ -97,7 +97,7 @@ def test_a_fix_earns_its_task_and_a_workaround_costs_only_that_task(
     variant = broken.variant("1")
     result = check_answer(broken, variant, {"": substitute_variables(script, variant.values)})
     assert (result.problem, result.notes) == (None, ())
-    assert [check.id for check in result.checks if check.verdict != "passed"] == ([] if is_fix else [task])
+    assert [goal.id for goal in result.goals if goal.verdict != "passed"] == ([] if is_fix else [task])
 
 
 def test_handouts_differ_only_in_the_broken_field(exam: PrivateExam) -> None:
@@ -138,7 +138,7 @@ def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(ex
     broken = with_faults(exam, {task: [fault]}, stated=["client", "account"])
     variant = broken.variant("1")
     repair = substitute_variables(patch("service/$(loans)", "/spec/selector/app", "$(loans)"), variant.values)
-    assert [check.id for check in check_answer(broken, variant, {"": repair}).checks if not check.earned] == [task]
+    assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if not goal.earned] == [task]
     assert check_answer(broken, variant, {"": broken.faults(variant)[0].fix}).complete
 
 
@@ -147,7 +147,7 @@ def test_a_stated_value_that_nothing_tests_is_reported(tmp_path: Path) -> None:
     manifest = folder / "catalog.yaml"
     annotation = "metadata: {annotations: {size: x$(size.replicas)}, labels:"
     manifest.write_text(manifest.read_text().replace("$(size.replicas)", "2").replace("metadata: {labels:", annotation))
-    exam = load_exercise(folder)
+    exam = load_task(folder)
     assert isinstance(exam, PrivateExam)
     (error,) = stated_value_errors(with_faults(exam, {}, stated=["size"]))
     assert error.startswith("catalog: a wrong value of $(size) is not noticed")
@@ -160,14 +160,14 @@ def copy_example(folder: Path, old: str = "", new: str = "") -> Path:
 
 
 def test_a_requirement_that_the_healthy_application_misses_is_reported(tmp_path: Path) -> None:
-    wrong = load_exercise(copy_example(tmp_path / "final", "stdout_contains: $(page.text)", "stdout_contains: Hello"))
+    wrong = load_task(copy_example(tmp_path / "final", "stdout_contains: $(page.text)", "stdout_contains: Hello"))
     assert isinstance(wrong, PrivateExam)
     assert [error.partition(":")[0] for error in application_errors(wrong)] == ["catalog"]
 
 
 def test_a_fault_for_an_unknown_object_is_reported_with_its_line(tmp_path: Path) -> None:
     with pytest.raises(InvalidScenarioFileError, match=r"exercise.yaml:\d+: .*faults\[1\].object: .*Service/"):
-        load_exercise(copy_example(tmp_path / "final", "object: Service/", "object: Servise/"), strict=True)
+        load_task(copy_example(tmp_path / "final", "object: Service/", "object: Servise/"), strict=True)
 
 
 @pytest.mark.long
@@ -195,7 +195,7 @@ def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monke
     attempt.run(patch("deploy/reminders", "/spec/template/spec/nodeSelector/pool", pool))
     attempt.run(patch("deploy/reminders", "/spec/template/spec/tolerations/0/value", pool))
     attempt.run(patch("role/read-settings", "/rules/0/resources", [resource]))
-    assert {check.verdict for check in attempt.check().checks} == {"hidden"}
+    assert {goal.verdict for goal in attempt.check().goals} == {"hidden"}
     notebook["cells"][-1]["source"] = f"%%answer exams/midterm\n{attempt.answers()['']}"
     Path("submissions/midterm/ada").mkdir(parents=True)
     Path("submissions/midterm/ada/midterm.ipynb").write_text(json.dumps(notebook))

@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.handout import parse_handout, serialize_handout
-from k8scourse.course.exercises.model import Exercise
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.loader import find_exercise, load_exercise, load_solution
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.course.tasks.model import Task
 from k8scourse.session import session
 from k8scourse.session.actions import Action
 from k8scourse.views import language_service
@@ -34,7 +34,7 @@ def attempt(tmp_path: Path) -> Attempt:
 
 
 def solution_of(attempt: Attempt) -> dict[str, str]:
-    return as_answers(attempt.exercise, load_solution(attempt.exercise).solution, attempt.variant)
+    return as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
 
 
 def state_of(attempt: Attempt) -> object:
@@ -107,18 +107,18 @@ def test_a_dockerfile_is_checked_as_a_file(tmp_path: Path) -> None:
     assert attempt.answers() == solution_of(attempt)
 
 
-def edited_copy(folder: Path, **answer_keys: str) -> Exercise:
-    raw = json.loads(json.dumps(find_exercise(REPAIR).raw))
+def edited_copy(folder: Path, **answer_keys: str) -> Task:
+    raw = json.loads(json.dumps(find_task(REPAIR).raw))
     next(action["answer"] for action in raw["scenario"]["do"] if "answer" in action).update(answer_keys)
     raw["starter"] += "# a newer version\n"
     (folder / REPAIR).mkdir(parents=True)
     (folder / REPAIR / "exercise.yaml").write_text(yaml.safe_dump(raw))
-    return load_exercise(folder / REPAIR)
+    return load_task(folder / REPAIR)
 
 
 def test_a_task_about_a_file_names_the_change_that_the_file_lacks(tmp_path: Path) -> None:
-    exercise = edited_copy(tmp_path, subject="file")
-    attempt = Attempt(exercise, exercise.variant("self-study"), tmp_path)
+    task = edited_copy(tmp_path, subject="file")
+    attempt = Attempt(task, task.variant("self-study"), tmp_path)
     attempt.run(FIX_IMAGE)
     assert "change to Deployment my-app that did not come from `answer.yaml`" in attempt.run("course check").stdout
     assert attempt.check().earned == 0
@@ -168,8 +168,8 @@ def test_an_updated_task_stays_solved_and_keeps_the_old_files(attempt: Attempt, 
     attempt.run(f"{FIX_IMAGE}; {FIX_PORT}; echo '# mine' >> answer.yaml")
     mine = attempt.cluster.workspace.read_text("answer.yaml")
     attempt.check()
-    exercise = edited_copy(tmp_path)
-    updated = Attempt(exercise, exercise.variant("self-study"), tmp_path)
+    task = edited_copy(tmp_path)
+    updated = Attempt(task, task.variant("self-study"), tmp_path)
     assert "updated" in updated.notices[0]
     assert updated.cluster.workspace.read_text("previous/answer.yaml") == mine
     assert Progress(tmp_path).read()[REPAIR]["solved"]
@@ -196,7 +196,7 @@ def test_work_that_cannot_be_saved_is_reported(attempt: Attempt) -> None:
 
 
 def test_a_handout_cannot_choose_where_it_is_saved(attempt: Attempt, tmp_path: Path) -> None:
-    raw = json.loads(serialize_handout(attempt.exercise, attempt.variant))
+    raw = json.loads(serialize_handout(attempt.task, attempt.variant))
     handout = parse_handout(json.dumps({**raw, "id": "../../outside/x"}))
     path = Attempt(handout, handout.variant("x"), tmp_path).journal.path
     assert path.resolve().is_relative_to(tmp_path.resolve() / "my-work")
@@ -273,7 +273,7 @@ def test_check_the_answer_cell_and_a_reopened_attempt_agree(steps: list[Action |
             else:
                 attempt.do(step)
         result = attempt.check()
-        assert check_answer(attempt.exercise, attempt.variant, attempt.answers()) == result
+        assert check_answer(attempt.task, attempt.variant, attempt.answers()) == result
         reopened = Attempt.open(REPAIR, folder)
         assert state_of(reopened) == state_of(attempt)
         assert reopened.check() == result

@@ -11,7 +11,7 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse import load_ipython_extension
 from k8scourse.course import Attempt
-from k8scourse.course.checking.result import ExerciseResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.progress import Progress
 
 NAME = "taints/taint-effects"
@@ -38,7 +38,7 @@ def run(shell: InteractiveShell, cell: str) -> Any:
 def test_an_answer_shows_its_feedback_and_counts(shell: InteractiveShell, tmp_path: Path) -> None:
     answer = "pod-a: stays\npod-b: stays\npod-c: later\npod-d: immediately\npod-e: stays\n"
     result = run(shell, f"%%answer {NAME}\n{answer}")
-    assert isinstance(result, ExerciseResult) and result.complete
+    assert isinstance(result, TaskResult) and result.complete
     assert Progress(tmp_path).read()[NAME]["best"] == result.points
     assert Attempt.open(NAME, tmp_path).check().complete
 

@@ -20,7 +20,7 @@ def test_variants_differ_in_their_faults_but_not_in_their_points() -> None:
     exam, _ = practice_exam(1)
     variants = [exam.variant(str(seed)) for seed in range(30)]
     assert len({tuple(fault.id for fault in exam.faults(variant)) for variant in variants}) == 30
-    assert len({tuple(check.points for check in exam.task(variant).checks) for variant in variants}) == 1
+    assert len({tuple(goal.points for goal in exam.instance(variant).goals) for variant in variants}) == 1
 
 
 def test_finishing_a_practice_exam_scores_each_topic(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -37,8 +37,8 @@ def test_finishing_a_practice_exam_scores_each_topic(tmp_path: Path, monkeypatch
 
 def test_health_checks_follow_the_cluster_without_changing_it() -> None:
     incident, (exam, variant) = Incident(1, "taints"), practice_exam(1, ["taints"])
-    check, cluster = incident.checks["Face search"], incident.cluster
-    assert not check(cluster)
+    goal, cluster = incident.goals["Face search"], incident.cluster
+    assert not goal(cluster)
     cluster.shell(exam.faults(variant)[0].fix)
     revision = cluster.revision
-    assert check(cluster) and cluster.revision == revision
+    assert goal(cluster) and cluster.revision == revision

@@ -5,18 +5,18 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from k8scourse.course.checking.result import CheckResult, ExerciseResult
+from k8scourse.course.checking.result import GoalResult, TaskResult
 from k8scourse.course.learner.progress import Progress, working_folder
 
-RESULT = ExerciseResult(
-    "taints/x", "v1", "self-study", "0.1.0", (CheckResult("a", "passed", 3, "s"), CheckResult("b", "failed", 2, "s"))
+RESULT = TaskResult(
+    "taints/x", "v1", "self-study", "0.1.0", (GoalResult("a", "passed", 3, "s"), GoalResult("b", "failed", 2, "s"))
 )
 
 
 def test_a_lower_score_never_replaces_a_higher_one(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     progress.record(RESULT)
-    progress.record(replace(RESULT, checks=(replace(RESULT.checks[0], verdict="failed"), RESULT.checks[1])))
+    progress.record(replace(RESULT, goals=(replace(RESULT.goals[0], verdict="failed"), RESULT.goals[1])))
     assert progress.read() == {"taints/x": {"best": 3, "points": 5, "solved": False}}
 
 

@@ -10,14 +10,14 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.learner.storefront import observe
-from k8scourse.course.loader import find_exercise, read_task_solution
+from k8scourse.course.loader import find_task, read_task_solution
 
-FRONT_PAGE = read_task_solution(find_exercise("project/front-page"))["files"]["shop/web.yaml"]
+FRONT_PAGE = read_task_solution(find_task("project/front-page"))["files"]["shop/web.yaml"]
 OWN_FRONT_PAGE = FRONT_PAGE.replace("Photo shop", "Ada's Photo shop")
 
 
 def solve(attempt: Attempt, **changes: str) -> None:
-    solution = read_task_solution(attempt.exercise)
+    solution = read_task_solution(attempt.task)
     for path, text in solution["files"].items():
         attempt.write(path, changes.get(Path(path).stem, text))
     attempt.run(solution["run"])
@@ -107,7 +107,7 @@ def test_an_export_never_replaces_an_earlier_one(tmp_path: Path) -> None:
 @pytest.mark.parametrize("path", ["../x", "shop/../../x", "/shop/x", "shop//x", "shop/CON", "shop", "shop/a/b"])
 def test_a_hostile_path_in_saved_work_is_left_out(path: str, tmp_path: Path) -> None:
     files = {"shop/a": "1", path: "2"}
-    assert project_files(find_exercise("project/routing"), files).get(path) is None
+    assert project_files(find_task("project/routing"), files).get(path) is None
     folder = tmp_path / "my-work"
     (folder / "project").mkdir(parents=True)
     (folder / "progress.json").write_text(json.dumps({"project/front-page": {"solved": True}}))

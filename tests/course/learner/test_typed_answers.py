@@ -8,8 +8,8 @@ import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.answer_cells import as_answers
 
 COMMANDS = """\
 # The container listens on another port.
@@ -37,12 +37,12 @@ data: {cpu: "$(cpu)"}
 def test_grader_and_workbench_accept_the_other_form_under_the_same_rules(
     tmp_path: Path, name: str, text: str, is_correct: bool
 ) -> None:
-    exercise = find_exercise(name)
-    variant = exercise.variant("1")
-    answers = as_answers(exercise, text, variant)
-    attempt = Attempt(exercise, variant, tmp_path)
+    task = find_task(name)
+    variant = task.variant("1")
+    answers = as_answers(task, text, variant)
+    attempt = Attempt(task, variant, tmp_path)
     attempt.adopt(answers)
-    graded = check_answer(exercise, variant, answers)
+    graded = check_answer(task, variant, answers)
     assert (graded.problem, graded.complete) == (None, is_correct)
     assert attempt.check().earned == graded.earned
 
@@ -60,9 +60,9 @@ def test_grader_and_workbench_accept_the_other_form_under_the_same_rules(
 def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
     name: str, text: str, is_pending: bool
 ) -> None:
-    exercise = find_exercise(name)
-    variant = exercise.variant("1")
-    problem = check_answer(exercise, variant, as_answers(exercise, text, variant)).problem
+    task = find_task(name)
+    variant = task.variant("1")
+    problem = check_answer(task, variant, as_answers(task, text, variant)).problem
     assert (problem and problem.kind) == ("not simulated" if is_pending else None)
 
 
@@ -71,16 +71,16 @@ def test_a_script_that_may_lose_points_to_a_missing_program_is_not_graded(
 )
 @pytest.mark.parametrize("layout", ["```\n{}```", "My answer: see below.\n\n~~~yaml\n{}~~~\nIt works.", "```sh\n{}"])
 def test_an_answer_in_a_markdown_fence_is_graded_like_the_code_alone(name: str, layout: str) -> None:
-    exercise = find_exercise(name)
-    variant = exercise.variant("1")
-    solution = as_answers(exercise, exercise.correct_answers(variant)[0], variant)[""]
-    assert check_answer(exercise, variant, {"": layout.format(solution)}).complete
+    task = find_task(name)
+    variant = task.variant("1")
+    solution = as_answers(task, task.correct_answers(variant)[0], variant)[""]
+    assert check_answer(task, variant, {"": layout.format(solution)}).complete
 
 
 def test_a_wrong_answer_in_several_fences_is_pending() -> None:
-    exercise = find_exercise("etcd/update-conflict")
-    variant = exercise.variant("1")
+    task = find_task("etcd/update-conflict")
+    variant = task.variant("1")
     block = "```\nkubectl get configmaps\n```\n"
-    assert check_answer(exercise, variant, {"": block}).problem is None
-    problem = check_answer(exercise, variant, {"": block * 2}).problem
+    assert check_answer(task, variant, {"": block}).problem is None
+    problem = check_answer(task, variant, {"": block * 2}).problem
     assert problem is not None and problem.kind == "not simulated"

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli import course
-from k8scourse.course.exercises.handout import variant_id
-from k8scourse.course.loader import ExerciseNotFoundError, exercise_ids, find_exercise, select_exercises
+from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, select_exercises
+from k8scourse.course.tasks.handout import variant_id
 from k8scourse.grading.classroom.handouts import PRACTICE_NOTICE, exercise_files, write_handouts
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
 from tests.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
@@ -74,7 +74,7 @@ def test_a_secret_that_can_be_guessed_is_rejected(tmp_path) -> None:
 
 
 def test_each_learner_gets_the_variant_that_the_grader_derives(tmp_path, root) -> None:
-    exercise = find_exercise(PLACE_ID, root)
+    exercise = find_task(PLACE_ID, root)
     learners = [Learner(f"l{number}") for number in range(6)]
     done = write_handouts(exercise_files([exercise], learners, SECRET), tmp_path / "out")
     assert done.written == tuple(f"l{number}/demo/place.ipynb" for number in range(6))
@@ -90,7 +90,7 @@ def test_each_learner_gets_the_variant_that_the_grader_derives(tmp_path, root) -
 
 
 def test_an_edited_notebook_is_not_overwritten(tmp_path, root) -> None:
-    exercise, out = find_exercise(PREDICT_ID, root), tmp_path / "out"
+    exercise, out = find_task(PREDICT_ID, root), tmp_path / "out"
     write_handouts(exercise_files([exercise], [Learner("ada"), Learner("bob")], SECRET), out)
     (out / "ada/demo/predict.ipynb").write_text("mine", "utf-8")
     again = write_handouts(exercise_files([exercise], [Learner("ada"), Learner("bob")], SECRET), out)
@@ -102,7 +102,7 @@ def test_exercises_are_chosen_by_chapter_or_by_id(root) -> None:
     assert select_exercises(None, exercise_ids(root)) == [PLACE_ID, PREDICT_ID]
     assert select_exercises(["demo"], exercise_ids(root)) == [PLACE_ID, PREDICT_ID]
     assert select_exercises([PREDICT_ID], exercise_ids(root)) == [PREDICT_ID]
-    with pytest.raises(ExerciseNotFoundError, match="did you mean demo/place"):
+    with pytest.raises(TaskNotFoundError, match="did you mean demo/place"):
         select_exercises(["demo/plac"], exercise_ids(root))
 
 

@@ -12,7 +12,7 @@ from k8scourse.grading.execution.batch import entries_of, grade_class
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.journal import Journal
 from k8scourse.grading.execution.sandbox import run_sandboxed
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerClosedError
 from k8scourse.grading.submissions.discovery import find_submissions
 from tests.grading.classes import place, solved, write
@@ -41,19 +41,19 @@ def test_a_cluster_returns_the_bytes_that_one_machine_returns(tmp_path, root, mo
         cluster.call({"do": "check"})
 
 
-def hold(task: Task) -> Reply:
+def hold(request: WorkerRequest) -> Reply:
     """The first worker that is asked never comes to an end; the second one replies."""
     ASKED.append(get_worker().address)
     if len(ASKED) == 1:
         BEGUN.set()
         LOST.wait(30)
-    return {"result": task["exercise"]}
+    return {"result": request["exercise"]}
 
 
 @pytest.mark.filterwarnings("ignore")  # Dask's own
 def test_the_answer_of_a_worker_that_dies_goes_to_another_one(monkeypatch) -> None:
     monkeypatch.setattr("k8scourse.grading.execution.dask_pool.WorkerPool", HereWorkers)
-    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.run_task", hold)
+    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.handle_request", hold)
     cluster = DaskPool(LOCAL, 2, {"processes": False})
     with ThreadPoolExecutor(1) as pool:
         reply = pool.submit(cluster.call, {"do": "check", "root": "", "exercise": "a/b", "version": ""})
@@ -67,7 +67,7 @@ def test_the_answer_of_a_worker_that_dies_goes_to_another_one(monkeypatch) -> No
     assert len(set(ASKED)) == 2
 
 
-def collect_in_sandbox(_task: Task) -> Reply:
+def collect_in_sandbox(_request: WorkerRequest) -> Reply:
     return {"result": run_sandboxed(gc.collect)}
 
 
@@ -76,7 +76,7 @@ def test_a_garbage_collection_during_an_answer_prints_no_traceback(monkeypatch) 
     errors: list[BaseException] = []
     monkeypatch.setattr("sys.unraisablehook", lambda event: errors.append(event.exc_value))
     monkeypatch.setattr("k8scourse.grading.execution.dask_pool.WorkerPool", HereWorkers)
-    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.run_task", collect_in_sandbox)
+    monkeypatch.setattr("k8scourse.grading.execution.dask_pool.handle_request", collect_in_sandbox)
     cluster = DaskPool(LOCAL, 1, {"processes": False})
     cluster.call({"do": "check", "root": "", "exercise": "a/b", "version": ""})
     cluster.close()

@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.task_handlers import run_task
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.scores.grades import (
     CLASS_VARIANT_SUBMITTED,
@@ -37,7 +37,7 @@ SECRET = "a secret that is long enough"
 
 def grader(root: Path, **options) -> Grader:
     known = [PLACE_ID, PREDICT_ID]
-    return Grader([find_exercise(name, root) for name in known], known, **options)
+    return Grader([find_task(name, root) for name in known], known, **options)
 
 
 def submit(folder: Path, *cells, origin=None, learner: str = "ada", name: str = "place") -> GradingEntry:
@@ -122,7 +122,7 @@ def _differs(exercise, one: str, other: str) -> bool:
 
 
 def test_an_exercise_with_equal_values_is_graded_whatever_the_notebook_was_made_for(tmp_path, root, here) -> None:
-    exercise = find_exercise(PREDICT_ID, root)
+    exercise = find_task(PREDICT_ID, root)
     entry = submit(tmp_path, answer(PREDICT_ID, "n2"), origin=made_for(exercise, "self-study"))
     assert grade_of(grader(root, secret=SECRET).grade(entry, here), PREDICT_ID).earned == 1
 
@@ -144,7 +144,7 @@ def test_an_answer_to_another_version_is_rejected_and_not_counted_as_nothing(tmp
 
 
 def test_a_notebook_of_another_exercise_says_nothing_about_the_version(tmp_path, root, here) -> None:
-    other = find_exercise(PREDICT_ID, root)
+    other = find_task(PREDICT_ID, root)
     origin = made_for(other, "self-study", "0123456789ab")
     entry = submit(tmp_path, answer(PLACE_ID, right_pod(place(root), "self-study")), origin=origin)
     assert grade_of(grader(root).grade(entry, here)).earned == 3
@@ -201,15 +201,15 @@ def test_a_result_from_the_cache_is_the_one_that_a_check_returns(tmp_path, root,
 
 
 class Failing:
-    """Fails at one kind of task."""
+    """Fails at one kind of request."""
 
     def __init__(self, what: str, error: Exception) -> None:
         self.what, self.error = what, error
 
-    def call(self, task: Task) -> Reply:
-        if task["do"] == self.what:
+    def call(self, request: WorkerRequest) -> Reply:
+        if request["do"] == self.what:
             raise self.error
-        return run_task(task)
+        return handle_request(request)
 
 
 @pytest.mark.parametrize("error", [WorkerTimeoutError("3 seconds"), WorkerDiedError()])
@@ -234,9 +234,9 @@ def test_an_unexpected_error_leaves_the_learner_pending(tmp_path, root) -> None:
 
 def test_what_is_not_simulated_is_left_to_the_instructor(tmp_path, root) -> None:
     class Unsimulated:
-        def call(self, task: Task) -> Reply:
-            reply = run_task(task)
-            if task["do"] == "check":
+        def call(self, request: WorkerRequest) -> Reply:
+            reply = handle_request(request)
+            if request["do"] == "check":
                 text = {"kind": "not simulated", "text": "x", "part": "", "line": None, "remedy": ""}
                 reply["result"] |= {"problem": text, "earned": 0}
             return reply

@@ -16,14 +16,14 @@ from zoneinfo import ZoneInfo
 import pytest
 from course_files import course_files
 
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.model import DEFAULT_MAX_STEPS
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import SOLUTION_FILE, exercise_ids, find_exercise, load_solution
-from k8scourse.grading.execution import task_handlers as judging
+from k8scourse.course.loader import SOLUTION_FILE, exercise_ids, find_task, load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.grading.execution import request_handlers as judging
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.sandbox import run_sandboxed
-from k8scourse.grading.execution.tasks import Reply, Task, make_check_task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import Worker
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -105,39 +105,41 @@ def test_other_threads_are_not_affected(secret: Path) -> None:
         assert run_sandboxed(lambda: entered.set() or read.result()) == b"secret"
 
 
-def perform_with_a_leak(task: Task) -> Reply:
+def perform_with_a_leak(request: WorkerRequest) -> Reply:
     """Grade with a simulator that has a bug: it reads the file that the answer names."""
-    with mock.patch.object(judging, "check_answer", lambda *_, **__: Path(task["answers"][""]).read_bytes()):
-        return judging.run_task(task)
+    with mock.patch.object(judging, "check_answer", lambda *_, **__: Path(request["answers"][""]).read_bytes()):
+        return judging.handle_request(request)
 
 
 @pytest.fixture
-def task(secret: Path) -> Task:
-    return make_check_task(find_exercise("etcd/update-conflict"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS)
+def check_request(secret: Path) -> WorkerRequest:
+    return make_check_request(find_task("etcd/update-conflict"), SELF_STUDY, {"": str(secret)}, DEFAULT_MAX_STEPS)
 
 
-def test_grading_in_process_is_sandboxed(task: Task) -> None:
-    assert "PermissionError" in perform_with_a_leak(task)["error"]
+def test_grading_in_process_is_sandboxed(check_request: WorkerRequest) -> None:
+    assert "PermissionError" in perform_with_a_leak(check_request)["error"]
 
 
-def test_a_worker_process_is_sandboxed(task: Task) -> None:
+def test_a_worker_process_is_sandboxed(check_request: WorkerRequest) -> None:
     with closing(Worker(perform=perform_with_a_leak)) as worker:
-        assert "PermissionError" in worker.call(task)["error"]
+        assert "PermissionError" in worker.call(check_request)["error"]
 
 
 @pytest.mark.filterwarnings("ignore")  # Dask's own
-def test_a_dask_worker_is_sandboxed(task: Task, secret: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_dask_worker_is_sandboxed(
+    check_request: WorkerRequest, secret: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(judging, "check_answer", lambda *_, **__: secret.read_bytes())
     with closing(DaskPool(LOCAL, 1, {"processes": False})) as cluster:
-        assert "PermissionError" in cluster.call(task)["error"]
+        assert "PermissionError" in cluster.call(check_request)["error"]
 
 
 def test_a_new_worker_loads_the_modules_and_data_of_every_chapter(tmp_path: Path) -> None:
     one_per_chapter = {name.partition("/")[0]: name for name in exercise_ids()}
     with closing(Worker()) as worker:
-        for exercise in map(find_exercise, one_per_chapter.values()):
+        for exercise in map(find_task, one_per_chapter.values()):
             answers = as_answers(exercise, load_solution(exercise).solution, exercise.variant(SELF_STUDY))
             reply = worker.call(
-                make_check_task(exercise, SELF_STUDY, answers, DEFAULT_MAX_STEPS, tmp_path / "results.db")
+                make_check_request(exercise, SELF_STUDY, answers, DEFAULT_MAX_STEPS, tmp_path / "results.db")
             )
             assert reply.get("result", {}).get("earned") == exercise.points, reply

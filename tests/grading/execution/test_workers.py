@@ -8,8 +8,8 @@ import time
 
 import pytest
 
-from k8scourse.grading.execution.task_handlers import run_task
-from k8scourse.grading.execution.tasks import Reply, Task, make_check_task, make_read_task
+from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request, make_read_request
 from k8scourse.grading.execution.workers import (
     MAX_MEMORY,
     Worker,
@@ -22,14 +22,14 @@ from k8scourse.grading.execution.workers import (
 from tests.grading.classes import answer, notebook, place, right_pod, write
 
 
-def act(task: Task) -> Reply:
+def act(request: WorkerRequest) -> Reply:
     """What the worker of these tests does."""
-    if task["do"] == "hang":
+    if request["do"] == "hang":
         while True:
             time.sleep(60)
-    if task["do"] == "die":
+    if request["do"] == "die":
         os._exit(1)
-    if task["do"] == "eat":
+    if request["do"] == "eat":
         return {"eaten": len(bytes(MAX_MEMORY * 2))}
     return {"pid": os.getpid()}
 
@@ -76,7 +76,7 @@ class Unstartable:
     def __reduce__(self) -> tuple:
         return (os._exit, (3,))
 
-    def __call__(self, task: Task) -> Reply:
+    def __call__(self, request: WorkerRequest) -> Reply:
         return {}
 
 
@@ -112,10 +112,10 @@ def test_a_defect_while_checking_becomes_a_reply(root, monkeypatch) -> None:
     def broken(*_: object, **__: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("k8scourse.grading.execution.task_handlers.check_answer", broken)
-    reply = run_task(make_check_task(place(root), "s", {}, 100))
+    monkeypatch.setattr("k8scourse.grading.execution.request_handlers.check_answer", broken)
+    reply = handle_request(make_check_request(place(root), "s", {}, 100))
     assert reply["error"].startswith(
-        "internal error in k8scourse: ZeroDivisionError (grading/execution/task_handlers.py:"
+        "internal error in k8scourse: ZeroDivisionError (grading/execution/request_handlers.py:"
     )
 
 
@@ -123,25 +123,27 @@ def test_running_out_of_memory_becomes_a_reply(root, monkeypatch) -> None:
     def hungry(*_: object, **__: object) -> None:
         raise MemoryError
 
-    monkeypatch.setattr("k8scourse.grading.execution.task_handlers.check_answer", hungry)
-    assert run_task(make_check_task(place(root), "s", {}, 100)) == {"error": "exceeds the memory limit for one answer"}
+    monkeypatch.setattr("k8scourse.grading.execution.request_handlers.check_answer", hungry)
+    assert handle_request(make_check_request(place(root), "s", {}, 100)) == {
+        "error": "exceeds the memory limit for one answer"
+    }
 
 
 def test_max_steps_stops_an_answer_before_the_timeout(root) -> None:
     exercise = place(root)
-    task = make_check_task(exercise, "s", {"": right_pod(exercise, "s")}, 20)
-    assert run_task(task)["result"]["problem"]["kind"] == "too long"
-    assert run_task(task) == run_task(task)
+    request = make_check_request(exercise, "s", {"": right_pod(exercise, "s")}, 20)
+    assert handle_request(request)["result"]["problem"]["kind"] == "too long"
+    assert handle_request(request) == handle_request(request)
 
 
 def test_an_exercise_that_changes_meanwhile_is_not_evaluated_by_the_wrong_rules(root) -> None:
-    task = {**make_check_task(place(root), "s", {}, 100), "version": "other"}
-    assert "RuntimeError" in run_task(task)["error"]
+    request = {**make_check_request(place(root), "s", {}, 100), "version": "other"}
+    assert "RuntimeError" in handle_request(request)["error"]
 
 
 def test_names_that_are_no_text_reach_the_worker(tmp_path) -> None:
     path = write(tmp_path / os.fsdecode(b"\xff.ipynb"), notebook(answer("a/b", "x")))
-    assert run_task(make_read_task(path))["answers"] == {"a/b": {"": "x"}}
+    assert handle_request(make_read_request(path))["answers"] == {"a/b": {"": "x"}}
 
 
 def test_the_dispatcher_does_not_import_the_simulator() -> None:

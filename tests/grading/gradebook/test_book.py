@@ -16,7 +16,7 @@ from alembic.script import ScriptDirectory
 from sqlalchemy import create_engine, inspect, text
 
 from k8scourse.cli import gradebook
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.book import Gradebook
@@ -63,7 +63,7 @@ class Class:
 
     def __init__(self, url: str, root: Path) -> None:
         self.book = Gradebook(url, OVERRIDES)
-        self.exercises = [find_exercise(PLACE_ID, root)]
+        self.exercises = [find_task(PLACE_ID, root)]
 
     def grade(self, *records: LearnerGrades, rules: GradingPolicy | None = None, preview: bool = False) -> list[str]:
         """Take in grades; gives what changed."""

@@ -2,7 +2,7 @@
 
 import json
 
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import GradingEntry
@@ -53,7 +53,7 @@ def test_a_groups_submission_is_that_of_each_member(tmp_path, root) -> None:
 
 
 def test_each_check_is_a_test_and_the_score_is_their_sum(tmp_path, root, here) -> None:
-    exercises = {name: find_exercise(name, root) for name in (PLACE_ID, PREDICT_ID)}
+    exercises = {name: find_task(name, root) for name in (PLACE_ID, PREDICT_ID)}
     text = answer(PREDICT_ID, "node: n1")
     own = solved(exercises[PLACE_ID], place=False)
     files = {"ada/a.ipynb": {**own, "cells": [*own["cells"], text]}, "ada/b.png": b"x"}

@@ -2,7 +2,7 @@
 
 import io
 
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.console import MAX_LISTED, print_attention, print_class
@@ -24,7 +24,7 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
     people = {record.learner: Learner(record.learner, "[red]Name[/red]\x1b[2J") for record in records}
     out = io.StringIO()
     pairs = with_final_grades(records)
-    print_class(pairs, people, class_statistics(pairs, people, [find_exercise(PLACE_ID, root)]), out)
+    print_class(pairs, people, class_statistics(pairs, people, [find_task(PLACE_ID, root)]), out)
     print_attention(grading_warnings(pairs, people, GradingPolicy()), out)
     return out.getvalue()
 

@@ -28,7 +28,7 @@ def test_difficulty_and_discrimination_tell_good_checks_from_broken_ones(root) -
     (found,) = class_statistics(
         with_final_grades(records), {item.learner: Learner(item.learner) for item in records}, [place(root)]
     )
-    runs, node, odd = found.checks
+    runs, node, odd = found.goals
     assert (runs.success, runs.discrimination, runs.advice) == (
         1.0,
         None,

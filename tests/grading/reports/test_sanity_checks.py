@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.exercises.answer_cells import answer_cell
+from k8scourse.course.tasks.answer_cells import answer_cell
 from k8scourse.grading.classroom.roster import variant_for
 from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
 
@@ -54,7 +54,7 @@ def test_a_time_that_a_learner_has_uploaded_is_not_believed(root, grade) -> None
 
 def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_other_is_named(root, grade) -> None:
     exercise = place(root)
-    starter = answer_cell(exercise, exercise.task(exercise.variant("self-study")), exercise.parts[0])
+    starter = answer_cell(exercise, exercise.instance(exercise.variant("self-study")), exercise.parts[0])
     write(Path("s/ada/place.ipynb"), notebook(code(starter), origin=made_for(exercise, "self-study")))
     write(Path("s/ada/place (1).ipynb"), solved(exercise))
     assert "ATTENTION" not in grade("s", "--exercises", PLACE_ID)

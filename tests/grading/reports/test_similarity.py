@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import SELF_STUDY
-from k8scourse.course.loader import load_exercise
+from k8scourse.course.loader import load_task
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.grader import Grader
-from k8scourse.grading.execution.task_handlers import run_task
+from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.reports.similarity import SimilarityFinding, find_similarities
 from tests.grading.classes import PLACE, answer, pod
 from tests.grading.conftest import InProcess
@@ -20,26 +20,26 @@ from tests.grading.execution.test_grader import SECRET, submit
 FEW, MANY = "[red, green, blue]", "{integer: [100000, 999999]}"
 
 
-def make_exercise(folder: Path, values: str) -> Exercise:
+def make_exercise(folder: Path, values: str) -> Task:
     folder = folder / "demo" / "place"
     folder.mkdir(parents=True)
     text = PLACE.replace("[red, green, blue]", values).replace("$(app)", "app-$(app)")
     (folder / "exercise.yaml").write_text(text, "utf-8")
-    return load_exercise(folder)
+    return load_task(folder)
 
 
-def solution(exercise: Exercise, learner: str | None) -> str:
+def solution(exercise: Task, learner: str | None) -> str:
     """Return the correct answer for a learner, or for the self-study variant."""
     variant = variant_for(exercise, learner, SECRET) if learner else exercise.variant(SELF_STUDY)
     return pod(f"app-{variant.values['app']}")
 
 
-def findings(folder: Path, exercise: Exercise, answers: dict[str, str]) -> list[SimilarityFinding]:
+def findings(folder: Path, exercise: Task, answers: dict[str, str]) -> list[SimilarityFinding]:
     grader = Grader([exercise], [exercise.id], SECRET)
     # A folder for each learner, because `submit` scans its whole folder.
     entries = [submit(folder / name, answer(exercise.id, text), learner=name) for name, text in answers.items()]
     records = [grader.grade(entry, InProcess()) for entry in entries]
-    return find_similarities(lambda: records, [exercise], partial(grader.evaluate, call=run_task))
+    return find_similarities(lambda: records, [exercise], partial(grader.evaluate, call=handle_request))
 
 
 def test_an_answer_with_a_classmates_rare_value_is_reported_with_its_probability(tmp_path) -> None:
@@ -57,10 +57,10 @@ def test_a_match_among_few_variants_is_not_reported(tmp_path) -> None:
 
 def test_a_value_of_the_public_variant_is_no_evidence(tmp_path, monkeypatch) -> None:
     exercise = make_exercise(tmp_path, MANY)
-    public, original = exercise.variant(SELF_STUDY).values, Exercise.variant
+    public, original = exercise.variant(SELF_STUDY).values, Task.variant
     ada = variant_for(exercise, "ada", SECRET)
     monkeypatch.setattr(
-        Exercise, "variant", lambda self, seed: type(ada)(seed, public) if seed == ada.seed else original(self, seed)
+        Task, "variant", lambda self, seed: type(ada)(seed, public) if seed == ada.seed else original(self, seed)
     )
     assert findings(tmp_path, exercise, dict.fromkeys(("ada", "eve"), solution(exercise, None))) == []
 

@@ -6,19 +6,19 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.exercises.answer_cells import as_answers
-from k8scourse.course.exercises.handout import parse_handout, serialize_handout
-from k8scourse.course.exercises.variants import SELF_STUDY
 from k8scourse.course.learner.archive import pack_work
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import find_exercise, load_solution, read_task_solution
+from k8scourse.course.loader import find_task, load_solution, read_task_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.session.actions import Action
 from tests.grading.classes import PLACE_ID, PREDICT_ID, fill_in
 from tests.grading.downloads import SECRET, download
 
 TASK, OTHER_TASK = "concepts/start-a-deployment", "concepts/remove-an-application"
-POINTS = str(find_exercise(TASK).points)
+POINTS = str(find_task(TASK).points)
 
 
 def receive_handouts(course) -> None:
@@ -28,7 +28,7 @@ def receive_handouts(course) -> None:
 
 
 def open_handout(learner: str, name: str = PLACE_ID) -> Attempt:
-    exercise = find_exercise(name, Path("exercises").resolve())
+    exercise = find_task(name, Path("exercises").resolve())
     handout = parse_handout(serialize_handout(exercise, variant_for(exercise, learner, SECRET)))
     return Attempt(handout, handout.variant(handout.raw["variant"]), Path("work", learner))
 
@@ -41,7 +41,7 @@ def apply(attempt: Attempt, manifest: str) -> Attempt:
 
 
 def lesson_solution(name: str) -> str:
-    task = find_exercise(name)
+    task = find_task(name)
     return as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))[""]
 
 
@@ -121,7 +121,7 @@ def test_choices_and_written_answers_are_in_the_download(course) -> None:
 
 
 def test_a_dockerfile_is_found_by_replaying_the_log(course) -> None:
-    exercise = find_exercise("distroless-images/image-layers")
+    exercise = find_task("distroless-images/image-layers")
     course.assignment = {"exercises": [exercise.id]}
     variant = variant_for(exercise, "ada", SECRET)
     handout = parse_handout(serialize_handout(exercise, variant))
@@ -146,8 +146,8 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
 
 def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> None:
     course.assignment = {"tasks": ["project/routing"]}
-    milestone = find_exercise("project/routing")
-    earlier = read_task_solution(find_exercise("project/front-page"))["files"]
+    milestone = find_task("project/routing")
+    earlier = read_task_solution(find_task("project/front-page"))["files"]
     files = read_task_solution(milestone)["files"]
     for learner, carried in (("ada", earlier), ("bob", {"shop/web.yaml": "# lost\n"})):
         log = [["set", "files", carried], *(Action("write", text, path).to_json() for path, text in files.items())]

@@ -6,7 +6,7 @@ import time
 import pytest
 
 from k8scourse.course.authoring.exercise_notebook import notebook_text
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from tests.grading.classes import BROKEN, PLACE_ID, answer, code, made_for, notebook, place
 
@@ -38,7 +38,7 @@ def test_markdown_and_comments_are_no_answers() -> None:
 
 
 def test_the_generated_notebook_is_read_with_its_origin(root) -> None:
-    exercise = find_exercise(PLACE_ID, root)
+    exercise = find_task(PLACE_ID, root)
     found = read_notebook(notebook_text(exercise, exercise.variant("s1")).encode())
     assert found.origin is not None
     assert (found.origin.exercise, found.origin.version, found.origin.variant) == (PLACE_ID, exercise.version, "s1")

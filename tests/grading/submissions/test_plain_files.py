@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from k8scourse.course.exercises.model import AnswerPart
+from k8scourse.course.tasks.model import AnswerPart
 from k8scourse.grading.submissions.plain_files import answered_part
 from tests.grading.classes import pod
 from tests.grading.downloads import LAYOUTS, download, zipped

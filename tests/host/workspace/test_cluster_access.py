@@ -9,7 +9,7 @@ from k8scourse import Cluster
 from k8scourse.cli.main import main
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import find_exercise
+from k8scourse.course.loader import find_task
 from k8scourse.playground.action_log import ActionLog, ActionLogError
 from k8scourse.playground.explainer import Explainer
 from k8scourse.scenario.cluster_backend import ClusterBackend
@@ -29,7 +29,7 @@ def canary(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_an_answer_cannot_leak_a_host_file_into_its_result():
     answer = "kubectl kubectl create cm x --from-file=k=canary.yaml\nkubectl get cm x -o jsonpath={.data.k[3]}"
-    exercise = find_exercise("etcd/update-conflict")
+    exercise = find_task("etcd/update-conflict")
     result = check_answer(exercise, exercise.variant("seed"), {"": answer})
     assert SECRET not in f"{result} {result!r}"
 

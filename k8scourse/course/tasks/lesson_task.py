@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.course.exercises.restrictions import ASPECTS
+from k8scourse.course.tasks.restrictions import ASPECTS
 
 FOLDER = "tasks"
 

@@ -10,14 +10,14 @@ from k8scourse.scenario.diagnostics import Violation
 _ANSWER_LISTS = ("alternatives", "wrong_answers")
 
 
-def with_defaults(exercise: Mapping[str, Any]) -> dict[str, Any]:
+def with_defaults(task: Mapping[str, Any]) -> dict[str, Any]:
     """Return the content of an exercise.yaml with every optional key."""
     checks = [
         {**check, **{key: value for key, value in _check_defaults(check).items() if key not in check}}
-        for check in exercise["checks"]
+        for check in task["checks"]
     ]
-    defaults = {"objectives": [exercise["title"]], "hints": [], "points": sum(check["points"] for check in checks)}
-    return {**exercise, "checks": checks, **{key: value for key, value in defaults.items() if key not in exercise}}
+    defaults = {"objectives": [task["title"]], "hints": [], "points": sum(check["points"] for check in checks)}
+    return {**task, "checks": checks, **{key: value for key, value in defaults.items() if key not in task}}
 
 
 def _check_defaults(check: Mapping[str, Any]) -> dict[str, Any]:

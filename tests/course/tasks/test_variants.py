@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8scourse.course.exercises.variants import UnknownVariableError, choose_variant, derive_seed, substitute_variables
+from k8scourse.course.tasks.variants import UnknownVariableError, choose_variant, derive_seed, substitute_variables
 
 VARIABLES: dict[str, Any] = {
     "key": ["gpu", "fpga", "tpu"],

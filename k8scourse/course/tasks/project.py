@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from k8scourse.course.exercises import lesson_task
+from k8scourse.course.tasks import lesson_task
 
 FILE = "project.yaml"
 

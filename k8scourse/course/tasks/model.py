@@ -10,8 +10,8 @@ from functools import cached_property, lru_cache
 from pathlib import Path as FilePath
 from typing import Any, Literal
 
-from k8scourse.course.exercises.restrictions import Restrictions, describe_restrictions
-from k8scourse.course.exercises.variants import SELF_STUDY, Variant, choose_variant, substitute_variables
+from k8scourse.course.tasks.restrictions import Restrictions, describe_restrictions
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant, choose_variant, substitute_variables
 from k8scourse.scenario.model import LocatedValue, Path, ScenarioFile
 
 Kind = Literal["predict", "repair", "build", "explain", "exam", "task"]
@@ -73,14 +73,14 @@ class Option:
 
 
 @dataclass(frozen=True, slots=True)
-class Check:
+class Goal:
     """A graded requirement that an answer must meet."""
 
     id: str
     points: int
     success_message: str
-    failure_message: str
-    depends_on: tuple[str, ...]
+    feedback: str
+    after: tuple[str, ...]
     """The checks that must pass before this one is evaluated."""
     field: str
     """The field of the learner's manifest to point to on failure, or ""."""
@@ -91,14 +91,14 @@ class Check:
     path: Path
     is_withheld: bool = False
     """Whether this is a handout's placeholder for a hidden check."""
-    goal: str = ""
+    text: str = ""
     """The requirement, in the words that the learner sees."""
     title: str = ""
     """The name of an exam's task."""
 
 
 @dataclass(frozen=True, slots=True)
-class Task:
+class TaskInstance:
     """An exercise with one variant's values substituted."""
 
     text: str
@@ -106,7 +106,7 @@ class Task:
     config: Mapping[str, Any]
     given: tuple[LocatedValue, ...]
     do: tuple[LocatedValue, ...]
-    checks: tuple[Check, ...]
+    goals: tuple[Goal, ...]
     hints: tuple[str, ...]
     starter: Mapping[str, str]
     restrictions: Mapping[str, Restrictions]
@@ -119,17 +119,17 @@ class Task:
     """Whether the learner is to find a cause, so that feedback only says where to look."""
 
     @property
-    def questions(self) -> tuple[Check, ...]:
+    def questions(self) -> tuple[Goal, ...]:
         """The checks that ask a question."""
-        return tuple(check for check in self.checks if check.question)
+        return tuple(goal for goal in self.goals if goal.question)
 
     def names(self, name: str) -> bool:
         """Return whether the text or a goal has *name* in backticks."""
-        return any(f"`{name}`" in text for text in (self.text, *(check.goal for check in self.checks)))
+        return any(f"`{name}`" in text for text in (self.text, *(goal.text for goal in self.goals)))
 
 
 @dataclass(frozen=True, eq=False)
-class Exercise:
+class Task:
     """An exercise as loaded from its file, before variable substitution."""
 
     id: str
@@ -221,56 +221,56 @@ class Exercise:
         """Return the content of exercise.yaml for one variant, without the variables."""
         return substitute_variables({key: item for key, item in self.raw.items() if key != "variables"}, variant.values)
 
-    def task(self, variant: Variant) -> Task:
+    def instance(self, variant: Variant) -> TaskInstance:
         """Return the exercise with the variant's values substituted. Raises UnknownVariableError."""
-        return _task(self, variant.seed)
+        return _instance(self, variant.seed)
 
 
 @lru_cache(maxsize=4096)  # called several times per submission during grading
-def _variant(exercise: Exercise, seed: str) -> Variant:
-    variables = exercise.raw.get("variables", {})
-    if exercise.kind == "task":
+def _variant(task: Task, seed: str) -> Variant:
+    variables = task.raw.get("variables", {})
+    if task.kind == "task":
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
-    return choose_variant(variables, exercise.id, seed)
+    return choose_variant(variables, task.id, seed)
 
 
 @lru_cache(maxsize=256)
-def _task(exercise: Exercise, seed: str) -> Task:
-    raw = exercise.definition(exercise.variant(seed))
+def _instance(task: Task, seed: str) -> TaskInstance:
+    raw = task.definition(task.variant(seed))
     scenario = raw["scenario"]
     starter = raw.get("starter", "")
     answers = [action["answer"] for action in scenario["do"] if "answer" in action]
     restrictions = {answer.get("part", ""): Restrictions.from_answer(answer) for answer in answers}
     text = raw["task"]
     # A lesson's task is a few sentences long, so it mentions a rule only when one is broken.
-    if exercise.kind != "task" and any(part.kind in ("shell", "manifest") for part in exercise.parts):
-        scripts = {part.name: restrictions[part.name] for part in exercise.parts if part.kind == "shell"}
-        note = [_NEW_CLUSTER_NOTE] if exercise.is_checked_on_new_cluster else []
+    if task.kind != "task" and any(part.kind in ("shell", "manifest") for part in task.parts):
+        scripts = {part.name: restrictions[part.name] for part in task.parts if part.kind == "shell"}
+        note = [_NEW_CLUSTER_NOTE] if task.is_checked_on_new_cluster else []
         text = "\n\n".join([text.rstrip(), *note, describe_restrictions(scripts)]) + "\n"
-    return Task(
+    return TaskInstance(
         text=text,
         restrictions=restrictions,
         config={**scenario.get("cluster", {}), **({"addons": scenario["needs"]} if "needs" in scenario else {})},
         given=_with_paths(scenario.get("given", ()), ("scenario", "given")),
         do=_with_paths(scenario["do"], ("scenario", "do")),
-        checks=tuple(_parse_check(item, ("checks", index)) for index, item in enumerate(raw["checks"])),
+        goals=tuple(_parse_goal(item, ("checks", index)) for index, item in enumerate(raw["checks"])),
         hints=tuple(raw["hints"]),
         files=raw.get("files", {}),
         is_diagnosis=raw.get("diagnosis", False),
         opening=tuple(raw["opening"]) if "opening" in raw else None,
-        starter=starter if isinstance(starter, dict) else {part.name: starter for part in exercise.parts[:1]},
+        starter=starter if isinstance(starter, dict) else {part.name: starter for part in task.parts[:1]},
     )
 
 
-def _parse_check(item: Mapping[str, Any], path: Path) -> Check:
+def _parse_goal(item: Mapping[str, Any], path: Path) -> Goal:
     options = item.get("options", {})
-    return Check(
+    return Goal(
         id=item["id"],
         points=item["points"],
         success_message=item["success_message"],
-        failure_message=item["failure_message"],
-        depends_on=tuple(item.get("depends_on", ())),
+        feedback=item["failure_message"],
+        after=tuple(item.get("depends_on", ())),
         field=item.get("field", ""),
         do=_with_paths(item.get("do", ()), (*path, "do")),
         expect=_with_paths(item.get("expect", ()), (*path, "expect")),
@@ -278,7 +278,7 @@ def _parse_check(item: Mapping[str, Any], path: Path) -> Check:
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
         path=path,
         is_withheld=item.get("withheld", False),
-        goal=item.get("goal") or item.get("question") or item["success_message"],
+        text=item.get("goal") or item.get("question") or item["success_message"],
         title=item.get("title", ""),
     )
 

@@ -9,8 +9,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.exercises.variants import Variant
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import ScenarioFile
 
@@ -18,7 +18,7 @@ TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
 
 
-class Handout(Exercise):
+class Handout(Task):
     """An exercise whose variables are already substituted, and whose hidden checks are placeholders."""
 
     @cached_property
@@ -35,9 +35,9 @@ def variant_id(seed: str) -> str:
     return hashlib.sha256(f"variant {seed}".encode()).hexdigest()[:12]
 
 
-def serialize_handout(exercise: Exercise, variant: Variant, tolerated: Sequence[str] | None = None) -> str:
+def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | None = None) -> str:
     """Return one line of JSON with everything that a learner may see of a variant."""
-    definition = exercise.definition(variant)
+    definition = task.definition(variant)
     hidden: set[str] = set()
     for check in definition["checks"]:
         # The result of a check that depends on a hidden one is not known either.
@@ -47,7 +47,7 @@ def serialize_handout(exercise: Exercise, variant: Variant, tolerated: Sequence[
         _placeholder(check, number) if check["id"] in hidden else check
         for number, check in enumerate(definition["checks"], 1)
     ]
-    public = {"id": exercise.id, "version": exercise.version, "variant": variant_id(variant.seed)}
+    public = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
     definition = definition if tolerated is None else {**definition, TOLERATED: tolerated}
     return json.dumps({**public, **definition, "checks": checks}, separators=(",", ":"))
 

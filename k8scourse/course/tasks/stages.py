@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from k8scourse.course.exercises.model import AnswerPart, Exercise, Task
-from k8scourse.course.exercises.restrictions import Restrictions
+from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
+from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.scenario.model import LocatedValue
 
 
@@ -32,15 +32,15 @@ class Stage:
     announcement: str = ""
 
 
-def stages_of(exercise: Exercise, task: Task) -> list[Stage]:
+def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
     """Return the stages of a task. There are none if it consists only of files and questions."""
     stages: list[Stage] = []
-    for index, action in enumerate(task.do):
+    for index, action in enumerate(instance.do):
         answer = action.value.get("answer")
-        part = answer and exercise.part(answer.get("part", ""))
+        part = answer and task.part(answer.get("part", ""))
         if not part or not part.is_about_cluster:
             continue
-        stage = Stage((part,), task.restrictions[part.name], index, index + 1)
+        stage = Stage((part,), instance.restrictions[part.name], index, index + 1)
         if stages and not stages[-1].until_expect:
             stage = _combine(stages.pop(), stage)
         until = answer.get("until", {})

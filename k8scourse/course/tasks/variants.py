@@ -35,19 +35,19 @@ class Variant:
     values: Mapping[str, Any]
 
 
-def derive_seed(secret: str, learner: str, exercise: str) -> str:
+def derive_seed(secret: str, learner: str, task: str) -> str:
     """Derive a learner's seed from the class secret, as 16 hexadecimal digits that do not reveal the secret."""
-    message = f"{learner}\n{exercise}".encode()
+    message = f"{learner}\n{task}".encode()
     return hmac.new(secret.encode(), message, hashlib.sha256).hexdigest()[:16]
 
 
-def choose_variant(variables: Mapping[str, Any], exercise: str, seed: str) -> Variant:
-    """Return the variant of *exercise* for *seed*.
+def choose_variant(variables: Mapping[str, Any], task: str, seed: str) -> Variant:
+    """Return the variant of *task* for *seed*.
 
     A variable is a list of choices or a mapping with one generator: ``integer: [min, max]`` picks an integer in that
     inclusive range, and ``shuffle: [...]`` permutes the list.
     """
-    values = {name: _value(rule, f"{seed}\n{exercise}\n{name}") for name, rule in variables.items()}
+    values = {name: _value(rule, f"{seed}\n{task}\n{name}") for name, rule in variables.items()}
     return Variant(seed, values)
 
 

@@ -1,4 +1,4 @@
-"""Worker task handlers, which read a notebook or check an answer. Inputs and outputs are plain data.
+"""Worker request handlers, which read a notebook or check an answer. Inputs and outputs are plain data.
 
 Errors caused by untrusted files or answers are returned as data. The parent process handles only out-of-memory kills
 and crashes.
@@ -14,23 +14,23 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from k8scourse.course.authoring.misconceptions import misconceptions_of
-from k8scourse.course.checking.checker import BrokenExerciseError, check_answer
-from k8scourse.course.exercises.model import Exercise
-from k8scourse.course.loader import find_exercise, load_exercise
+from k8scourse.course.checking.checker import BrokenTaskError, check_answer
+from k8scourse.course.loader import find_task, load_task
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.sandbox import run_sandboxed
-from k8scourse.grading.execution.tasks import Reply, Task
+from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 
 
-def run_task(task: Task) -> Reply:
-    """Run a task and return its reply. Errors are reported in the reply instead of being raised."""
+def handle_request(request: WorkerRequest) -> Reply:
+    """Run a request and return its reply. Errors are reported in the reply instead of being raised."""
     try:
-        if task["do"] == "read":
-            return _read_log(task) if "exercise" in task else _read_notebook(task)
-        return _replay(task) if task["do"] == "replay" else _check(task)
+        if request["do"] == "read":
+            return _read_log(request) if "exercise" in request else _read_notebook(request)
+        return _replay(request) if request["do"] == "replay" else _check(request)
     except UnreadableNotebookError as error:
         return {"error": str(error)}
     except MemoryError:
@@ -39,17 +39,17 @@ def run_task(task: Task) -> Reply:
         return {"error": f"internal error in k8scourse: {type(error).__name__} ({_error_location(error)})"}
 
 
-def _content(task: Task) -> bytes:
-    return read_file(Path(os.fsdecode(bytes.fromhex(task["path"]))))
+def _content(request: WorkerRequest) -> bytes:
+    return read_file(Path(os.fsdecode(bytes.fromhex(request["path"]))))
 
 
-def _read_log(task: Task) -> Reply:
-    content, exercise = _content(task), _load_exercise(task["exercise"], task["root"], task["version"])
-    return run_sandboxed(lambda: read_attempt(content, exercise, exercise.variant(task["seed"])))
+def _read_log(request: WorkerRequest) -> Reply:
+    content, exercise = _content(request), _load_task(request["exercise"], request["root"], request["version"])
+    return run_sandboxed(lambda: read_attempt(content, exercise, exercise.variant(request["seed"])))
 
 
-def _read_notebook(task: Task) -> Reply:
-    notebook = read_notebook(_content(task))
+def _read_notebook(request: WorkerRequest) -> Reply:
+    notebook = read_notebook(_content(request))
     origin = notebook.origin
     origin_data = (
         {"exercise": origin.exercise, "version": origin.version, "variant": origin.variant} if origin else None
@@ -63,26 +63,26 @@ def _read_notebook(task: Task) -> Reply:
     }
 
 
-def _replay(task: Task) -> Reply:
+def _replay(request: WorkerRequest) -> Reply:
     from k8scourse.grading.execution.replay import replay  # Grading does not need the views.
 
-    exercise = _load_exercise(task["exercise"], task["root"], task["version"])
-    return {"steps": run_sandboxed(lambda: replay(exercise, exercise.variant(task["seed"]), task["answers"]))}
+    task = _load_task(request["exercise"], request["root"], request["version"])
+    return {"steps": run_sandboxed(lambda: replay(task, task.variant(request["seed"]), request["answers"]))}
 
 
-def _check(task: Task) -> Reply:
-    root = _unpack(task["exercise"], task["files"]).name if "files" in task else task["root"]
-    exercise = _load_exercise(task["exercise"], root, task["version"])
-    variant, max_steps = exercise.variant(task["seed"]), task["max_steps"]
-    memory = _open_cache(task["memory"]) if task["memory"] else None
-    exercise.correct_answers(variant)  # They are kept after the first call, and the sandbox cannot read their file.
+def _check(request: WorkerRequest) -> Reply:
+    root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
+    task = _load_task(request["exercise"], root, request["version"])
+    variant, max_steps = task.variant(request["seed"]), request["max_steps"]
+    memory = _open_cache(request["memory"]) if request["memory"] else None
+    task.correct_answers(variant)  # They are kept after the first call, and the sandbox cannot read their file.
     try:
         result = run_sandboxed(
-            lambda: check_answer(exercise, variant, task["answers"], max_steps=max_steps, cache=memory)
+            lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, cache=memory)
         )
         # Outside the sandbox: this reads the solution file and evaluates only the instructor's own answers.
-        shown = misconceptions_of(exercise, variant, result, max_steps, memory)
-    except BrokenExerciseError as error:
+        shown = misconceptions_of(task, variant, result, max_steps, memory)
+    except BrokenTaskError as error:
         return {"error": f"the exercise itself does not run: {error}"}
     return {"result": result.to_dict(), "misconceptions": list(shown)}
 
@@ -105,12 +105,12 @@ def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory
 
 
 @lru_cache(maxsize=256)
-def _load_exercise(name: str, root: str, version: str) -> Exercise:
+def _load_task(name: str, root: str, version: str) -> Task:
     """Load and cache the exercise version being graded, so that later file changes have no effect."""
-    exercise = load_exercise(Path(root, name)) if root else find_exercise(name)
-    if exercise.version != version:
+    task = load_task(Path(root, name)) if root else find_task(name)
+    if task.version != version:
         raise RuntimeError(f"{name} changed while it was graded")
-    return exercise
+    return task
 
 
 def _error_location(error: Exception) -> str:

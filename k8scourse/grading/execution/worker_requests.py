@@ -1,0 +1,45 @@
+"""Worker requests as plain data, so that dispatching them does not require importing the simulator."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from k8scourse.course.tasks.model import Task
+
+WorkerRequest = Mapping[str, Any]
+Reply = dict[str, Any]
+
+
+def make_read_request(path: Path) -> WorkerRequest:
+    """Return a request that reads a notebook. The reply has the fields of a Notebook, or is {error}."""
+    return {"do": "read", "path": os.fsencode(path).hex()}
+
+
+def make_read_log_request(path: Path, task: Task, seed: str) -> WorkerRequest:
+    """Return a request that reads the log of an attempt. The reply is the result of `read_attempt`, or {error}."""
+    return {**make_read_request(path), **_name(task, seed)}
+
+
+def make_check_request(
+    task: Task, seed: str, answers: Mapping[str, str], max_steps: int, memory: Path | None = None
+) -> WorkerRequest:
+    """Return a request that checks *answers*. The reply is {result, misconceptions} or {error}.
+
+    *memory* is the cache file in which the workers on one machine share simulation results.
+    """
+    limits = {"max_steps": max_steps, "memory": str(memory or "")}
+    return {"do": "check", **_name(task, seed), "answers": dict(answers), **limits}
+
+
+def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> WorkerRequest:
+    """Return a request that replays *answers* for an instructor. The reply is {steps} or {error}."""
+    return {"do": "replay", **_name(task, seed), "answers": dict(answers)}
+
+
+def _name(task: Task, seed: str) -> dict[str, str]:
+    """Identify a variant. Lesson tasks have no root, because every installation includes them."""
+    root = "" if task.kind == "task" else str(task.folder.parent.parent)
+    return {"exercise": task.id, "root": root, "version": task.version, "seed": seed}
