@@ -50,7 +50,7 @@ def _read(text: str) -> Evaluation | None:
     """Decode a cache entry. Return None if it is empty or corrupt, so that it is recomputed."""
     try:
         data = json.loads(text)
-        checks = tuple(GoalResult(**{**check, "labels": tuple(check["labels"])}) for check in data["checks"])
+        checks = tuple(GoalResult(**{**check, "labels": tuple(check["labels"])}) for check in data["goals"])
         end = data["end"]
         cause = None if end is None else AnswerProblem(**end) if isinstance(end, dict) else _decode_failed_action(end)
         notes = tuple(AnswerProblem(**note) for note in data["notes"])
