@@ -41,7 +41,7 @@ _FIGURE = re.compile(r"!\[(.*)\]\((\S+\.svg)\)", re.S)
 _COURSE_LINK = re.compile(r"(?<!!)\[([^\]]*)\]\((?!https?:)[^)]*\)")
 _SENTENCE_END = re.compile(r"(?<=[.?])\s+(?=[A-Z`*])")
 _BACK_REFERENCE = re.compile(r"\b(it|its|they|them|their|this|these|both|such|then|instead)\b", re.I)
-_PAGE_FURNITURE = ("---", "Previous:", "**Next:", "**Documentation:", "**After repeating")
+_PAGE_FURNITURE = ("---", "Previous:", "**Next:", "**Documentation:")
 
 
 @dataclass(slots=True)
