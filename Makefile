@@ -12,13 +12,14 @@ NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
 BENCHMARKS := lessons attempts release nbgrader simulator shell figures deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site
 
-.PHONY: help lab dev test run-tests browser-tests test-long check lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test run-tests browser-tests test-long check lessons lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
 	@echo "make test        run the checks: lint, types, unit, conformance, notebooks, solutions, browser"
 	@echo "make test-long   run the tests that make test leaves to the weekly workflow"
 	@echo "make check       run the quick checks: lint, conformance, public API"
+	@echo "make lessons     run the changed lessons, write links and tables, validate the changed tasks"
 	@echo "make format      format the sources"
 	@echo "make lock        update constraints.txt (UPGRADE=1 for newer versions)"
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
@@ -58,6 +59,9 @@ test-long: dev
 
 check: lint
 	@$(BIN)/python -m pytest -q -n auto --dist worksteal tests/conformance tests/cluster tests/test_public_api.py $(PYTEST)
+
+lessons: dev
+	@$(BIN)/python tools/update_lessons.py $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))
 
 lint: dev
 	@$(BIN)/ruff check --quiet .

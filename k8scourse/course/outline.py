@@ -140,6 +140,10 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
     lesson = metadata.get("lesson", {})
     if unknown := sorted(lesson.keys() - {"minutes", "core", "part"}):
         raise OutlineError(f"{file}: metadata.k8scourse.lesson.{unknown[0]} is unknown; use minutes, core or part")
+    for field, kind, example in (("minutes", int, "15"), ("core", bool, "true"), ("part", str, '"Pods"')):
+        if field in lesson and not isinstance(lesson[field], kind):
+            problem = f"is {json.dumps(lesson[field])}; use a value such as {example}"
+            raise OutlineError(f"{file}: metadata.k8scourse.lesson.{field} {problem}")
     heading = _HEADING.search(_text(notebook, "markdown"))
     tasks = tuple(dict.fromkeys(_TASK.findall(_text(notebook, "code"))))
     return Page(file, heading[1].strip() if heading else path.stem, tasks, **lesson), metadata

@@ -42,7 +42,12 @@ def test_a_chapter_is_a_notebook_or_a_folder_of_lessons(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("metadata", "field"), [({"chapter": {"number": 1}}, "chapter.title"), ({"lesson": {"time": 1}}, "lesson.time")]
+    ("metadata", "field"),
+    [
+        ({"chapter": {"number": 1}}, "chapter.title"),
+        ({"lesson": {"time": 1}}, "lesson.time"),
+        ({"lesson": {"minutes": "25"}}, "lesson.minutes"),
+    ],
 )
 def test_invalid_metadata_is_reported_with_file_and_field(tmp_path: Path, metadata: dict[str, Any], field: str) -> None:
     write(tmp_path / "01-a.ipynb", "A", **metadata)

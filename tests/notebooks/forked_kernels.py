@@ -53,6 +53,11 @@ class ForkedKernel:
         return self.poll()
 
 
+def pytest_terminal_summary(terminalreporter: Any) -> None:
+    if terminalreporter.stats.get("failed"):
+        terminalreporter.write_line("If a lesson's new output is right, run make lessons ALL=1 to store it.")
+
+
 def pytest_configure() -> None:
     if sys.platform == "linux":  # On macOS, system libraries can crash after a fork.
         vars(local_provisioner)["launch_kernel"] = ForkedKernel

@@ -1,4 +1,4 @@
-"""Structural checks of the notebooks. nbval checks their outputs."""
+"""Structural checks of the notebooks. nbval checks their outputs, and `make lessons` shows these messages."""
 
 from __future__ import annotations
 
@@ -12,16 +12,22 @@ from typing import Any
 from urllib.parse import unquote
 
 import pytest
+from course_index import outdated_files
 
 from k8scourse.course.learner.namespace import preloaded_names
-from k8scourse.course.loader import exercise_ids, task_ids
+from k8scourse.course.learner.predictions import course_predictions
+from k8scourse.course.learner.review_schedule import review_seed
+from k8scourse.course.loader import exercise_ids, find_task, task_ids
 from k8scourse.course.outline import Chapter, course_notebooks, course_outline
+from k8scourse.course.tasks.variants import SELF_STUDY
 
 ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 START = ROOT / "notebooks" / "00-start.ipynb"
 COURSE = course_outline().chapters
 CHAPTERS = [ROOT / "notebooks" / page.file for chapter in COURSE for page in chapter.pages]
+
+STALE = "Generated parts are out of date; run make lessons."
 
 Cell = dict[str, Any]
 
@@ -50,84 +56,128 @@ def headings(path: Path) -> list[tuple[int, str]]:
 @each_notebook
 def test_the_only_h1_opens_the_notebook_and_no_level_is_skipped(path: Path) -> None:
     levels = [level for level, _ in headings(path)]
-    assert source(cells_of(path, "markdown")[0]).startswith("# ")
-    assert levels.count(1) == 1
-    assert all(deeper - level <= 1 for level, deeper in pairwise(levels))
+    assert source(cells_of(path, "markdown")[0]).startswith("# "), "Begin the notebook with `# Title`."
+    assert levels.count(1) == 1, "Use `#` only for the title, and `##` for sections."
+    assert all(deeper - level <= 1 for level, deeper in pairwise(levels)), "Do not skip a heading level."
 
 
 @each_notebook
 def test_every_code_cell_was_run_from_top_to_bottom(path: Path) -> None:
     counts = [cell["execution_count"] for cell in cells_of(path, "code")]
-    assert counts == list(range(1, len(counts) + 1))
+    assert counts == list(range(1, len(counts) + 1)), STALE
 
 
 @each_notebook
 def test_cells_are_named_once(path: Path) -> None:
     names = [cell["id"] for cell in cells_of(path)]
-    assert len(set(names)) == len(names)
+    assert len(set(names)) == len(names), STALE
 
 
 @each_notebook
 def test_nothing_is_shown_that_nbval_cannot_compare(path: Path) -> None:
     for cell in cells_of(path, "code"):
-        assert not re.search(r"clear_output|\bOutput\(|update_display|\.update\(|display_id", source(cell)), cell["id"]
-        assert all(output["output_type"] != "update_display_data" for output in cell["outputs"]), cell["id"]
+        remedy = f"nbval cannot compare an output that changes. Display it only once in:\n{source(cell)}"
+        assert not re.search(r"clear_output|\bOutput\(|update_display|\.update\(|display_id", source(cell)), remedy
+        assert all(output["output_type"] != "update_display_data" for output in cell["outputs"]), remedy
 
 
 @each_notebook
 def test_outputs_are_small_and_widgets_are_stored_as_text_and_picture(path: Path) -> None:
     for cell in cells_of(path, "code"):
         for output in cell["outputs"]:
-            assert len(json.dumps(output)) <= 100_000, cell["id"]
+            assert len(json.dumps(output)) <= 100_000, f"Show less in:\n{source(cell)}"
             kinds = set(output.get("data", {}))
-            assert kinds <= {"text/plain", "text/html", "image/svg+xml"}, cell["id"]
-            assert not kinds or "text/plain" in kinds, cell["id"]
+            remedy = f"Show text, with optional HTML or SVG, and run make lessons:\n{source(cell)}"
+            assert kinds <= {"text/plain", "text/html", "image/svg+xml"}, remedy
+            assert not kinds or "text/plain" in kinds, remedy
 
 
 @each_notebook
 def test_no_output_depends_on_the_machine(path: Path) -> None:
     stored = json.dumps([cell["outputs"] for cell in cells_of(path, "code")])
-    assert not re.search(r" at 0x[0-9a-f]{6,}|site-packages", stored)
-    assert str(ROOT) not in stored
+    assert not re.search(r" at 0x[0-9a-f]{6,}|site-packages", stored), "Print no memory address or traceback."
+    assert str(ROOT) not in stored, "Print only relative paths."
 
 
 @each_notebook
 def test_every_link_leads_somewhere(path: Path) -> None:
     for label, target in re.findall(r"\[([^\]]+)\]\(([^)]+)\)", text_of(path)):
-        assert label.strip().lower() not in ("here", "link", "this")
+        assert label.strip().lower() not in ("here", "link", "this"), f"Name the target in the link to {target}."
         if target.startswith("https://"):
             continue
         file, _, anchor = target.partition("#")
         place = path.parent / file if file else path
-        assert place.is_file(), target
-        assert not anchor or unquote(anchor) in {title.replace(" ", "-") for _, title in headings(place)}, target
+        assert place.is_file(), f"{target} does not exist. Use a path relative to the notebook, or https://."
+        if anchor:
+            anchors = [title.replace(" ", "-") for _, title in headings(place)]
+            assert unquote(anchor) in anchors, f"{target} names no heading. Use one of {anchors}."
 
 
 @each_notebook
 def test_every_picture_has_a_text_alternative(path: Path) -> None:
-    assert "![](" not in text_of(path)
+    assert "![](" not in text_of(path), "Describe each picture: ![DESCRIPTION](FILE)."
     stored = text_of(path) + json.dumps([cell["outputs"] for cell in cells_of(path, "code")])
-    assert all(" alt=" in image for image in re.findall(r"<img [^>]*>", stored))
+    assert all(" alt=" in image for image in re.findall(r"<img [^>]*>", stored)), "Add `alt` to each <img>."
 
 
 @each_notebook
 def test_every_column_of_a_table_has_a_name(path: Path) -> None:
     heads = re.findall(r"^(\|.+\|)\n\|[-| :]+\|$", text_of(path), re.M)
-    assert not [head for head in heads if re.search(r"\|\s*\|", head)]
+    assert not [head for head in heads if re.search(r"\|\s*\|", head)], "Give every table column a heading."
+
+
+@each_notebook
+def test_no_command_deletes_objects_that_the_lesson_did_not_name(path: Path) -> None:
+    text = "\n".join(source(cell) for cell in cells_of(path))
+    for command in re.findall(r"kubectl delete [^\n`;|]*", text):
+        selects_many = re.search(r" (--all|-A|-l|--selector|--field-selector)\b", command)
+        selects_one_application = " -l app=" in command and not re.search(r" (-A|--all)\b", command)
+        remedy = f"`{command}` is unsafe on a real cluster. Select by name, with -f, or with -l app=NAME."
+        assert selects_one_application or not selects_many, remedy
+
+
+@each_chapter
+def test_every_prediction_can_be_read_and_has_one_correct_option(path: Path) -> None:
+    predictions = [one for one in course_predictions().values() if ROOT / "notebooks" / one.page.file == path]
+    remedy = "Copy the form of another prediction, including its empty lines."
+    assert len(predictions) == text_of(path).count("**Predict:**"), remedy
+    for prediction in predictions:
+        correct = [option for option in prediction.options if option.is_correct]
+        assert len(correct) == 1, f"Begin exactly one reply with `> **Correct.**` in: {prediction.question}"
+
+
+def test_navigation_tables_and_sums_are_up_to_date() -> None:
+    assert list(outdated_files(ROOT)) == [], STALE
 
 
 @pytest.mark.parametrize("chapter", COURSE, ids=lambda chapter: chapter.exercises)
 def test_the_course_index_agrees_with_the_chapter(chapter: Chapter) -> None:
     paths = [ROOT / "notebooks" / page.file for page in chapter.pages]
-    assert headings(paths[0])[0] == (1, chapter.title)
-    core_minutes = sum(page.minutes for page in chapter.pages if page.core)
-    assert re.search(rf"\({chapter.file}\).*\| {core_minutes} \| {chapter.minutes} \|$", text_of(START), re.M)
-    assert all(number < chapter.number for number in chapter.prerequisites)
+    assert headings(paths[0])[0] == (1, chapter.title), f"Use one title in the heading and metadata of {chapter.file}."
+    assert all(number < chapter.number for number in chapter.prerequisites), "Require only earlier chapters."
+    untimed = [page.file for page in chapter.pages[1:] if not page.minutes]
+    assert not untimed, f"Set k8scourse.lesson.minutes in the notebook metadata of {untimed}."
     defined = {name for name in (*exercise_ids(), *task_ids()) if name.startswith(f"{chapter.exercises}/")}
-    assert set(chapter.task_ids) <= {*defined, *task_ids(chapter="project")}
-    assert defined <= {*chapter.task_ids, *re.findall(r"%task ([\w/-]+)", START.read_text(encoding="utf-8"))}
+    unknown = set(chapter.task_ids) - {*defined, *task_ids(chapter="project")}
+    assert not unknown, f"Define {unknown} in exercises/{chapter.exercises}, or correct the %task cell or order.txt."
+    unused = defined - {*chapter.task_ids, *re.findall(r"%task ([\w/-]+)", START.read_text(encoding="utf-8"))}
+    assert not unused, f"Nothing uses {unused}. Add a code cell `%task ID` to a lesson, or an exercise to order.txt."
     linked = re.findall(r"\]\((?:\.\./)+exercises/([\w-]+/[\w-]+)/", "\n".join(map(text_of, paths)))
-    assert set(chapter.exercise_ids) <= set(linked)
+    unlinked = set(chapter.exercise_ids) - set(linked)
+    assert not unlinked, f"Link to {unlinked} under **More practice** in a lesson."
+
+
+def test_every_task_of_the_core_path_comes_back_with_other_values() -> None:
+    pages = [page for chapter in COURSE for page in chapter.pages if page.core]
+    for task in (find_task(name) for page in pages for name in page.tasks):
+        lesson = task.variant(SELF_STUDY).values
+        review = task.variant(review_seed({"due": "2026-01-01"})).values
+        remedy = (
+            f"{task.id} is in a core lesson, so the review repeats it with other values. Give it `variables` with "
+            "at least two values each, such as `variables: {app: [web, api]}`, and write $(app) for the value."
+        )
+        assert lesson, remedy
+        assert all(review[name] != value for name, value in lesson.items()), remedy
 
 
 def as_python(code: str) -> str:
@@ -154,7 +204,9 @@ def test_each_lesson_can_start_in_a_fresh_kernel(path: Path) -> None:
             names = [node for node in nodes if isinstance(node, ast.Name)]
             defined |= {name.id for name in names if isinstance(name.ctx, ast.Store)}
             defined |= {node.asname or node.name for node in nodes if isinstance(node, ast.alias)}
-            assert {name.id for name in names} <= defined, code
+            missing = {name.id for name in names} - defined
+            assert not missing, f"Define {missing} first (%lesson defines `cluster`):\n{code}"
         text = "\n".join(cells)
         written = re.findall(r"(?:%%manifest|>) (\S+\.yaml)", text)
-        assert set(re.findall(r"-f ([\w./-]+\.yaml)", text)) <= set(written)
+        missing = set(re.findall(r"-f ([\w./-]+\.yaml)", text)) - set(written)
+        assert not missing, f"Add a %%manifest cell for {missing}, or correct the file name."

@@ -44,7 +44,7 @@ def test_times_versions_and_editor_state_are_left_out_but_tags_stay() -> None:
 def test_texts_of_one_stream_are_stored_as_one_however_the_kernel_cut_them() -> None:
     cut = [{"output_type": "stream", "name": name, "text": text} for name, text in
            [("stdout", "a\n"), ("stdout", "b\n"), ("stderr", "c\n"), ("stdout", "d\n")]]  # fmt: skip
-    outputs = stored(code("", outputs=cut))["cells"][0]["outputs"]
+    outputs = stored(code("print()", outputs=cut))["cells"][0]["outputs"]
     assert [(output["name"], output["text"]) for output in outputs] == [
         ("stdout", ["a\n", "b\n"]),
         ("stderr", ["c\n"]),
@@ -54,7 +54,7 @@ def test_texts_of_one_stream_are_stored_as_one_however_the_kernel_cut_them() -> 
 
 def test_an_output_over_the_limit_is_rejected_by_name() -> None:
     printed = {"output_type": "stream", "name": "stdout", "text": "x" * tool.MAX_BYTES}
-    with pytest.raises(tool.NotebookExecutionError, match=r"x\.ipynb: cell 1 \(one\) would store 100,\d+ bytes"):
+    with pytest.raises(tool.LessonError, match=r"x\.ipynb: cell 1 \(one\) would store 100,\d+ bytes"):
         stored(code("print()", outputs=[printed]))
 
 
@@ -75,12 +75,12 @@ def test_a_run_twice_returns_the_same_bytes_and_check_writes_nothing(
     assert "x.ipynb: differs\nx.ipynb: stored\nx.ipynb: as stored\n" in capfd.readouterr().out
 
 
-def test_a_failing_cell_is_reported_in_one_line_and_nothing_is_stored(
+def test_a_failing_cell_is_reported_by_number_and_nothing_is_stored(
     tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     path = tmp_path / "x.ipynb"
     path.write_text(json.dumps(notebook(code("1 / 0"))), encoding="utf-8")
     before = path.read_bytes()
     assert tool.main([str(path)]) == 1
-    assert "x.ipynb: ZeroDivisionError: division by zero\n" in capfd.readouterr().err
+    assert "x.ipynb: cell 1: ZeroDivisionError: division by zero\n" in capfd.readouterr().err
     assert path.read_bytes() == before

@@ -26,6 +26,7 @@ NOT_SIMULATED: Mapping[str, str] = {
 
 DIFFERENCES: Mapping[str, str] = {
     "cluster IPs and node ports": "picked by a hash of seed and name, where a real server picks at random",
+    "endpoint changes": "reach all nodes at once, so a rollout needs no preStop hook to avoid failed requests",
     "which endpoint is picked": (
         "chosen by a hash of the client and endpoint, and in turn for repeated requests from a terminal or "
         "`kubectl exec`; a container's own command always reaches the same one; session affinity never expires"

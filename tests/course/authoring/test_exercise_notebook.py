@@ -52,9 +52,8 @@ def test_the_same_variant_returns_the_same_bytes_and_another_one_others(small: T
 
 @pytest.mark.parametrize("name", exercise_ids(content_dir("exercises")))
 def test_the_notebooks_of_the_course_are_in_step(name: str) -> None:
-    """Else run: k8scourse exercise build."""
     task = find_task(name)
-    assert (task.folder / notebook_name(task)).read_text("utf-8") == notebook_text(task)
+    assert (task.folder / notebook_name(task)).read_text("utf-8") == notebook_text(task), "run make lessons"
 
 
 @pytest.mark.parametrize("name", exercise_ids(content_dir("exercises")))

@@ -6,14 +6,11 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from k8scourse.course import Attempt
-from k8scourse.course.content import content_dir
 from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.review import todays_review
 from k8scourse.course.learner.review_schedule import due_items, record_answer, review_seed
-from k8scourse.course.loader import find_task
 from k8scourse.course.outline import course_outline
-from k8scourse.course.tasks.variants import SELF_STUDY
 
 DAY_0 = date(2026, 3, 1)
 LATER = date(9000, 1, 1)
@@ -61,15 +58,6 @@ def test_a_task_that_needed_a_hint_comes_back_as_a_new_attempt(tmp_path: Path) -
     assert review_seed(progress.read()[TASK]) != seed
 
 
-def test_every_task_of_the_core_path_comes_back_with_other_values() -> None:
-    pages = [page for chapter in course_outline().chapters for page in chapter.pages if page.core]
-    for task in (find_task(name) for page in pages for name in page.tasks):
-        lesson = task.variant(SELF_STUDY).values
-        review = task.variant(review_seed({"due": DAY_0.isoformat()})).values
-        assert lesson, task.id
-        assert all(review[name] != value for name, value in lesson.items()), task.id
-
-
 def test_a_review_takes_five_minutes_mixes_chapters_and_skips_what_no_longer_exists(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     for key in (*course_predictions(), "prediction/removed", "concepts/removed"):
@@ -84,13 +72,6 @@ def test_the_exam_covers_the_finished_chapters(tmp_path: Path) -> None:
     assert "Open the exam" not in todays_review(progress)._repr_html_()
     progress.merge({task: {"solved": True} for task in course_outline().chapters[0].task_ids})
     exam = todays_review(progress).exam
-    assert len(Attempt.open(exam, tmp_path).instance.goals) == 1
+    assert len(Attempt.open(exam, tmp_path).task.goals) == 1
     progress.merge({exam: {"best": 1}})
     assert todays_review(progress).exam == "practice/exam-2+concepts"
-
-
-def test_every_prediction_of_the_course_is_found_and_has_one_right_option() -> None:
-    files = (content_dir("notebooks") / page.file for chapter in course_outline().chapters for page in chapter.pages)
-    predictions = course_predictions().values()
-    assert len(predictions) == sum(file.read_text("utf-8").count("**Predict:**") for file in files)
-    assert all(sum(option.is_correct for option in one.options) == 1 for one in predictions)

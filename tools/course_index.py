@@ -1,0 +1,161 @@
+"""The generated parts of the notebooks and the README: navigation links, tables, sums and links to exercises.
+
+Each part is recognized by its form, so the text around it is kept, and it survives being moved to another cell.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from execute_notebooks import LessonError, read_notebook, serialize_notebook
+
+from k8scourse.course.loader import TaskNotFoundError, find_task
+from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_outline
+
+PROJECT_PART = "Project"
+
+_NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)
+_LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
+_LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
+_CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
+_CORE_HOURS = re.compile(r"\*\*core path\*\* takes about \w+ hours")
+_EXERCISE_LINK = re.compile(r"^- \[.*?\]\(((?:\.\./)+exercises/([\w-]+/[\w-]+)/[^)]+)\)(?: \(\d+ minutes\))?", re.M)
+
+
+def outdated_files(root: Path) -> dict[Path, str]:
+    """Return the new text of each file in the repository at *root* whose generated parts are out of date."""
+    outline = read_outline(root / "notebooks", root / "exercises")
+    texts = {root / "README.md": _readme(root, outline), root / "notebooks" / START_PAGE: _start_page(root, outline)}
+    for chapter in outline.chapters:
+        for page in chapter.pages:
+            texts[root / "notebooks" / page.file] = _chapter_page(root, outline, chapter, page)
+    return {path: text for path, text in texts.items() if text != path.read_text(encoding="utf-8")}
+
+
+def _readme(root: Path, outline: Outline) -> str:
+    rows = [_chapter_columns(chapter, f"notebooks/{chapter.file}") for chapter in outline.chapters]
+    table = _table(("Chapter", "Topics"), rows)
+    return _CHAPTER_TABLE.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
+
+
+def _start_page(root: Path, outline: Outline) -> str:
+    rows = []
+    all_core_minutes = 0
+    for chapter in outline.chapters:
+        core_minutes = sum(page.minutes for page in chapter.pages if page.core)
+        all_core_minutes += core_minutes
+        prerequisites = _prerequisites(chapter, outline)
+        rows.append((*_chapter_columns(chapter, chapter.file), prerequisites, core_minutes, chapter.minutes))
+    table = _table(("Chapter", "Topics", "Prerequisites", "Core minutes", "All minutes"), rows)
+    notebook = read_notebook(root / "notebooks" / START_PAGE)
+    if not _replace(notebook, _CHAPTER_TABLE, table):
+        raise LessonError(f"notebooks/{START_PAGE} has no table of chapters. Add the line `| Chapter | Topics |`.")
+    _replace(notebook, _CORE_HOURS, f"**core path** takes about {round(all_core_minutes / 60)} hours")
+    return serialize_notebook(notebook, START_PAGE)
+
+
+def _chapter_columns(chapter: Chapter, target: str) -> tuple[str, str]:
+    return f"{chapter.number}. [{chapter.title}]({target})", chapter.about[:1].upper() + chapter.about[1:]
+
+
+def _prerequisites(chapter: Chapter, outline: Outline) -> str:
+    if not chapter.prerequisites:
+        return "None"
+    if len(chapter.prerequisites) == len(outline.chapters) - 1:
+        return "All others"
+    return ", ".join(map(str, chapter.prerequisites))
+
+
+def _chapter_page(root: Path, outline: Outline, chapter: Chapter, page: Page) -> str:
+    notebook = read_notebook(root / "notebooks" / page.file)
+    if page.file == chapter.file and len(chapter.pages) > 1:
+        tables = _lesson_tables(chapter)
+        if not _replace(notebook, _LESSON_TABLES, tables):
+            _append(notebook, "lessons", tables)
+    _update_exercise_links(notebook, page, root / "exercises")
+    _put_navigation_last(notebook, _navigation(outline, chapter, page))
+    return serialize_notebook(notebook, page.file)
+
+
+def _lesson_tables(chapter: Chapter) -> str:
+    overview, *lessons = chapter.pages
+    parts: dict[str, list[Sequence[object]]] = {}
+    heading = "Lessons"
+    for lesson in lessons:
+        path = "Core" if lesson.core else "Optional"
+        if lesson.part == PROJECT_PART:
+            path = PROJECT_PART  # A single milestone needs no table of its own.
+        elif lesson.part:
+            heading = lesson.part
+        parts.setdefault(heading, []).append((_link(overview, lesson), lesson.minutes, path))
+    tables = [f"## {part}\n\n{_table(('Lesson', 'Minutes', 'Path'), rows)}" for part, rows in parts.items()]
+    return "\n\n".join(tables)
+
+
+def _navigation(outline: Outline, chapter: Chapter, page: Page) -> str:
+    pages: list[Page] = []
+    for other in outline.chapters:
+        pages += other.pages
+    position = pages.index(page)
+    # Learners choose the order of the chapters, so an overview leads back to their list.
+    previous = Page(START_PAGE, "Start page", ()) if page.file == chapter.file else pages[position - 1]
+    text = f"---\n\nPrevious: {_link(page, previous)}"
+    if position + 1 < len(pages):
+        text += f" · **Next: {_link(page, pages[position + 1])}**"
+    return text
+
+
+def _put_navigation_last(notebook: Any, navigation: str) -> None:
+    """Write the navigation, and move it below any cells that were added after it."""
+    cell_id = "navigation"
+    for cell in _markdown_cells(notebook):
+        if _NAVIGATION.search(cell["source"]):
+            cell["source"] = _NAVIGATION.sub("", cell["source"]).strip()
+            if not cell["source"]:
+                cell_id = cell["id"]
+                notebook["cells"].remove(cell)
+    _append(notebook, cell_id, navigation)
+
+
+def _update_exercise_links(notebook: Any, page: Page, exercises: Path) -> None:
+    def list_item(link: re.Match[str]) -> str:
+        target, name = link.groups()
+        try:
+            exercise = find_task(name, exercises)
+        except TaskNotFoundError:
+            raise LessonError(f"notebooks/{page.file} links to {name}, which does not exist. Fix the link.") from None
+        return f"- [{exercise.title}]({target}) ({exercise.minutes} minutes)"
+
+    for cell in _markdown_cells(notebook):
+        cell["source"] = _EXERCISE_LINK.sub(list_item, cell["source"])
+
+
+def _markdown_cells(notebook: Any) -> list[Any]:
+    return [cell for cell in notebook["cells"] if cell["cell_type"] == "markdown"]
+
+
+def _replace(notebook: Any, pattern: re.Pattern[str], text: str) -> bool:
+    """Replace the first match of *pattern*, and return whether there was one."""
+    for cell in _markdown_cells(notebook):
+        if match := pattern.search(cell["source"]):
+            cell["source"] = cell["source"].replace(match[0], text, 1)
+            return True
+    return False
+
+
+def _append(notebook: Any, cell_id: str, text: str) -> None:
+    notebook["cells"].append({"cell_type": "markdown", "id": cell_id, "metadata": {}, "source": text})
+
+
+def _link(source: Page, target: Page) -> str:
+    return f"[{target.title}]({posixpath.relpath(target.file, posixpath.dirname(source.file) or '.')})"
+
+
+def _table(headings: Sequence[str], rows: Sequence[Sequence[object]]) -> str:
+    lines = [f"| {' | '.join(map(str, row))} |" for row in (headings, *rows)]
+    lines.insert(1, "|---" * len(headings) + "|")
+    return "\n".join(lines)
