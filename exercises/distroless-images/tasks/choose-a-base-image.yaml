@@ -33,14 +33,14 @@ goals:
   - check: [{output: {contains: $(name)}}]
   - shell: kubectl run check --image=$(name):2; sleep 30
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
-- goal: Its base is the smallest distroless image that has the listed libraries, with the tag `nonroot`.
+- goal: Its base is a distroless image with the tag `nonroot`. It has the listed libraries, but no C++ libraries or language runtime.
   after: [1]
   feedback: Compare `ldd.txt` with the table in the lesson.
   do: [{shell: "docker history $(name):2"}]
   expect: [{output: {matches: "(?s).*distroless/base(-nossl)?(-debian13)?:n.*"}}]
 hints:
 - The program needs glibc, but no C++ library.
-- Replace `static` with `base` in the last `FROM`.
+- Replace `static` with `base-nossl` in the last `FROM`.
 solution:
   files:
     Dockerfile: |
@@ -49,7 +49,7 @@ solution:
       COPY main.go ./
       RUN CGO_ENABLED=1 go build -o /$(name) main.go
 
-      FROM gcr.io/distroless/base-debian13:nonroot
+      FROM gcr.io/distroless/base-nossl-debian13:nonroot
       COPY --from=build /$(name) /$(name)
       ENTRYPOINT ["/$(name)"]
   run: docker build -t $(name):2 .
