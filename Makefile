@@ -12,12 +12,13 @@ NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
 BENCHMARKS := lessons attempts release nbgrader simulator shell figures deletion rbac images grading spreading network_policies storage editor server etcd autoscaling site
 
-.PHONY: help lab dev test run-tests browser-tests test-long check lessons lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test test-slow test-long check lessons lite lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
-	@echo "make test        run the checks: lint, types, unit, conformance, notebooks, solutions, browser"
-	@echo "make test-long   run the tests that make test leaves to the weekly workflow"
+	@echo "make test        run lint, the fast tests, all notebooks and solutions, and one browser journey"
+	@echo "make test-slow   run the rest of what CI runs: types, slow tests, browser tests"
+	@echo "make test-long   run the tests that CI leaves to the weekly workflow"
 	@echo "make check       run the quick checks: lint, conformance, public API"
 	@echo "make lessons     run the changed lessons, write links and tables, validate the changed tasks"
 	@echo "make format      format the sources"
@@ -40,17 +41,11 @@ lab:
 dev:
 	@$(START) --install test
 
-# Browser tests often wait, so the other checks run beside them, with a lower priority.
-test:
-	@$(MAKE) --no-print-directory --keep-going -j4 lint types run-tests $(if $(PYTEST),,browser-tests)
+test: dev
+	@$(BIN)/python tools/run_checks.py fast
 
-run-tests: dev
-	@nice -n 5 $(BIN)/python -m pytest $(or $(PYTEST),-n auto --dist worksteal -m "not long" --ignore=tests/browser)
-	@rm -rf build/solutions && $(BIN)/python tools/exercise_notebooks.py build/solutions --solutions
-	@nice -n 5 $(BIN)/python -m pytest $(NBVAL) -p tests.notebooks.forked_kernels $(NOTEBOOKS) build/solutions
-
-browser-tests: dev
-	@$(BIN)/python -m pytest -m "not long" tests/browser
+test-slow: dev
+	@$(BIN)/python tools/run_checks.py slow
 
 # The lessons run again here, in kernels that import the course themselves.
 test-long: dev
@@ -70,7 +65,7 @@ lint: dev
 	@$(BIN)/python tools/lint_js.py
 
 types: dev
-	@nice -n 5 $(BIN)/pyright --pythonpath $(BIN)/python
+	@$(BIN)/pyright --pythonpath $(BIN)/python
 
 format: dev
 	@$(BIN)/ruff check --quiet --fix .

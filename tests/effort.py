@@ -1,6 +1,6 @@
-"""How much the tests do in `make test`, and what they leave to `make test-long` and `make fuzz`."""
+"""How much the tests do on every change, and what they leave to `make test-long` and `make fuzz`."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from typing import Any
 
 import pytest
@@ -10,10 +10,11 @@ _FACTOR = 50 if settings.get_current_profile_name() == "fuzz" else 1
 
 
 def examples(count: int) -> int:
-    """For max_examples: *count* in `make test`, and fifty times as many in `make fuzz`."""
+    """For max_examples: *count* by default, and fifty times as many in `make fuzz`."""
     return count * _FACTOR
 
 
-def sampled(cases: Iterable[Any], *, every: int) -> list[Any]:
-    """For parametrize: `make test` runs one of *every* cases, and `make test-long` runs the others."""
-    return [pytest.param(case, marks=pytest.mark.long if index % every else ()) for index, case in enumerate(cases)]
+def long_except(names: Collection[str], *examples: str) -> list[Any]:
+    """For parametrize: mark each of *names* as `long`, except for the *examples*, which CI runs on every change."""
+    assert set(examples) <= set(names), "An example was renamed or removed; name another."
+    return [pytest.param(name, marks=() if name in examples else pytest.mark.long) for name in names]

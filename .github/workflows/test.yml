@@ -14,13 +14,14 @@ jobs:
       fail-fast: false
       matrix:
         python: ["3.11", "3.14"]
+        target: [test, test-slow]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
           python-version: ${{ matrix.python }}
       - uses: mamba-org/setup-micromamba@v2
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.target }}
 
   smoke:
     runs-on: ${{ matrix.os }}

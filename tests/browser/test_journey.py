@@ -189,6 +189,7 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     expect(learner.dock).to_have_css("width", re.compile(r"^7\d\d"))
 
 
+@pytest.mark.journey
 def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(page: Page, tmp_path: Path) -> None:
     archive = tmp_path / "work.zip"
     with running_course(tmp_path / "home") as lab:

@@ -13,10 +13,10 @@ from site_in_browser import Site
 from workbench_in_browser import WorkbenchPage
 
 from k8scourse.cli.scenario import cluster_backend_factory
-from k8scourse.playground.examples import Example, examples
+from k8scourse.playground.examples import examples
 from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenario
-from tests.effort import sampled
+from tests.effort import long_except
 
 pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: NAME}\nspec: {containers: [{name: main, image: nginx}]}\n"
@@ -83,8 +83,9 @@ def test_text_tools_run_in_the_browser(page: Page) -> None:
     WorkbenchPage(page).run("k get nodes -o json | jq -r '.items[].metadata.name' | grep gpu | sed s/-/_/", "gpu_1")
 
 
-@pytest.mark.parametrize("example", sampled(examples().values(), every=4), ids=lambda example: example.name)
-def test_an_example_shows_its_reason_and_leads_to_its_chapter(page: Page, example: Example) -> None:
+@pytest.mark.parametrize("name", long_except(examples(), "taints", "netpol", "etcd"))
+def test_an_example_shows_its_reason_and_leads_to_its_chapter(page: Page, name: str) -> None:
+    example = examples()[name]
     choose(page, example.name)
     cluster, _ = example.action_log.replay()
     if example.action_log.about:

@@ -121,7 +121,7 @@ def run_cell(page: Page, text: str) -> None:
 
 
 @whole_site
-@pytest.mark.parametrize("path", NOTEBOOKS if ALL else NOTEBOOKS[:1], ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", NOTEBOOKS if ALL else [ROOT / "notebooks/00-start.ipynb"], ids=lambda path: path.stem)
 def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, path: Path) -> None:
     stored: Any = nbformat.read(path, as_version=4)
     page = learner

@@ -1,6 +1,6 @@
-"""Validates every exercise with two variants and some mutants; `make fuzz` uses five variants and all mutants.
+"""Validates every task in one variant, and every exercise with two variants and some mutants.
 
-`make test` validates a sample, and runs every solution under nbval; see tools/exercise_notebooks.py.
+`make fuzz` uses five variants and all mutants. `make test` runs each solution; see tools/exercise_notebooks.py.
 """
 
 from __future__ import annotations
@@ -20,9 +20,24 @@ from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, load_lesson_task, load_solution, load_task, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
-from tests.effort import sampled
+from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
+EXAMPLES = (
+    "annotations/quote-annotation-values",
+    "concepts/service-endpoints",
+    "distroless-images/build-cache",
+    "distroless-images/image-volume",
+    "etcd/compaction",
+    "event-driven-scaling/scale-to-zero",
+    "garbage-collection/revision-history-limit",
+    "network-policies/allow-both-sides",
+    "rbac/view-in-two-namespaces",
+    "storage/volume-binding-mode",
+    "taints/taint-effects",
+    "troubleshooting/choose-a-recovery-command",
+)
+"""The exercises that get the expensive checks on every change."""
 
 RAW_MATERIAL = re.compile(r"\w\[\d+\]|\w\['|\{\w+: |\.\*|^\[|goal-\d")
 """A path with an index or a key, a mapping, a regular expression, a list, or a generated ID."""
@@ -50,7 +65,8 @@ def test_the_lesson_task_matches_its_schema(name: str) -> None:
     assert load_lesson_task(Path(find_task(name).file.name), strict=True).id not in NAMES
 
 
-@pytest.mark.parametrize("name", sampled(NAMES, every=8))
+@pytest.mark.slow
+@pytest.mark.parametrize("name", long_except(NAMES, *EXAMPLES))
 def test_the_exercise_is_validated(name: str) -> None:
     task = find_task(name)
     proof = validate_task(task, load_solution(task), variants=2, mutated=1, every=10)
@@ -59,8 +75,9 @@ def test_the_exercise_is_validated(name: str) -> None:
     assert raw_material_in_feedback(task) == []
 
 
-@pytest.mark.parametrize("name", sampled(task_ids(), every=8))
-def test_the_lesson_task_is_validated(name: str) -> None:
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*task_ids(), *NAMES])
+def test_the_task_passes_the_quick_validation(name: str) -> None:
     task = find_task(name)
     assert validate_task(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
     assert raw_material_in_feedback(task) == []
@@ -83,12 +100,12 @@ def test_the_taints_chapter_has_every_kind_of_exercise() -> None:
 
 
 _DIGEST = """
-import hashlib, json
+import hashlib, json, sys
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import exercise_ids, find_task, load_solution
+from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 digest = hashlib.sha256()
-for name in exercise_ids()[::12]:  # one of nearly each chapter
+for name in sys.argv[1:]:
     exercise = find_task(name)
     solution, variant = load_solution(exercise), exercise.variant("1")
     for answer in (solution.solution, *(wrong.answer for wrong in solution.wrong)):
@@ -98,10 +115,11 @@ print(digest.hexdigest())
 """
 
 
+@pytest.mark.slow
 def test_results_do_not_depend_on_the_order_of_hashes() -> None:
     def digest(seed: str) -> str:
         environment = {**os.environ, "PYTHONHASHSEED": seed}
-        command = [sys.executable, "-c", _DIGEST]
+        command = [sys.executable, "-c", _DIGEST, *EXAMPLES]
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=True).stdout
 
     assert len({digest("1"), digest("2")}) == 1

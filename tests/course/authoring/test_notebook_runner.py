@@ -15,9 +15,12 @@ from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
-from tests.effort import sampled
+from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
+CASES = long_except(
+    NAMES, "annotations/quote-annotation-values", "etcd/leader-election", "network-policies/quarantine-by-label"
+)
 
 
 def solved(task: Task) -> dict[str, object]:
@@ -25,7 +28,7 @@ def solved(task: Task) -> dict[str, object]:
     return with_answers(task, variant, as_answers(task, load_solution(task).solution, variant))
 
 
-@pytest.mark.parametrize("name", sampled(NAMES, every=30))
+@pytest.mark.parametrize("name", CASES)
 def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> None:
     task = find_task(name)
     found = run_notebook(read_notebook(task.folder / notebook_name(task)))
@@ -35,7 +38,7 @@ def test_a_notebook_runs_as_handed_out_and_says_what_is_missing(name: str) -> No
     assert len(str(found).splitlines()) > 1, "it says more than a number"
 
 
-@pytest.mark.parametrize("name", sampled(NAMES, every=30))
+@pytest.mark.parametrize("name", CASES)
 def test_a_notebook_with_the_solution_in_its_cells_runs_and_earns_all_points(name: str) -> None:
     found = run_notebook(solved(find_task(name)))
     assert found.passed, found

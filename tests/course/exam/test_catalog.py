@@ -10,7 +10,7 @@ from k8scourse.course.exam import catalog
 from k8scourse.course.exam.generator import Exam, create_exam
 from k8scourse.course.loader import file_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
-from tests.effort import sampled
+from tests.effort import long_except
 
 FAULTS = [(topic, fault["id"]) for topic in catalog.TOPICS for fault in catalog.topic(topic)["faults"]]
 MAX_STEPS = 300
@@ -29,7 +29,7 @@ def test_a_fault_is_broken_diagnosable_and_solvable(topic: str, fault: str) -> N
     assert list(exam_errors(*exam_with(topic, fault))) == []
 
 
-@pytest.mark.parametrize("topic", sampled(catalog.TOPICS, every=4))
+@pytest.mark.parametrize("topic", long_except(catalog.TOPICS, "concepts", "network-policies", "etcd"))
 def test_shortcuts_fail_the_check(topic: str) -> None:
     exam, variant = exam_with(topic, catalog.topic(topic)["faults"][0]["id"])
     for shortcut in substitute_variables(catalog.topic(topic)["shortcuts"], variant.values):

@@ -21,7 +21,7 @@ from k8scourse.course.loader import file_schema, load_task
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.effort import sampled
+from tests.effort import long_except
 
 EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "library"
 
@@ -37,7 +37,7 @@ def generated(exam: PrivateExam, name: str) -> fault_search.Candidate:
     return next(one for one in fault_search.candidates(exam) if f"{one.task}/{one.fault['id']}" == name)
 
 
-@pytest.mark.parametrize("operator", sampled(OPERATORS, every=3))
+@pytest.mark.parametrize("operator", long_except(OPERATORS, "selector", "probe", "toleration"))
 def test_each_operator_makes_a_fair_task(exam: PrivateExam, operator: str) -> None:
     task, fault = next(one for one in fault_search.candidates(exam) if one.fault["operator"] == operator)
     assert fault_error(exam, task, fault) == ""

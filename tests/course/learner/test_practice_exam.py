@@ -8,10 +8,9 @@ from k8scourse.course import Incident
 from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.widgets import PracticeExam
-from tests.effort import sampled
 
 
-@pytest.mark.parametrize("number", sampled([1, 2], every=2))
+@pytest.mark.parametrize("number", [1, pytest.param(2, marks=pytest.mark.long)])
 def test_all_topics_are_independent(number: int) -> None:
     assert list(exam_errors(*practice_exam(number))) == []
 

@@ -72,6 +72,6 @@ def test_the_exam_covers_the_finished_chapters(tmp_path: Path) -> None:
     assert "Open the exam" not in todays_review(progress)._repr_html_()
     progress.merge({task: {"solved": True} for task in course_outline().chapters[0].task_ids})
     exam = todays_review(progress).exam
-    assert len(Attempt.open(exam, tmp_path).task.goals) == 1
+    assert len(Attempt.open(exam, tmp_path).instance.goals) == 1
     progress.merge({exam: {"best": 1}})
     assert todays_review(progress).exam == "practice/exam-2+concepts"

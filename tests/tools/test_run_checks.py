@@ -1,0 +1,48 @@
+"""The summary of `make test` counts every test, and no failure is lost."""
+
+import sys
+from pathlib import Path
+
+import pytest
+from run_checks import Check, run_stages
+
+PASSING = Check("passing", (sys.executable, "-c", "pass"))
+TESTS = """
+import os, pytest
+def test_good(): pass
+def test_bad(): assert "left" == "right"
+def test_broken(missing_fixture): pass
+def test_skipped(): pytest.skip()
+def test_crash(): os._exit(3)
+"""
+
+
+@pytest.mark.parametrize(
+    ("selection", "exit_code", "summary"),
+    [
+        ("test_good or test_skipped", 0, "2 passed, 0 failed"),
+        ("not test_crash", 1, "2 passed, 2 failed"),
+        ("test_crash", 1, "1 passed, 1 failed"),
+        ("matches_nothing", 1, "1 passed, 1 failed"),
+    ],
+)
+def test_the_last_line_adds_up_all_stages(
+    selection: str,
+    exit_code: int,
+    summary: str,
+    tmp_path: Path,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+    monkeypatch.delenv("PYTEST_ADDOPTS", raising=False)
+    (tmp_path / "test_example.py").write_text(TESTS, encoding="utf-8")
+    tests = Check("tests", (sys.executable, "-m", "pytest", str(tmp_path), "-k", selection))
+    assert run_stages([[tests], [PASSING]], tmp_path) == exit_code
+    assert capsys.readouterr().out.splitlines()[-1] == summary
+
+
+def test_the_output_of_a_failed_command_is_shown(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    failing = Check("failing", (sys.executable, "-c", "raise SystemExit('unused import')"))
+    assert run_stages([[failing, PASSING]], tmp_path) == 1
+    assert "unused import" in capsys.readouterr().out
