@@ -105,7 +105,7 @@ fuzz: dev
 	@HOSTILE_NOTEBOOKS=10000 $(BIN)/python -m pytest tests/grading/test_hostile.py --timeout=0 $(PYTEST)
 	@HOSTILE_DOWNLOADS=300 $(BIN)/python -m pytest tests/grading/test_download_fuzz.py --timeout=0 $(PYTEST)
 	@$(BIN)/python -m tests.kube.etcd.raft.fuzz 100000
-	@$(BIN)/python -m k8scourse exercise check exercises
+	@$(BIN)/python -m k8scourse task check exercises
 	@$(BIN)/python tools/exercise_notebooks.py build/exercises
 	@$(BIN)/python -m pytest $(NBVAL) build/exercises
 

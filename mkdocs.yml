@@ -40,7 +40,7 @@ nav:
   - Teaching a class: for-instructors.md
   - Teaching notes: teaching-notes.md
   - Your first exercise: first-exercise.md
-  - Exercise reference: exercises.md
+  - Task reference: tasks.md
   - Private exams: private-exams.md
   - LMS integration: learning-systems.md
   - Large classes: very-large-classes.md

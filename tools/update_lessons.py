@@ -106,8 +106,8 @@ def _check_conventions() -> None:
 
 
 def _run_task_command(*arguments: str) -> None:
-    if run_command(["exercise", *arguments]):
-        raise LessonError("docs/exercises.md describes the fields of a task.")
+    if run_command(["task", *arguments]):
+        raise LessonError("docs/tasks.md describes the fields of a task.")
 
 
 def update(since: str | None, run_all: bool) -> None:

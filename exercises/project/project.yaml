@@ -1,4 +1,4 @@
-# What the milestones of the photo shop have in common. See "The project" in docs/exercises.md.
+# What the milestones of the photo shop have in common. See "The project" in docs/tasks.md.
 milestones: [front-page, routing, staff-login, face-search, orders, policies, deployer, cleanup, autoscaling, backup, prints, canary, finale]
 folders:
   prints: docker build -q -t prints:1 prints
@@ -26,12 +26,14 @@ setup:
     kubectl create secret generic staff-users --from-literal=auth='ann:$apr1$Xq3vT9ak$hS9nrxfKDcypKzmCWuGjG1'
     kubectl create secret generic orders --from-literal=password=not-for-git
 - run: 30s
-may_change:
-- {kind: NetworkPolicy, namespace: shop}
-- {kind: RoleBinding, namespace: shop}
-- {kind: ServiceAccount, namespace: shop}
-- {kind: LimitRange, namespace: shop}
-- {kind: ResourceQuota, namespace: shop}
+rules:
+  allow:
+  - {rule: containers}  # The design is up to the learner.
+  - {kind: NetworkPolicy, namespace: shop}
+  - {kind: RoleBinding, namespace: shop}
+  - {kind: ServiceAccount, namespace: shop}
+  - {kind: LimitRange, namespace: shop}
+  - {kind: ResourceQuota, namespace: shop}
 clear:
 - shell: |
     kubectl delete namespace shop --ignore-not-found --timeout=2m

@@ -131,8 +131,8 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     # Copy the selected exercises next to the package, as in a source checkout.
     for exercise in exercises:
         # A milestone needs the rest of its project.
-        source = exercise.folder.parent if exercise.kind == "task" else exercise.folder
-        name = source.name if exercise.kind == "task" else exercise.id
+        source = exercise.folder if exercise.has_notebook else exercise.folder.parent
+        name = exercise.id if exercise.has_notebook else source.name
         shutil.copytree(source, folder / PACKAGE / "exercises" / name, ignore=unneeded, dirs_exist_ok=True)
     shutil.rmtree(folder / PACKAGE / "k8scourse" / "course" / "data", ignore_errors=True)
     for source, name in ((roster, ROSTER), (secret, SECRET)):

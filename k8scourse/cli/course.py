@@ -14,7 +14,7 @@ from pathlib import Path
 from rich.console import Console
 from rich.progress import track
 
-from k8scourse.cli import autograder, exercise, grade, review, workshop
+from k8scourse.cli import autograder, grade, review, task, workshop
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.cli.workshop import UsageError, load_workshop
 from k8scourse.course.authoring.exam_validation import exam_errors
@@ -75,9 +75,9 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     init.add_argument("folder", type=Path, metavar="DIR")
     init.add_argument("--plan", choices=PLANS, help="start with the assignments for a course of this length")
     copy = add("copy", _copy, "copy a built-in exercise into the course, to adapt it")
-    copy.add_argument("source", metavar="EXERCISE", help="see `k8scourse exercise list`")
+    copy.add_argument("source", metavar="EXERCISE", help="see `k8scourse task list`")
     copy.add_argument("target", metavar="FOLDER/SLUG", help="the name of the copy")
-    exercise.add_variants_option(add("check", _check, "validate the configuration and your own exercises"))
+    task.add_variants_option(add("check", _check, "validate the configuration and your own exercises"))
     add("assign", _assign, "write a folder for each learner to handouts/ASSIGNMENT")
     grade.add_run_options(add("grade", _grade, "grade the submissions and write the results to grades/ASSIGNMENT"))
     review.add_options(add("review", _review, "open a page to review the class and grade pending answers"))
@@ -143,7 +143,7 @@ def _check(args: argparse.Namespace) -> int:
     counts = pluralize(len(course.learners), "learner"), pluralize(len(course.assignments), "assignment")
     print(f"{COURSE_FILE} is valid: {', '.join(counts)}")
     exercises = load_all([one.folder for one in course.own_exercises.values()], with_solutions=True)
-    return exercise.validate(exercises, args.variants, sys.stdout)
+    return task.validate(exercises, args.variants, sys.stdout)
 
 
 def _assign(args: argparse.Namespace) -> int:
@@ -182,7 +182,7 @@ def _report_handouts(result: HandoutResult, learners: int, target: Path) -> int:
 def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
     """Refuse an exercise that fails validation, because its handouts would never be overwritten."""
     own = [one for one in assignment.exercises if one.id in course.own_exercises and not isinstance(one, Exam)]
-    errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one, strict=True))]
+    errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
     if errors:
         raise UsageError(
             "\n".join([*errors, "No handouts were written. Run `k8scourse course check` as you fix this."])

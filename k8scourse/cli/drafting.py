@@ -16,7 +16,7 @@ from k8scourse.course.authoring import fault_search
 from k8scourse.course.authoring.draft import DraftError, draft_task
 from k8scourse.course.authoring.exam_validation import application_errors, stated_value_errors
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam
-from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, load_task, read_manifest
+from k8scourse.course.loader import EXERCISE_FILE, load_task, read_manifest
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.addons.addon import names as addon_names
@@ -24,7 +24,7 @@ from k8scourse.kube.machinery.text import pluralize
 
 
 def add_parsers(verbs: SubParsers) -> None:
-    """Register `exercise draft` and `exercise faults`."""
+    """Register `task draft` and `task faults`."""
     text = "write an exercise whose goals are the changes that your solution makes"
     draft = verbs.add_parser("draft", help=text, description=f"{text.capitalize()}.")
     draft.add_argument("folder", type=Path, metavar="DIR", help="the new exercise, such as exercises/apps/web")
@@ -39,27 +39,26 @@ def add_parsers(verbs: SubParsers) -> None:
 
 
 def _draft(args: argparse.Namespace, out: TextIO) -> int:
-    for name in (EXERCISE_FILE, SOLUTION_FILE):
-        if (args.folder / name).exists():
-            raise OutputConflictError(args.folder / name, "already exists")
+    path = args.folder / EXERCISE_FILE
+    if path.exists():
+        raise OutputConflictError(path, "already exists")
     start = read_manifest(args.start) if args.start else []
     is_script = args.solution.suffix not in (".yaml", ".yml", ".json")
     if not is_script:
         read_manifest(args.solution)
     try:
         solution = args.solution.read_text("utf-8")
-        files = draft_task(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
+        text = draft_task(args.folder.name, start, solution, is_script=is_script, addons=args.addon)
     except (DraftError, OSError, UnicodeDecodeError) as error:
         print(f"{args.solution}: {error}", file=sys.stderr)
         return 2
     args.folder.mkdir(parents=True, exist_ok=True)
-    for name, text in files.items():
-        with atomic_write(args.folder / name) as file:
-            file.write(text)
+    with atomic_write(path) as file:
+        file.write(text)
     task = load_task(args.folder)
-    print(f"Wrote {args.folder / EXERCISE_FILE} and {SOLUTION_FILE}, with these goals:", file=out)
+    print(f"Wrote {path}, with these goals:", file=out)
     print(*(f"  - {goal.text}" for goal in task.instance(task.variant("1")).goals), sep="\n", file=out)
-    print(f"Replace each TODO, reword the goals, and run `k8scourse exercise check {args.folder}`.", file=out)
+    print(f"Replace each TODO, reword the goals, and run `k8scourse task check {args.folder}`.", file=out)
     return 0
 
 
@@ -69,7 +68,7 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
         raise OutputConflictError(path, "already exists, and handouts may depend on it")
     exam = load_task(args.folder, strict=True)
     if not isinstance(exam, PrivateExam):
-        print(f"{args.folder} is not an exam with `tasks`; see docs/private-exams.md", file=sys.stderr)
+        print(f"{args.folder} is not an exam whose goals have a `manifest`; see docs/private-exams.md", file=sys.stderr)
         return 2
     if errors := list(application_errors(exam)) or list(stated_value_errors(exam)):
         print(*errors, "No faults were generated. Correct the manifests or the requirements.", sep="\n", file=out)
@@ -84,20 +83,20 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
     kept, dropped = fault_search.verify(exam, proposed)
     with atomic_write(path) as file:
         file.write(fault_search.faults_text(kept))
-    for name, task in exam.settings["tasks"].items():
+    for name, goal in exam.settings["goals"].items():
         counts = Counter(fault["operator"] for owner, fault in kept if owner == name)
-        counts.update(["your own"] * len(task["faults"]))
+        counts.update(["your own"] * len(goal["faults"]))
         kinds = ", ".join(f"{count} {operator}" for operator, count in counts.items())
         print(f"{name}: {pluralize(counts.total(), 'fault')} ({kinds or 'write your own'})", file=out)
-        if stated := ", ".join(f"$({variable})" for variable in task["stated"]):
+        if stated := ", ".join(f"$({variable})" for variable in goal["stated"]):
             print(f"  Only the requirement determines {stated}.", file=out)
         else:
             print(
-                "  A script can solve this task without reading it. See docs/private-exams.md#stated-values.", file=out
+                "  A script can solve this goal without reading it. See docs/private-exams.md#stated-values.", file=out
             )
     for reason, count in dropped.items():
         print(f"Dropped, because it {reason}: {pluralize(count, 'fault')}", file=out)
-    print(f"Wrote {path}. Read it, and run `k8scourse exercise check {args.folder}`.", file=out)
+    print(f"Wrote {path}. Read it, and run `k8scourse task check {args.folder}`.", file=out)
     return 0
 
 

@@ -39,7 +39,7 @@ class Subcommand(NamedTuple):
 COMMANDS: Mapping[str, Subcommand] = {
     "lab": Subcommand("k8scourse.cli.lab", "open the course in JupyterLab", "notebook"),
     "course": Subcommand("k8scourse.cli.course", "create a course, assign and grade", "grading"),
-    "exercise": Subcommand("k8scourse.cli.exercise", "validate, build and list exercises", "grading"),
+    "task": Subcommand("k8scourse.cli.task", "draft, validate, build and list tasks", "grading"),
     "gradebook": Subcommand("k8scourse.cli.gradebook", "override, release and audit grades", "grading"),
     "work": Subcommand("k8scourse.cli.work", "download or restore your work", "notebook"),
     "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course", "notebook"),

@@ -53,13 +53,12 @@ def check_replaceable(path: Path, is_generated: Callable[[bytes], bool]) -> None
 class OutputFolder:
     """A folder and the files that one command created in it. File names are relative, with forward slashes."""
 
-    def __init__(self, path: Path, command: str, *, adopt: Iterable[str] = ()) -> None:
+    def __init__(self, path: Path, command: str) -> None:
         """Read the folder's manifest, if there is one. Nothing is written.
 
         Args:
             path: The folder, which need not exist.
             command: The name of the command that writes to it.
-            adopt: Files known to be the command's own if the folder has no manifest.
 
         Raises:
             OutputConflictError: If `path` is not a folder, belongs to another command, or has an invalid manifest.
@@ -68,7 +67,7 @@ class OutputFolder:
         self._command = command
         if os.path.lexists(path) and not path.is_dir():
             raise OutputConflictError(path, "exists and is not a folder")
-        names = self._read_manifest() if os.path.lexists(path / MANIFEST) else adopt
+        names = self._read_manifest() if os.path.lexists(path / MANIFEST) else ()
         self._owned = {name for name in names if _is_regular(path / name) and not self._blocked_parent(name)}
 
     def check(self, names: Iterable[str]) -> None:

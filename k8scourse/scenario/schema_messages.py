@@ -34,7 +34,6 @@ _PATTERNS = {
     r"^\d+(m|h|d|w)$": "a duration such as 15m, 12h, 3d or 1w",
 }
 
-WORLD_KEY_MESSAGE = "this key is now called cluster; replace `world:` with `cluster:`"
 _MISSING_MARK = " is missing; "
 
 
@@ -75,8 +74,7 @@ def describe(error: ValidationError) -> Iterator[tuple[Path, bool, str]]:
     if error.validator == "additionalProperties":
         known = _schema(error).get("properties", {})
         for key in unknown_keys(error):
-            is_renamed = key == "world" and "cluster" in known
-            yield (*path, key), True, WORLD_KEY_MESSAGE if is_renamed else f"unknown key; {suggest(key, known)}"
+            yield (*path, key), True, f"unknown key; {suggest(key, known)}"
     elif error.validator == "required":
         key = missing_key(error)
         known = [name for name in _constraint(error) if name != key]

@@ -55,13 +55,12 @@ class TaskWorkbench(BaseWorkbench):
 
     def __init__(self, task: str | Attempt) -> None:
         self.attempt = attempt = Attempt.open(task) if isinstance(task, str) else task
-        exercise = attempt.task
-        self._is_exam = exercise.kind == "exam"
+        self._is_timed = attempt.task.is_timed
         # A terminal would give away a prediction, and live goals would give away the answer to any question.
-        self._has_terminal = exercise.kind != "predict"
+        self._has_terminal = attempt.task.has_terminal
         is_secret = all(goal.is_withheld for goal in attempt.instance.goals)
-        self._is_live = not (self._is_exam or is_secret or attempt.instance.questions)
-        self._starts_paused = exercise.raw.get("clock") == "paused" or not self._has_terminal
+        self._is_live = not (self._is_timed or is_secret or attempt.instance.questions)
+        self._starts_paused = attempt.task.starts_paused
         self._has_feedback = False
         self._live_check: Steps[TaskResult] | None = None
         self._checked_work: object = None
@@ -70,7 +69,7 @@ class TaskWorkbench(BaseWorkbench):
         self._problems: list[Message] = []
         self._answer: Message | None = None
         self._answer_signature: object = None
-        if attempt.setting("solved", bool) and not self._is_exam:
+        if attempt.setting("solved", bool) and not self._is_timed:
             self._check({})
             self._has_feedback = False
         panels = {title: PANELS[title] for title in self._panel_titles() if title in PANELS}
@@ -82,7 +81,7 @@ class TaskWorkbench(BaseWorkbench):
     def describe_state(self, known: Mapping[str, object]) -> Message:
         attempt = self.attempt
         state = super().describe_state(known)
-        state["task"] = self._exam() if self._is_exam else self._task()
+        state["task"] = self._exam() if self._is_timed else self._task()
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
         state["stale"] |= self._needs_live_check() or self._answer_signature != self._cell_signature()
         state["versions"]["answer"] = self._answer and self._answer["version"]
@@ -93,7 +92,7 @@ class TaskWorkbench(BaseWorkbench):
     def _requests(self) -> dict[str, Handler]:
         attempt = self.attempt
         shared = {**super()._requests(), "remove": self._remove}
-        if self._is_exam:
+        if self._is_timed:
             return {
                 **shared,
                 "start_exam": lambda message: attempt.remember("started", int(message["time"])),
@@ -113,7 +112,7 @@ class TaskWorkbench(BaseWorkbench):
             return task.raw["panels"]
         # The map explains why a Pod is failing, which is the task in an exam.
         has_api = "kube-apiserver" in self.attempt.cluster.view.config.components
-        if self._is_exam or not self._has_terminal or not has_api:
+        if self._is_timed or not self._has_terminal or not has_api:
             return []
         if any(part.kind == "dockerfile" for part in task.parts):
             return ["Layers", "Cluster"]
@@ -177,7 +176,7 @@ class TaskWorkbench(BaseWorkbench):
         super()._start_over(_message)
         self._has_feedback = False
         self.attempt.result = None
-        for name in ("started", "finished", "flags") if self._is_exam else ():
+        for name in ("started", "finished", "flags") if self._is_timed else ():
             self.attempt.remember(name, None)
 
     def _hint(self, _message: Message) -> None:
@@ -240,7 +239,7 @@ class TaskWorkbench(BaseWorkbench):
             "title": task.title,
             "text": instance.text,
             "goals": goals,
-            "subject": _MILESTONE_SUBJECT if task.is_milestone else subject,
+            "subject": _MILESTONE_SUBJECT if task.project else subject,
             "summary": "" if result is None else summary_of(result),
             "solved": is_solved,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
@@ -266,7 +265,7 @@ class TaskWorkbench(BaseWorkbench):
             ],
             "warnings": [] if is_finished else self._warnings(),
             "exam": {
-                "introduction": f"{task.definition(attempt.variant)['introduction']}\n\n{rules}",
+                "introduction": f"{task.definition(attempt.variant)['task']}\n\n{rules}",
                 "minutes": task.minutes,
                 "started": attempt.setting("started", int),
                 "flags": [goal.id for goal in attempt.instance.goals if goal.id in attempt.setting("flags", list)],

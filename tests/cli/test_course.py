@@ -13,6 +13,7 @@ from k8scourse.cli.autograder import grade_submission
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
 from k8scourse.course.exam.generator import Exam
+from k8scourse.course.loader import load_solution
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
@@ -48,7 +49,7 @@ def solution(learner: str) -> str:
 
 def test_the_example_is_valid(capsys) -> None:
     assert main(["course", "check", "--variants", "1"]) == 0
-    assert "2 exercises: 2 passed" in capsys.readouterr().out
+    assert "2 tasks: 2 passed" in capsys.readouterr().out
 
 
 def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
@@ -125,13 +126,14 @@ def test_a_handout_contains_nothing_private(assignment, name) -> None:
     exercise = loaded.own_exercises[name]
     variant, other = (variant_for(exercise, learner, loaded.secret) for learner in ("ada", "grace"))
     private = [loaded.secret, variant.seed, other.seed, "variables", "Hopper"]
-    for check in exercise.definition(variant)["checks"]:
-        private += [check["success_message"], check["failure_message"]] if check.get("hidden") else []
+    for goal in exercise.definition(variant)["goals"]:
+        private += [goal["explanation"], goal["feedback"]] if goal.get("hidden") else []
     if isinstance(exercise, Exam):
         private += ['"expect', "fault_", *(text for one in exercise.faults(variant) for text in (one.id, one.cause))]
         private += [one.fix[:40] for one in exercise.faults(variant)]
     else:
         private += ["kubectl scale deployment", "delete pods --all", str(other.values["release"])]
+        private += ["kubectl patch", *(wrong.misconception for wrong in load_solution(exercise).wrong)]
     files = [path for path in Path("handouts", assignment, "ada").rglob("*") if path.is_file()]
     text = "".join(path.read_text() for path in files).replace("\\", "")
     assert len(files) == 2
@@ -141,8 +143,9 @@ def test_a_handout_contains_nothing_private(assignment, name) -> None:
 def test_a_hidden_question_is_asked_but_not_marked() -> None:
     folder = Path("exercises/quiz/node")
     folder.mkdir(parents=True)
-    (folder / "exercise.yaml").write_text(PREDICT.replace("  points: 1\n", "  points: 1\n  hidden: true\n"))
-    (folder / "solution.yaml").write_text('solution: "node: n2"')
+    (folder / "exercise.yaml").write_text(
+        PREDICT.replace("  points: 1\n", "  points: 1\n  hidden: true\n") + 'solution: "node: n2"'
+    )
     edit("course.yaml", OWN, "quiz")
     assert main(["course", "assign", "homework"]) == 0
     path = Path("handouts/homework/ada/quiz/node.ipynb")
@@ -209,6 +212,6 @@ def test_an_override_goes_to_the_gradebook_that_the_course_names() -> None:
 
 
 def test_an_exercise_that_fails_validation_is_not_handed_out() -> None:
-    edit(f"exercises/{OWN}/solution.yaml", "solution: kubectl scale", "solution: echo kubectl scale")
+    edit(f"exercises/{OWN}/exercise.yaml", "solution: kubectl scale", "solution: echo kubectl scale")
     assert main(["course", "assign", "homework"]) == 2
     assert not Path("handouts").exists()

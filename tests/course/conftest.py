@@ -17,7 +17,6 @@ EXERCISE = """\
 title: The small one
 kind: repair
 minutes: 5
-points: 5
 objectives: [Open one door.]
 variables:
   key: [gpu, fpga]
@@ -27,22 +26,25 @@ starter: |
   kind: Pod
   metadata: {name: p}
   spec: {containers: [{name: c, image: nginx}]}
-scenario:
-  cluster: {nodes: [{name: n1, taints: ["$(key)=yes:NoSchedule"]}]}
-  do:
-  - answer: {type: manifest, kinds: [Pod]}
-checks:
+cluster: {nodes: [{name: n1, taints: ["$(key)=yes:NoSchedule"]}], start_delays: false}
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: lands
   points: 3
   field: spec.tolerations
-  success_message: It lands on n1.
-  failure_message: It does not land on n1.
+  goal: It lands on n1.
+  feedback: It does not land on n1.
   expect: [{scheduled: {pod: p, node: n1}}]
 - id: stays
   points: 2
-  depends_on: [lands]
-  success_message: It stays.
-  failure_message: It leaves.
+  after: [lands]
+  goal: It stays.
+  feedback: It leaves.
   do:
   - kubectl: taint nodes n1 late:NoExecute
   expect: [{absent: {kind: Pod, name: p}}]
@@ -107,11 +109,10 @@ spec:
 
 
 def write_exercise(folder: Path, text: str = EXERCISE, solution: str = SOLUTION) -> Path:
-    """A folder chapter/slug with these files; gives its path."""
+    """Write the exercise chapter/small, and return its folder."""
     place = folder / "chapter" / "small"
     place.mkdir(parents=True)
-    (place / "exercise.yaml").write_text(text, "utf-8")
-    (place / "solution.yaml").write_text(solution, "utf-8")
+    (place / "exercise.yaml").write_text(text + solution, "utf-8")
     return place
 
 
@@ -120,19 +121,16 @@ def small(tmp_path: Path) -> Task:
     return load_task(write_exercise(tmp_path), strict=True)
 
 
-def make_exercise(folder: Path, scenario: str, *expectations: str, starter: str = "") -> Task:
-    """Return an exercise with one check of two points for each expectation. The arguments are YAML."""
-    checks = [
-        {"id": f"c{index}", "points": 2, "success_message": "Yes.", "failure_message": "No.", "expect": [expectation]}
+def make_exercise(folder: Path, settings: str, *expectations: str, **more: object) -> Task:
+    """Return an exercise with strict rules and a goal of two points for each expectation. The texts are YAML."""
+    goals = [
+        {"id": f"c{index}", "points": 2, "goal": "Yes.", "feedback": "No.", "expect": [expectation]}
         for index, expectation in enumerate(map(yaml.safe_load, expectations))
     ]
-    content = {
-        **{"title": "Test", "kind": "build", "minutes": 1, "objectives": ["Test."], "task": "Do it.", "hints": ["No."]},
-        **{"points": 2 * len(checks), "starter": starter, "scenario": yaml.safe_load(scenario), "checks": checks},
-    }
-    place = write_exercise(folder, json.dumps(content))
-    (place / "solution.yaml").unlink()
-    return load_task(place, strict=True)
+    content = {"title": "Test", "task": "Do it.", "wait": "0s", "goals": goals, **yaml.safe_load(settings), **more}
+    content["cluster"] = {"start_delays": False, **content.get("cluster", {})}
+    content["rules"] = {"strict": True, **content.get("rules", {})}
+    return load_task(write_exercise(folder, json.dumps(content), ""), strict=True)
 
 
 def grade(task: Task, text: str) -> TaskResult:

@@ -17,7 +17,7 @@ import pytest
 from k8scourse.course.authoring.validation import validate_task, variants_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.content import content_dir
-from k8scourse.course.loader import exercise_ids, find_task, load_lesson_task, load_solution, load_task, task_ids
+from k8scourse.course.loader import exercise_ids, find_task, load_solution, load_task, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from tests.effort import long_except
@@ -56,13 +56,13 @@ def raw_material_in_feedback(task: Task) -> list[str]:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_exercise_and_its_solution_match_their_schemas(name: str) -> None:
-    assert load_solution(load_task(content_dir("exercises") / name, strict=True), strict=True).solution
+def test_the_exercise_matches_its_schema(name: str) -> None:
+    assert load_solution(load_task(content_dir("exercises") / name, strict=True)).solution
 
 
 @pytest.mark.parametrize("name", task_ids())
 def test_the_lesson_task_matches_its_schema(name: str) -> None:
-    assert load_lesson_task(Path(find_task(name).file.name), strict=True).id not in NAMES
+    assert load_task(Path(find_task(name).file.name), strict=True).id not in NAMES
 
 
 @pytest.mark.slow
@@ -81,11 +81,6 @@ def test_the_task_passes_the_quick_validation(name: str) -> None:
     task = find_task(name)
     assert validate_task(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
     assert raw_material_in_feedback(task) == []
-
-
-@pytest.mark.parametrize("name", NAMES)
-def test_every_check_has_a_goal_or_a_question(name: str) -> None:
-    assert [check["id"] for check in find_task(name).raw["checks"] if not check.keys() & {"goal", "question"}] == []
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -10,12 +10,13 @@ from k8scourse.course.loader import (
     TaskNotFoundError,
     exercise_ids,
     find_task,
-    load_solution,
+    load_all,
     load_task,
 )
+from k8scourse.course.tasks.handout import serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from tests.course.conftest import EXERCISE, SOLUTION, write_exercise
+from tests.course.conftest import EXERCISE, POD, SOLUTION, grade, write_exercise
 
 
 def faults(folder: Path, text: str) -> str:
@@ -43,15 +44,13 @@ def test_the_version_is_of_all_that_decides_about_points_and_of_nothing_else(tmp
 
 
 def test_an_unknown_key_is_named_with_its_line_and_the_nearest_word(tmp_path: Path) -> None:
-    text = faults(tmp_path, EXERCISE.replace("  success_message: It lands on n1.", "  succes_message: It lands on n1."))
-    assert (
-        "exercise.yaml:22: chapter/small: checks[0].succes_message: unknown key; did you mean success_message?" in text
-    )
+    text = faults(tmp_path, EXERCISE.replace("  feedback: It does not", "  fedback: It does not"))
+    assert "exercise.yaml:25: chapter/small: goals[0].fedback: unknown key; did you mean feedback?" in text
 
 
 def test_expectations_are_evaluated_by_the_grammar_of_scenarios(tmp_path: Path) -> None:
     text = faults(tmp_path, EXERCISE.replace("scheduled: {pod: p, node: n1}", "scheduled: {pot: p, node: n1}"))
-    assert "checks[0].expect[0].scheduled.pot: unknown key; did you mean pod?" in text
+    assert "goals[0].expect[0].scheduled.pot: unknown key; did you mean pod?" in text
 
 
 def test_the_expectation_of_exercises_alone_is_known(tmp_path: Path) -> None:
@@ -61,7 +60,7 @@ def test_the_expectation_of_exercises_alone_is_known(tmp_path: Path) -> None:
 
 def test_an_unknown_variable_is_a_fault_at_its_line(tmp_path: Path) -> None:
     text = faults(tmp_path, EXERCISE.replace("tainted $(key)=yes", "tainted $(kee)=yes"))
-    assert "exercise.yaml:8: chapter/small: task: there is no variable $(kee); defined variables: key" in text
+    assert "exercise.yaml:7: chapter/small: task: there is no variable $(kee); defined variables: key" in text
 
 
 def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
@@ -71,16 +70,22 @@ def test_a_key_that_stands_twice_is_a_fault(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "fault"),
     [
-        ("points: 5", "points: 6", "points: is 6; expected 5, the sum of the checks' points"),
-        ("id: stays", "id: lands", "checks[1].id: lands is the id of another check; expected a unique id"),
+        ("id: stays", "id: lands", "goals[1].id: lands is the id of another goal; expected a unique id"),
         (
-            "depends_on: [lands]",
-            "depends_on: [land]",
-            "checks[1].depends_on[0]: is not an earlier check; did you mean lands?",
+            "after: [lands]",
+            "after: [land]",
+            "goals[1].after[0]: is not an earlier goal; did you mean lands?",
         ),
-        ("answer: {type: manifest, kinds: [Pod]}", "run: 1s", "scenario.do: has no answer"),
-        ("  points: 3\n", "", 'checks[0]: "points" is missing'),
-        ("  expect: [{scheduled: {pod: p, node: n1}}]\n", "", "checks[0]"),
+        ("after: [lands]", "after: [2]", "goals[1].after[0]: is not an earlier goal"),
+        ("wait: 0s", "setup: [{answer: {}}]", "setup[0].answer: is an action for goals"),
+        ("wait: 0s", "wait: soon", "wait: "),
+        ("wait: 0s", "timed: true", "goals[0]: has no `title`"),
+        ("wait: 0s", "topics: {rbac: easy}", "goals: has no effect in this exam"),
+        ("parts:", "parts:\n- type: shell", "parts[0]: has a missing or duplicate name"),
+        ("strict: true", "penalty: 50", "rules.penalty: "),
+        ("strict: true", "allow: [{rule: probe}]", "rules.allow[0].rule: "),
+        ("  goal: It stays.\n", "", "goals[1]: has no `goal`"),
+        ("  expect: [{scheduled: {pod: p, node: n1}}]\n", "", "goals[0]"),
     ],
 )
 def test_what_does_not_fit_together_is_a_fault(tmp_path: Path, old: str, new: str, fault: str) -> None:
@@ -92,20 +97,43 @@ def test_text_that_is_not_yaml_is_one_fault(tmp_path: Path) -> None:
     assert faults(tmp_path, "title: [a\n").startswith(f"{tmp_path}/chapter/small/exercise.yaml:2: is not YAML: ")
 
 
-def test_the_solution_has_its_own_grammar(tmp_path: Path) -> None:
-    text = SOLUTION.replace("fails: stays", "fail: stays")
-    task = load_task(write_exercise(tmp_path, EXERCISE, text))
-    with pytest.raises(
-        InvalidScenarioFileError, match=r"solution.yaml:\d+: chapter/small: wrong_answers\[1\].fail: unknown key"
-    ):
-        load_solution(task, strict=True)
+@pytest.mark.parametrize(
+    ("solution", "error"),
+    [
+        (SOLUTION.replace("fails: stays", "fail: stays"), "wrong_answers[1].fail: unknown key"),
+        (SOLUTION.replace("fails: stays", "fails: [3]"), "wrong_answers[1].fails: names no goal"),
+        ("solution: a\nalternatives: [{replace: [b, c]}]", "alternatives[0].replace[0]: does not occur"),
+        ("solution: {pod: a}", "solution.pod: is not a part"),
+        ("", "solution: is missing"),
+    ],
+    ids=["key", "goal", "edit", "part", "missing"],
+)
+def test_an_error_in_the_answers_names_its_key(tmp_path: Path, solution: str, error: str) -> None:
+    with pytest.raises(InvalidScenarioFileError) as caught:
+        load_all([write_exercise(tmp_path, EXERCISE, solution)], with_solutions=True)
+    assert error in str(caught.value)
+
+
+def test_the_same_file_works_in_a_lesson_and_as_an_exercise(small: Task) -> None:
+    path = small.folder.parent / "tasks" / "short.yaml"
+    path.parent.mkdir()
+    path.write_text(EXERCISE + SOLUTION)
+    task = load_task(path, strict=True)
+    assert (task.id, task.has_notebook, task.solution) == ("chapter/short", False, small.solution)
+    assert grade(task, POD).earned == grade(small, POD).earned == 5
+
+
+@pytest.mark.parametrize("key", ["solution", "solutoin", "takeaway"])
+def test_a_handout_omits_the_solution_even_if_the_file_was_not_validated(tmp_path: Path, key: str) -> None:
+    task = load_task(write_exercise(tmp_path, EXERCISE, f"{key}: the-secret"))
+    assert "the-secret" not in serialize_handout(task, task.variant("1"))
 
 
 def test_exercises_are_found_by_their_folder(tmp_path: Path) -> None:
     write_exercise(tmp_path)
     assert exercise_ids(tmp_path) == ["chapter/small"]
     assert find_task("chapter/small", tmp_path).title == "The small one"
-    with pytest.raises(TaskNotFoundError, match='no exercise "chapter/smal"; did you mean chapter/small'):
+    with pytest.raises(TaskNotFoundError, match='no task "chapter/smal"; did you mean chapter/small'):
         find_task("chapter/smal", tmp_path)
 
 
@@ -114,14 +142,3 @@ def test_a_name_never_leads_out_of_the_folder(tmp_path: Path, name: str) -> None
     write_exercise(tmp_path)
     with pytest.raises(TaskNotFoundError):
         find_task(name, tmp_path)
-
-
-@pytest.mark.parametrize("strict", [True, False])
-def test_the_former_key_world_is_one_error_with_the_remedy(tmp_path, strict: bool) -> None:
-    text = (find_task("taints/drain-with-budget").folder / "exercise.yaml").read_text("utf-8")
-    (tmp_path / "exercise.yaml").write_text(text.replace("\n  cluster:", "\n  world:"), "utf-8")
-    with pytest.raises(InvalidScenarioFileError) as raised:
-        load_task(tmp_path, strict=strict)
-    (error,) = raised.value.errors
-    assert error.path == "scenario.world"
-    assert "replace `world:` with `cluster:`" in str(error)

@@ -20,29 +20,30 @@ PLACE = """\
 title: Put the pod on its node
 kind: build
 minutes: 5
-points: 3
 objectives: [Select a node.]
 variables:
   app: [red, green, blue]
 task: Run the pod `$(app)` on n2.
-scenario:
-  cluster: {nodes: [n1, {name: n2, labels: {disk: fast}}]}
-  do:
-  - answer: {type: manifest, kinds: [Pod]}
-  - run: 10s
-checks:
+cluster: {nodes: [n1, {name: n2, labels: {disk: fast}}], start_delays: false}
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+wait: 10s
+goals:
 - id: runs
   points: 1
-  success_message: The pod runs.
-  failure_message: There is no such pod, or it does not run.
+  goal: The pod runs.
+  feedback: There is no such pod, or it does not run.
   expect:
   - condition: {kind: Pod, name: "$(app)", type: Ready}
 - id: place
   points: 2
-  success_message: It is on n2.
-  failure_message: It is on another node.
+  goal: It is on n2.
+  feedback: It is on another node.
   field: spec.nodeSelector
-  depends_on: [runs]
+  after: [runs]
   expect:
   - scheduled: {pod: $(app), node: n2}
 hints: [Look at the labels of n2.]
@@ -51,22 +52,24 @@ hints: [Look at the labels of n2.]
 PREDICT = """\
 title: Which node
 kind: predict
+terminal: false
 minutes: 2
-points: 1
 objectives: [Know cordon.]
 task: The pod web is created.
-scenario:
-  cluster: {nodes: [n1, n2]}
-  do:
-  - kubectl: cordon n1
-  - answer: {type: choice}
+cluster: {nodes: [n1, n2], start_delays: false}
+setup:
+- kubectl: cordon n1
+parts:
+- type: choice
+  then:
   - kubectl: run web --image=nginx
-checks:
+wait: 0s
+goals:
 - id: node
   points: 1
   question: Which node does it run on?
-  success_message: Right.
-  failure_message: A node that is cordoned gets no pod.
+  explanation: Right.
+  feedback: A node that is cordoned gets no pod.
   options:
     n1: {text: On n1, misconception: Cordon keeps pods off., expect: [{scheduled: {pod: web, node: n1}}]}
     n2: {text: On n2, expect: [{scheduled: {pod: web, node: n2}}]}

@@ -68,13 +68,13 @@ def test_assign_rejects_unsafe_learner_ids(tmp_path, learner):
 def test_exercise_build_replaces_only_generated_notebooks(tmp_path):
     folder = write_exercise(tmp_path)
     notebook = user_file(folder / "small.ipynb", '{"metadata": {}}')
-    assert main(["exercise", "build", str(folder)]) == 2
+    assert main(["task", "build", str(folder)]) == 2
     assert notebook.read_text() == '{"metadata": {}}'
     notebook.unlink()
-    assert main(["exercise", "build", str(folder)]) == 0
+    assert main(["task", "build", str(folder)]) == 0
     generated = notebook.read_text()
     notebook.write_text(generated + "\n")
-    assert main(["exercise", "build", str(folder)]) == 0
+    assert main(["task", "build", str(folder)]) == 0
     assert notebook.read_text() == generated
 
 

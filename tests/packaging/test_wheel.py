@@ -125,7 +125,7 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
         (exam.id, "\n".join(fixes[1:]), "your instructor checks this answer for 24 points"),
     ):
         fill_in(home / f"{name}.ipynb", text)
-        printed = run(student, "exercise", "check", f"{name}.ipynb", cwd=home)
+        printed = run(student, "task", "check", f"{name}.ipynb", cwd=home)
         assert feedback in printed and "failed" not in printed
     away.rename(course)
 

@@ -77,7 +77,6 @@ def test_a_file_that_is_no_list_of_scenarios_is_rejected(text, lines):
 @pytest.mark.parametrize(
     ("line", "fault"),
     [
-        ("world: {nodes: 1}", "world: this key is now called cluster; replace `world:` with `cluster:`"),
         ("cluster: {nodes: three}", 'cluster.nodes: is the string "three"; expected an integer or a list'),
         ("cluster: {nodes: [{name: n1, lables: {}}]}", "cluster.nodes[0].lables: unknown key; did you mean labels?"),
         (

@@ -77,19 +77,13 @@ def make_exercise(root: Path, kind: str) -> Task:
     """An exercise that does not restrict the commands of an answer."""
     content = {
         "title": "Unrestricted",
-        "kind": "repair",
-        "minutes": 1,
-        "points": 1,
-        "objectives": ["Finish."],
         "task": "Finish.",
-        "scenario": {
-            "cluster": CONFIG,
-            "do": [*SETUP, {"answer": {"type": kind, "apis": ["kubernetes", "etcd"], "may_change": MAY_CHANGE}}],
-        },
-        "checks": [
-            {"id": "finished", "points": 1, "success_message": "Yes.", "failure_message": "No.", "expect": [FINISHED]}
-        ],
-        "hints": ["Finish."],
+        "cluster": {**CONFIG, "start_delays": False},
+        "setup": SETUP,
+        "parts": [{"type": kind}],
+        "rules": {"strict": True, "apis": ["kubernetes", "etcd"], "allow": MAY_CHANGE},
+        "wait": "0s",
+        "goals": [{"id": "finished", "goal": "Finish.", "expect": [FINISHED]}],
     }
     write(root / "security" / kind / "exercise.yaml", content)
     return find_task(f"security/{kind}", root)

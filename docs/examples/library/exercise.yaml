@@ -1,7 +1,7 @@
 title: Library exam
 kind: exam
 minutes: 30
-introduction: >-
+task: >-
   You are on call for the systems of a library, in the namespace `default`. To send test requests, use
   `kubectl exec POD -- curl URL` with the Pod `kiosk`, `desk` or `van`.
 variables:
@@ -42,46 +42,46 @@ cluster:
   images:
     registry.example/loans:2: {listens: [$(port)]}
 manifest: shared.yaml
-tasks:
-  catalog:
-    title: Catalog
-    points: 4
-    manifest: catalog.yaml
-    requirement: >-
-      `http://$(catalog)` returns the page that $(page.purpose), from the ConfigMap that already has it. The load needs
-      $(size.needed), and the Deployment runs exactly one spare Pod in addition.
-    do: [{kubectl: exec kiosk -- curl -sS -m 5 http://$(catalog)}]
-    expect: [{output: {stdout_contains: $(page.text)}}]
-    faults:
-    - id: mount-path
-      object: Deployment/$(catalog)
-      set: {"spec.template.spec.containers[0].volumeMounts[0].mountPath": /var/www/html}
-    - id: no-service
-      object: Service/$(catalog)
-      delete: true
-  loans:
-    title: Loans
-    points: 6
-    manifest: loans.yaml
-    requirement: >-
-      The Pod of $(client.place) can fetch `http://$(loans)`. The Pods of `$(loans)` accept connections only from Pods with that
-      Pod's `app` label, on TCP port $(port). They store their data on a volume of the cluster's StorageClass, and get the password
-      of the database account that $(account.power) from the Secret `$(loans)-database`.
-    do: [{kubectl: exec $(client.app) -- curl -sSf -m 5 http://$(loans)}]
-    expect:
-    - output: {exit: 0}
-    - connect: {from: 203.0.113.9, to: svc/default/$(loans), port: 80, allowed: false}
-  reminders:
-    title: Reminders
-    points: 6
-    manifest: reminders.yaml
-    requirement: >-
-      The Deployment `reminders` runs in the node pool for $(pool.purpose). It uses the
-      ServiceAccount `reminders`, which can get and list $(reads.meaning) in this namespace, and nothing else.
-    expect:
-    - count: {kind: Pod, selector: app=reminders, where: {spec.nodeName: $(pool.node), spec.serviceAccountName: reminders}, equals: 1}
-    - permissions:
-        required:
-        - subject: service account default/reminders
-          namespaces: [default]
-          rules: [{apiGroups: [""], resources: [$(reads.resource)], verbs: [get, list]}]
+goals:
+- id: catalog
+  title: Catalog
+  points: 4
+  manifest: catalog.yaml
+  goal: >-
+    `http://$(catalog)` returns the page that $(page.purpose), from the ConfigMap that already has it. The load needs
+    $(size.needed), and the Deployment runs exactly one spare Pod in addition.
+  do: [{kubectl: exec kiosk -- curl -sS -m 5 http://$(catalog)}]
+  expect: [{output: {stdout_contains: $(page.text)}}]
+  faults:
+  - id: mount-path
+    object: Deployment/$(catalog)
+    set: {"spec.template.spec.containers[0].volumeMounts[0].mountPath": /var/www/html}
+  - id: no-service
+    object: Service/$(catalog)
+    delete: true
+- id: loans
+  title: Loans
+  points: 6
+  manifest: loans.yaml
+  goal: >-
+    The Pod of $(client.place) can fetch `http://$(loans)`. The Pods of `$(loans)` accept connections only from Pods with that
+    Pod's `app` label, on TCP port $(port). They store their data on a volume of the cluster's StorageClass, and get the password
+    of the database account that $(account.power) from the Secret `$(loans)-database`.
+  do: [{kubectl: exec $(client.app) -- curl -sSf -m 5 http://$(loans)}]
+  expect:
+  - output: {exit: 0}
+  - connect: {from: 203.0.113.9, to: svc/default/$(loans), port: 80, allowed: false}
+- id: reminders
+  title: Reminders
+  points: 6
+  manifest: reminders.yaml
+  goal: >-
+    The Deployment `reminders` runs in the node pool for $(pool.purpose). It uses the
+    ServiceAccount `reminders`, which can get and list $(reads.meaning) in this namespace, and nothing else.
+  expect:
+  - count: {kind: Pod, selector: app=reminders, where: {spec.nodeName: $(pool.node), spec.serviceAccountName: reminders}, equals: 1}
+  - permissions:
+      required:
+      - subject: service account default/reminders
+        namespaces: [default]
+        rules: [{apiGroups: [""], resources: [$(reads.resource)], verbs: [get, list]}]

@@ -1,7 +1,7 @@
 title: Predict the effects of annotations
 kind: predict
+terminal: false
 minutes: 10
-points: 10
 objectives:
 - Predict what an annotation does from its key, its value and its location.
 variables:
@@ -47,25 +47,26 @@ variables:
     wrong: none
 task: |
   The Deployment `web` runs two replicas. Each question starts from this state. Predict the result.
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: web}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: web}}
-      template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
-  do:
-  - run: 1m
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: web}}
+    template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
+setup:
+- run: 1m
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: first-change
   points: 2
   question: What happens to the Pods after `kubectl $(changes.0.command)`?
-  success_message: Only a change to the Pod template starts a rollout.
-  failure_message: Check whether this command changes the Pod template.
+  explanation: Only a change to the Pod template starts a rollout.
+  feedback: Check whether this command changes the Pod template.
   options:
     kept:
       text: They keep running.
@@ -78,8 +79,8 @@ checks:
 - id: second-change
   points: 2
   question: What happens to the Pods after `kubectl $(changes.1.command)`?
-  success_message: Only a change to the Pod template starts a rollout.
-  failure_message: Check whether this command changes the Pod template.
+  explanation: Only a change to the Pod template starts a rollout.
+  feedback: Check whether this command changes the Pod template.
   options:
     kept:
       text: They keep running.
@@ -92,8 +93,8 @@ checks:
 - id: default-class
   points: 2
   question: 'The IngressClass `blue` has the annotation `ingressclass.kubernetes.io/is-default-class: "$(default.value)"`. Which class does a new Ingress get if it names none?'
-  success_message: Only the exact string `true` makes a class the default.
-  failure_message: Check which value the API server expects for this key.
+  explanation: Only the exact string `true` makes a class the default.
+  feedback: Check which value the API server expects for this key.
   options:
     blue:
       text: The class `blue`.
@@ -116,8 +117,8 @@ checks:
 - id: key
   points: 2
   question: What is the result of `kubectl annotate deployment web $(key.name)=2`?
-  success_message: $(key.reason)
-  failure_message: The API server checks only the syntax of a key.
+  explanation: $(key.reason)
+  feedback: The API server checks only the syntax of a key.
   options:
     stored:
       text: The annotation is stored.
@@ -130,8 +131,8 @@ checks:
 - id: new-pods
   points: 2
   question: You add an annotation to $(place.text), and later delete all Pods. How many of the new Pods have it?
-  success_message: New Pods get their annotations only from the Pod template.
-  failure_message: Check where a new Pod gets its annotations.
+  explanation: New Pods get their annotations only from the Pod template.
+  feedback: Check where a new Pod gets its annotations.
   options:
     none:
       text: None.
@@ -147,3 +148,52 @@ hints:
 - For each annotation, ask which program reads this key, on which object, and which value it expects.
 - A Deployment starts a rollout when its Pod template changes, and creates Pods only from that template.
 - The API server checks the syntax of a key, but not whether the key is known. A default class needs exactly the value `true`.
+
+solution: |
+  first-change: $(changes.0.answer)
+  second-change: $(changes.1.answer)
+  default-class: $(default.answer)
+  key: $(key.answer)
+  new-pods: $(place.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    first-change: $(changes.0.wrong)
+    second-change: $(changes.1.answer)
+    default-class: $(default.answer)
+    key: $(key.answer)
+    new-pods: $(place.answer)
+  fails: first-change
+  misconception: An annotation's key, not its location, determines whether it starts a rollout.
+- answer: |
+    first-change: $(changes.0.answer)
+    second-change: $(changes.1.wrong)
+    default-class: $(default.answer)
+    key: $(key.answer)
+    new-pods: $(place.answer)
+  fails: second-change
+  misconception: An annotation's key, not its location, determines whether it starts a rollout.
+- answer: |
+    first-change: $(changes.0.answer)
+    second-change: $(changes.1.answer)
+    default-class: $(default.wrong)
+    key: $(key.answer)
+    new-pods: $(place.answer)
+  fails: default-class
+  misconception: The exact spelling of a value does not determine its effect.
+- answer: |
+    first-change: $(changes.0.answer)
+    second-change: $(changes.1.answer)
+    default-class: $(default.answer)
+    key: $(key.wrong)
+    new-pods: $(place.answer)
+  fails: key
+  misconception: The API server checks the meaning of a key instead of its syntax.
+- answer: |
+    first-change: $(changes.0.answer)
+    second-change: $(changes.1.answer)
+    default-class: $(default.answer)
+    key: $(key.answer)
+    new-pods: $(place.wrong)
+  fails: new-pods
+  misconception: New Pods get their annotations from somewhere other than the Pod template.

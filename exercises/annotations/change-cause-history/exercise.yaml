@@ -1,7 +1,6 @@
 title: Record change causes
 kind: build
 minutes: 15
-points: 12
 objectives:
 - Record the correct cause for each revision.
 - Know what a rollback does to revisions and their causes.
@@ -18,31 +17,30 @@ starter: |
   # kubectl set image ...
 opening:
 - kubectl rollout history deployment/$(app)
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app), labels: {app: $(app)}}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: $(app)}}
-      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
-  do:
-  - run: 1m
-  - answer:
-      type: shell
-      may_change:
-      - kind: Deployment
-        name: $(app)
-        fields: [metadata.annotations, "spec.template.spec.containers[0].image", spec.template.metadata.annotations]
-  - run: 2m
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app), labels: {app: $(app)}}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: $(app)}}
+    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
+setup:
+- run: 1m
+rules:
+  strict: true
+  allow:
+  - kind: Deployment
+    name: $(app)
+    fields: [metadata.annotations, "spec.template.spec.containers[0].image", spec.template.metadata.annotations]
+wait: 2m
+goals:
 - id: rolled-back
   points: 4
   goal: "`registry.example/$(app):$(bad)` was rolled out as revision 2, and version 1.0 runs again as revision 3."
-  success_message: The new image was rolled out once, and version 1.0 runs again.
-  failure_message: The Deployment must be at revision 3 with version 1.0, and revision 2 must have the new image.
+  explanation: The new image was rolled out once, and version 1.0 runs again.
+  feedback: The Deployment must be at revision 3 with version 1.0, and revision 2 must have the new image.
   expect:
   - field:
       kind: Deployment
@@ -59,9 +57,9 @@ checks:
 - id: second-cause
   points: 4
   goal: "`kubectl rollout history` shows the cause `new layout` for revision 2, and for no other."
-  depends_on: [rolled-back]
-  success_message: Revision 2 has the cause `new layout`.
-  failure_message: Revision 2 must be the only revision with the cause `new layout`.
+  after: [rolled-back]
+  explanation: Revision 2 has the cause `new layout`.
+  feedback: Revision 2 must be the only revision with the cause `new layout`.
   expect:
   - count: {kind: ReplicaSet, where: {"metadata.annotations['kubernetes.io/change-cause']": new layout}, equals: 1}
   - count:
@@ -73,9 +71,9 @@ checks:
 - id: first-cause
   points: 4
   goal: It shows the cause `initial release` for revision 3.
-  depends_on: [rolled-back]
-  success_message: Revision 3 has the cause `initial release`.
-  failure_message: Revision 3 does not have the cause `initial release`.
+  after: [rolled-back]
+  explanation: Revision 3 has the cause `initial release`.
+  feedback: Revision 3 does not have the cause `initial release`.
   expect:
   - count:
       kind: ReplicaSet
@@ -87,3 +85,49 @@ hints:
 - Run `kubectl rollout history deployment/$(app)` after each command to see its effect.
 - The annotation `kubernetes.io/change-cause` is copied from the Deployment to its current ReplicaSet. Set the second cause only after you change the image.
 - Use `kubectl annotate`, `kubectl set image`, `kubectl annotate` and `kubectl rollout undo`, in this order.
+
+solution: |
+  kubectl annotate deployment/$(app) kubernetes.io/change-cause='initial release'
+  kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+  kubectl annotate deployment/$(app) kubernetes.io/change-cause='new layout'
+  kubectl rollout undo deployment/$(app)
+alternatives:
+- description: One patch can change the image and the cause together.
+  answer: |
+    kubectl annotate deployment $(app) kubernetes.io/change-cause='initial release'
+    kubectl patch deployment $(app) -p '{"metadata":{"annotations":{"kubernetes.io/change-cause":"new layout"}},"spec":{"template":{"spec":{"containers":[{"name":"main","image":"registry.example/$(app):$(bad)"}]}}}}'
+    kubectl rollout undo deployment $(app) --to-revision=1
+- description: Setting the old image again also creates revision 3, which then needs its cause.
+  answer: |
+    kubectl annotate deployment $(app) kubernetes.io/change-cause='initial release'
+    kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+    kubectl annotate deployment $(app) kubernetes.io/change-cause='new layout'
+    kubectl set image deployment/$(app) main=registry.example/$(app):1.0
+    kubectl annotate deployment $(app) kubernetes.io/change-cause='initial release'
+wrong_answers:
+- answer: |
+    kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='new layout'
+    kubectl rollout undo deployment/$(app)
+  fails: first-cause
+  misconception: Kubernetes records change causes automatically.
+- answer: |
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='initial release'
+    kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+    kubectl rollout undo deployment/$(app)
+  fails: second-cause
+  misconception: A new revision has no cause until you set one.
+- answer: |
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='initial release'
+    kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='new layout'
+  fails: rolled-back
+  misconception: A rollout can be undone by annotating it.
+- answer: |
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='initial release'
+    kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='new layout'
+    kubectl rollout undo deployment/$(app)
+    kubectl annotate deployment/$(app) kubernetes.io/change-cause='undo of new layout'
+  fails: first-cause
+  misconception: A rollback does not restore the earlier cause.

@@ -1,7 +1,6 @@
 title: Choose between labels and annotations
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Decide which metadata belongs in labels and which in annotations.
 - Make a Pod visible to a selector.
@@ -29,23 +28,24 @@ opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods --show-labels
 - kubectl get endpointslices
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: $(component)}
-    spec: {selector: {app.kubernetes.io/component: $(component)}, ports: [{port: 80}]}
-  do:
-  - answer: {type: manifest, kinds: [Pod]}
-  - run: 1m
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- apiVersion: v1
+  kind: Service
+  metadata: {name: $(component)}
+  spec: {selector: {app.kubernetes.io/component: $(component)}, ports: [{port: 80}]}
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+goals:
 - id: component
   points: 4
   goal: The Pod is a ready endpoint of the Service `$(component)`.
   field: metadata.labels
-  success_message: The Service selects the Pod.
-  failure_message: The Service does not select the Pod. Selectors match only labels.
+  explanation: The Service selects the Pod.
+  feedback: The Service does not select the Pod. Selectors match only labels.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/component=$(component), equals: [$(app)]}
   - count: {kind: EndpointSlice, where: {"endpoints[0].targetRef.name": $(app)}, equals: 1}
@@ -54,17 +54,17 @@ checks:
   points: 3
   goal: "`kubectl get pods -l app.kubernetes.io/version=$(version)` lists the Pod."
   field: metadata.labels
-  success_message: The Pod can be selected by its version.
-  failure_message: The Pod cannot be selected by its version.
+  explanation: The Pod can be selected by its version.
+  feedback: The Pod cannot be selected by its version.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/version=$(version), equals: [$(app)]}
 - id: description
   points: 3
   goal: The Pod's `example.com/description` keeps its exact value.
   field: metadata.annotations
-  depends_on: [component]
-  success_message: The description is still an annotation.
-  failure_message: The description is missing or has changed.
+  after: [component]
+  explanation: The description is still an annotation.
+  feedback: The description is missing or has changed.
   expect:
   - field:
       kind: Pod
@@ -75,3 +75,89 @@ hints:
 - Selectors look at only one section of the metadata.
 - A label value has at most 63 characters and no spaces, so one of the three entries cannot be a label.
 - Move the two `app.kubernetes.io` keys to `metadata.labels`, and leave the description in `metadata.annotations`.
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+    labels:
+      app.kubernetes.io/component: $(component)
+      app.kubernetes.io/version: "$(version)"
+    annotations:
+      example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."
+  spec:
+    containers:
+      - name: web
+        image: nginx:1.27
+alternatives:
+- description: The same keys may also remain as annotations.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels: {app.kubernetes.io/component: $(component), app.kubernetes.io/version: "$(version)"}
+      annotations:
+        app.kubernetes.io/component: $(component)
+        app.kubernetes.io/version: "$(version)"
+        example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+- description: Additional labels do not affect the selectors.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels: {app.kubernetes.io/component: $(component), app.kubernetes.io/version: "$(version)", app.kubernetes.io/name: $(app)}
+      annotations: {example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."}
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels:
+        app.kubernetes.io/component: $(component)
+        app.kubernetes.io/version: "$(version)"
+        example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+  fails: rejected
+  misconception: A label can hold any string.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels: {app.kubernetes.io/component: $(component)}
+      annotations:
+        app.kubernetes.io/version: "$(version)"
+        example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+  fails: version
+  misconception: Well-known annotations can be used in selectors.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels: {component: $(component), app.kubernetes.io/version: "$(version)"}
+      annotations:
+        example.com/description: "Serves the public $(app) pages. Contact the storefront team before changing it."
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+  fails: component
+  misconception: A key matches without its prefix.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+      labels:
+        app.kubernetes.io/component: $(component)
+        app.kubernetes.io/version: "$(version)"
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+  fails: description
+  misconception: Metadata that cannot be a label must be removed.
+equivalent_mutants:
+- {mutation: "set spec.containers[0].name to *", reason: The container's name does not matter.}

@@ -1,7 +1,6 @@
 title: Keep a busy Pod when scaling down
 kind: build
 minutes: 15
-points: 10
 objectives:
 - Influence which Pod a ReplicaSet removes.
 - Put an annotation on the object from which its controller reads it.
@@ -16,52 +15,51 @@ starter: |
   # kubectl scale ...
 opening:
 - kubectl get replicasets,pods
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app)-red, labels: {app: $(app)}}
-    spec: {containers: [{name: main, image: "nginx:1.27"}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app)-green, labels: {app: $(app)}}
-    spec: {containers: [{name: main, image: "nginx:1.27"}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app)-blue, labels: {app: $(app)}}
-    spec: {containers: [{name: main, image: "nginx:1.27"}]}
-  - apiVersion: apps/v1
-    kind: ReplicaSet
-    metadata: {name: $(app)}
-    spec:
-      replicas: 3
-      selector: {matchLabels: {app: $(app)}}
-      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
-  do:
-  - run: 1m
-  - answer:
-      type: shell
-      forbid: [{verbs: [delete], resources: [pods]}]
-      may_change:
-      - {kind: ReplicaSet, name: $(app), fields: [spec.replicas, metadata.annotations]}
-      - {kind: Pod, fields: [metadata.annotations]}
-  - run: 2m
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: $(app)-red, labels: {app: $(app)}}
+  spec: {containers: [{name: main, image: "nginx:1.27"}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: $(app)-green, labels: {app: $(app)}}
+  spec: {containers: [{name: main, image: "nginx:1.27"}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: $(app)-blue, labels: {app: $(app)}}
+  spec: {containers: [{name: main, image: "nginx:1.27"}]}
+- apiVersion: apps/v1
+  kind: ReplicaSet
+  metadata: {name: $(app)}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: $(app)}}
+    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
+setup:
+- run: 1m
+rules:
+  strict: true
+  forbid: [{verbs: [delete], resources: [pods]}]
+  allow:
+  - {kind: ReplicaSet, name: $(app), fields: [spec.replicas, metadata.annotations]}
+  - {kind: Pod, fields: [metadata.annotations]}
+wait: 2m
+goals:
 - id: scaled
   points: 4
   goal: The ReplicaSet is scaled to one replica.
-  success_message: The ReplicaSet has one replica.
-  failure_message: The ReplicaSet does not have exactly one replica.
+  explanation: The ReplicaSet has one replica.
+  feedback: The ReplicaSet does not have exactly one replica.
   expect:
   - replicas: {kind: ReplicaSet, name: $(app), equals: 1}
   - count: {kind: Pod, selector: app=$(app), equals: 1}
 - id: kept
   points: 6
   goal: The remaining Pod is `$(app)-$(pod)`, and it has kept running.
-  depends_on: [scaled]
-  success_message: The busy Pod is still running.
-  failure_message: The busy Pod was removed. Before you scale down, it needs a higher cost than the other Pods.
+  after: [scaled]
+  explanation: The busy Pod is still running.
+  feedback: The busy Pod was removed. Before you scale down, it needs a higher cost than the other Pods.
   expect:
   - count:
       kind: Pod
@@ -72,3 +70,50 @@ hints:
 - The ReplicaSet controller reads an annotation on each Pod when it chooses which Pods to remove.
 - The key is `controller.kubernetes.io/pod-deletion-cost`. The default cost is 0, and Pods with a lower cost are removed first.
 - Run `kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100` before `kubectl scale replicaset`.
+
+solution: |
+  kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
+  kubectl scale replicaset $(app) --replicas=1
+alternatives:
+- description: Lowering the cost of the other Pods has the same effect.
+  answer: |
+    kubectl annotate pods -l app=$(app) controller.kubernetes.io/pod-deletion-cost=-1
+    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=0 --overwrite
+    kubectl scale rs/$(app) --replicas=1
+- description: Both changes can be patches.
+  answer: |
+    kubectl patch pod $(app)-$(pod) -p '{"metadata":{"annotations":{"controller.kubernetes.io/pod-deletion-cost":"2"}}}'
+    kubectl patch rs $(app) -p '{"spec":{"replicas":1}}'
+wrong_answers:
+- answer: |
+    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=-100
+    kubectl scale replicaset $(app) --replicas=1
+  fails: kept
+  misconception: The Pod with the lowest cost is kept.
+- answer: |
+    kubectl annotate replicaset $(app) controller.kubernetes.io/pod-deletion-cost=100
+    kubectl scale replicaset $(app) --replicas=1
+  fails: kept
+  misconception: The annotation belongs on the ReplicaSet.
+- answer: |
+    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
+  fails: scaled
+  misconception: The annotation itself scales the ReplicaSet down.
+- answer: |
+    kubectl label pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
+    kubectl scale replicaset $(app) --replicas=1
+  fails: kept
+  misconception: A label with the same key has the same effect.
+- answer: |
+    kubectl scale replicaset $(app) --replicas=1
+    kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
+  fails: kept
+  misconception: The cost can be set after scaling down.
+- answer: |
+    kubectl scale replicaset $(app) --replicas=0
+    sleep 60
+    kubectl run $(app)-$(pod) --image=nginx:1.27 --annotations=controller.kubernetes.io/pod-deletion-cost=100
+    kubectl scale replicaset $(app) --replicas=1
+    kubectl label pod $(app)-$(pod) app=$(app)
+  fails: kept
+  misconception: A new Pod with the same name continues the calculation.

@@ -1,7 +1,6 @@
 title: Make annotation values strings
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Recognize values that YAML does not read as strings.
 - Quote values without changing them.
@@ -28,17 +27,20 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 panels: []
-scenario:
-  cluster: {nodes: 0}
-  do:
-  - answer: {type: manifest, kinds: [ConfigMap]}
-checks:
+cluster: {nodes: 0, start_delays: false}
+parts:
+- type: manifest
+  kinds: [ConfigMap]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: booleans
   points: 4
   goal: The ConfigMap exists, with `example.com/scrape` set to `true` and `example.com/enabled` set to `y`.
   field: metadata.annotations
-  success_message: "`true` and `y` are stored as strings."
-  failure_message: "`scrape` or `enabled` does not have the required value."
+  explanation: "`true` and `y` are stored as strings."
+  feedback: "`scrape` or `enabled` does not have the required value."
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/scrape']", equals: "true"}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/enabled']", equals: "y"}
@@ -46,8 +48,8 @@ checks:
   points: 3
   goal: "`example.com/port` is `$(port)`, and `example.com/version` is exactly `$(version)`."
   field: metadata.annotations
-  success_message: The port and the version are stored exactly as written.
-  failure_message: The port or the version does not have the required value. Keep any trailing zero.
+  explanation: The port and the version are stored exactly as written.
+  feedback: The port or the version does not have the required value. Keep any trailing zero.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/port']", matches: ^$(port)$}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/version']", equals: $(version)}
@@ -55,8 +57,8 @@ checks:
   points: 3
   goal: "`example.com/hosts` is `a,b`, and `example.com/checked-at` is `2026-01-01T12:30:00Z`."
   field: metadata.annotations
-  success_message: The hosts are one string, and the timestamp is unchanged.
-  failure_message: The hosts must be the string `a,b`, and the timestamp must be unchanged.
+  explanation: The hosts are one string, and the timestamp is unchanged.
+  feedback: The hosts must be the string `a,b`, and the timestamp must be unchanged.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/hosts']", equals: "a,b"}
   - field:
@@ -68,3 +70,80 @@ hints:
 - The error reports only one value at a time. Correct it, and check again.
 - kubectl reads `y`, `yes`, `no`, `on` and `off` as Booleans, like `true` and `false`.
 - Write `"true"`, `"$(port)"`, `"$(version)"`, `"y"` and `"a,b"`, each with its quotes.
+
+solution: |
+  apiVersion: v1
+  kind: ConfigMap
+  metadata:
+    name: $(name)
+    annotations:
+      example.com/scrape: "true"
+      example.com/port: "$(port)"
+      example.com/version: "$(version)"
+      example.com/enabled: "y"
+      example.com/hosts: a,b
+      example.com/checked-at: 2026-01-01T12:30:00Z
+alternatives:
+- description: Single quotes also work.
+  answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: 'true', example.com/port: '$(port)', example.com/version: '$(version)', example.com/enabled: 'y', example.com/hosts: 'a,b', example.com/checked-at: '2026-01-01T12:30:00Z'}
+- description: Block scalars and the !!str tag also produce strings.
+  answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations:
+        example.com/scrape: |-
+          true
+        example.com/port: !!str $(port)
+        example.com/version: "$(version)"
+        example.com/enabled: "y"
+        example.com/hosts: >-
+          a,b
+        example.com/checked-at: "2026-01-01T12:30:00Z"
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: y, example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
+  fails: rejected
+  misconception: A single letter is always a string.
+- answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: $(version), example.com/enabled: "y", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
+  fails: rejected
+  misconception: YAML reads a version number as a string.
+- answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: "yes", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: "true", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
+  fails: booleans
+  misconception: Values with the same meaning are interchangeable.
+- answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "v$(version)", example.com/enabled: "y", example.com/hosts: "a,b", example.com/checked-at: 2026-01-01T12:30:00Z}
+  fails: numbers
+  misconception: Adding a letter does not change a value for the tool that reads it.
+- answer: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: $(name)
+      annotations: {example.com/scrape: "true", example.com/port: "$(port)", example.com/version: "$(version)", example.com/enabled: "y", example.com/hosts: "[a, b]", example.com/checked-at: 2026-01-01T12:30:00Z}
+  fails: list-and-timestamp
+  misconception: Quotes convert a list to comma-separated values.

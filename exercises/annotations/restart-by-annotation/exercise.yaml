@@ -1,7 +1,6 @@
 title: Restart Pods with an annotation
 kind: build
 minutes: 15
-points: 10
 objectives:
 - Know which annotations of a Deployment start a rollout.
 - Replace Pods without changing their image.
@@ -15,29 +14,28 @@ starter: |
 opening:
 - kubectl get pods
 - kubectl rollout history deployment/$(app)
-scenario:
-  cluster: {nodes: 2, images: {"registry.example/$(app):8.3": {}}}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 3
-      selector: {matchLabels: {app: $(app)}}
-      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):8.2"}]}}
-  do:
-  - run: 1m
-  - answer:
-      type: shell
-      forbid: [{verbs: [delete]}]
-      may_change: [{kind: Deployment, name: $(app), fields: [metadata.annotations, spec.template.metadata]}]
-  - run: 2m
-checks:
+cluster: {nodes: 2, images: {"registry.example/$(app):8.3": {}}, start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: $(app)}}
+    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):8.2"}]}}
+setup:
+- run: 1m
+rules:
+  strict: true
+  forbid: [{verbs: [delete]}]
+  allow: [{kind: Deployment, name: $(app), fields: [metadata.annotations, spec.template.metadata]}]
+wait: 2m
+goals:
 - id: restarted
   points: 5
   goal: All three Pods are replaced in exactly one rollout, so that the Deployment has two revisions.
-  success_message: All three Pods were replaced in one rollout.
-  failure_message: The Pods were not replaced, or there was more than one rollout. Check `kubectl rollout history`.
+  explanation: All three Pods were replaced in one rollout.
+  feedback: The Pods were not replaced, or there was more than one rollout. Check `kubectl rollout history`.
   expect:
   - count: {kind: ReplicaSet, selector: app=$(app), equals: 2}
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}
@@ -46,9 +44,9 @@ checks:
 - id: same-image
   points: 2
   goal: The Deployment still runs the same image.
-  success_message: The image is unchanged.
-  failure_message: The image has changed. A restart does not need another image.
-  depends_on: [restarted]
+  explanation: The image is unchanged.
+  feedback: The image has changed. A restart does not need another image.
+  after: [restarted]
   expect:
   - field:
       kind: Deployment
@@ -58,11 +56,50 @@ checks:
 - id: owner
   points: 3
   goal: The Deployment itself has the annotation `example.com/owner=$(owner)`.
-  success_message: The Deployment has the owner annotation.
-  failure_message: The Deployment's own metadata does not have the owner annotation.
+  explanation: The Deployment has the owner annotation.
+  feedback: The Deployment's own metadata does not have the owner annotation.
   expect:
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['example.com/owner']", equals: $(owner)}
 hints:
 - A Deployment replaces its Pods only when its Pod template changes.
 - One subcommand of `kubectl rollout` writes an annotation into the template. `kubectl annotate` changes the Deployment's own metadata.
 - Run `kubectl rollout restart deployment/$(app)` and `kubectl annotate deployment $(app) example.com/owner=$(owner)`.
+
+solution: |
+  kubectl rollout restart deployment/$(app)
+  kubectl annotate deployment/$(app) example.com/owner=$(owner)
+alternatives:
+- description: Any change to the template's annotations starts a rollout.
+  answer: |
+    kubectl patch deployment $(app) -p '{"spec":{"template":{"metadata":{"annotations":{"example.com/round":"2"}}}}}'
+    kubectl annotate deployment $(app) example.com/owner=$(owner)
+- description: One patch can make both changes.
+  answer: |
+    kubectl patch deployment $(app) --type merge -p '{"metadata":{"annotations":{"example.com/owner":"$(owner)"}},"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"today"}}}}}'
+wrong_answers:
+- answer: |
+    kubectl annotate deployment $(app) kubectl.kubernetes.io/restartedAt=today example.com/owner=$(owner)
+  fails: restarted
+  misconception: Annotating a Deployment restarts its Pods.
+- answer: |
+    kubectl rollout restart deployment/$(app)
+    kubectl annotate pods -l app=$(app) example.com/owner=$(owner)
+  fails: owner
+  misconception: Annotations on Pods are copied to their Deployment.
+- answer: |
+    kubectl rollout restart deployment/$(app)
+    kubectl patch deployment $(app) -p '{"metadata":{"annotations":{"example.com/owner":"$(owner)"}},"spec":{"template":{"metadata":{"annotations":{"example.com/owner":"$(owner)"}}}}}'
+  fails: restarted
+  misconception: Annotations in the Pod template do not start a rollout.
+- answer: |
+    kubectl set image deployment/$(app) main=registry.example/$(app):8.3
+    kubectl annotate deployment/$(app) example.com/owner=$(owner)
+  fails: same-image
+  misconception: Only a new image starts a rollout.
+- answer: |
+    kubectl annotate deployment/$(app) example.com/owner=$(owner)
+    kubectl delete pods -l app=$(app)
+  fails: restarted
+  misconception: Deleting the Pods is a rollout.
+equivalent_mutants:
+- {mutation: swap lines 1 and 2, reason: The order of the two commands does not matter.}

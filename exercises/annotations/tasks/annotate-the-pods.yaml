@@ -28,8 +28,9 @@ files:
               image: nginx:1.27
 opening:
 - kubectl apply -f $(name).yaml
-may_change:
-- {kind: Pod}
+rules:
+  allow:
+  - {kind: Pod}
 goals:
 - goal: Both `$(name)` Pods have the annotation.
   feedback: Look at the Pods with `kubectl describe pods | grep Annotations`.

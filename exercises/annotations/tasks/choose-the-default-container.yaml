@@ -26,10 +26,11 @@ setup:
 - run: 1m
 opening:
 - kubectl logs shop
-may_change:
-- kind: Pod
-  name: shop
-  fields: [metadata.annotations]
+rules:
+  allow:
+  - kind: Pod
+    name: shop
+    fields: [metadata.annotations]
 goals:
 - goal: "`kubectl logs shop` prints the log of the application."
   feedback: Find the key in the table above. Its value is the name of a container.

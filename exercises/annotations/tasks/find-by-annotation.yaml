@@ -48,9 +48,10 @@ setup:
 - run: 1m
 opening:
 - kubectl get pods
-may_change:
-- kind: Pod
-  fields: [metadata.labels]
+rules:
+  allow:
+  - kind: Pod
+    fields: [metadata.labels]
 goals:
 - goal: "`kubectl get pods -l $(label)=true` lists exactly the Pods of build 1188."
   feedback: Show the annotation as a column, and then label the Pods.

@@ -66,13 +66,14 @@ setup:
 - run: 1m
 opening:
 - kubectl get ingresses
-may_change:
-- kind: Ingress
-  name: $(name)
-  fields: [metadata.annotations]
-- kind: Ingress
-  name: reports
-  fields: [metadata.annotations]
+rules:
+  allow:
+  - kind: Ingress
+    name: $(name)
+    fields: [metadata.annotations]
+  - kind: Ingress
+    name: reports
+    fields: [metadata.annotations]
 goals:
 - goal: The page that is public answers `401 Unauthorized`.
   feedback: Compare its keys, letter by letter, with those of a page that works.

@@ -28,10 +28,11 @@ setup:
 - run: 1m
 opening:
 - kubectl get deployments
-may_change:
-- kind: Deployment
-  name: $(name)
-  fields: [spec.replicas, metadata.annotations]
+rules:
+  allow:
+  - kind: Deployment
+    name: $(name)
+    fields: [spec.replicas, metadata.annotations]
 goals:
 - goal: You have followed the first step of the runbook.
   feedback: "`kubectl describe` shows the annotations near the top."

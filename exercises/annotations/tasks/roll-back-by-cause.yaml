@@ -101,10 +101,11 @@ setup:
             env:
             - {name: BUILD, value: "1191"}
 - run: 20s
-may_change:
-- kind: Deployment
-  name: web
-  fields: [metadata.annotations, spec.template]
+rules:
+  allow:
+  - kind: Deployment
+    name: web
+    fields: [metadata.annotations, spec.template]
 goals:
 - goal: "`web` runs the last version before the upload limit changed."
   feedback: Read `kubectl rollout history deployment/web`.

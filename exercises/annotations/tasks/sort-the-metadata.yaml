@@ -32,10 +32,11 @@ given:
       spec:
         containers:
         - {name: nginx, image: "nginx:1.27"}
-may_change:
-- kind: Deployment
-  name: $(name)
-  fields: [metadata.labels, metadata.annotations]
+rules:
+  allow:
+  - kind: Deployment
+    name: $(name)
+    fields: [metadata.labels, metadata.annotations]
 goals:
 - goal: The monthly cost report, which selects Deployments by team, finds `$(name)`.
   feedback: Try `kubectl get deployments -l example.com/team=$(team)`.

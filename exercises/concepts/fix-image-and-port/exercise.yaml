@@ -1,7 +1,6 @@
 title: Fix an image and a target port
 kind: repair
 minutes: 20
-points: 12
 objectives:
 - Choose an image that exists and has a fixed tag.
 - Make a Service forward to the port on which the container listens.
@@ -43,18 +42,21 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods,services
-scenario:
-  cluster: {nodes: 2, images: {$(app): {pull: fails}}}
-  do:
-  - answer: {type: manifest, kinds: [Deployment, Service], may_change: [{kind: Deployment}]}
-  - run: 5m
-checks:
+cluster: {nodes: 2, images: {$(app): {pull: fails}}, start_delays: false}
+parts:
+- type: manifest
+  kinds: [Deployment, Service]
+rules:
+  strict: true
+  allow: [{kind: Deployment}]
+wait: 5m
+goals:
 - id: available
   points: 4
   goal: The Deployment `$(app)` has $(count) ready replicas of the public `nginx` image.
   field: spec.template.spec.containers[0].image
-  success_message: All replicas run nginx and are ready.
-  failure_message: The Deployment does not have $(count) ready replicas of nginx.
+  explanation: All replicas run nginx and are ready.
+  feedback: The Deployment does not have $(count) ready replicas of nginx.
   expect:
   - condition: {kind: Deployment, name: $(app), type: Available}
   - field: {kind: Deployment, name: $(app), path: status.readyReplicas, equals: $(count)}
@@ -67,9 +69,9 @@ checks:
   points: 4
   goal: "`http://$(app)` returns the nginx welcome page."
   field: spec.ports
-  depends_on: [available]
-  success_message: The Service returns the nginx welcome page.
-  failure_message: A request to port 80 of the Service does not return the nginx welcome page.
+  after: [available]
+  explanation: The Service returns the nginx welcome page.
+  feedback: A request to port 80 of the Service does not return the nginx welcome page.
   do:
   - kubectl: run client --image=busybox:1.37 -- sleep 3600
   - kubectl: {command: "exec client -- wget -qO- -T 2 http://$(app)", may_fail: true}
@@ -79,9 +81,9 @@ checks:
   points: 4
   goal: The image's tag is a version number, so that a rollback can return to this version.
   field: spec.template.spec.containers[0].image
-  depends_on: [available]
-  success_message: The image has a fixed tag, so a rollback returns to the same version.
-  failure_message: The image's tag is not a version number, so it can point to another version after a rollback.
+  after: [available]
+  explanation: The image has a fixed tag, so a rollback returns to the same version.
+  feedback: The image's tag is not a version number, so it can point to another version after a rollback.
   expect:
   - field:
       kind: Deployment
@@ -92,3 +94,233 @@ hints:
 - There are two errors. Apply the manifest, and run `kubectl get pods` and `kubectl describe service $(app)`.
 - An image without a tag means `latest`. A Service's `targetPort` is the port on which the container listens.
 - "Use `image: nginx:1.27` and `targetPort: 80`."
+
+solution: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(app)
+  spec:
+    replicas: $(count)
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: main
+            image: nginx:1.27
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata:
+    name: $(app)
+  spec:
+    selector:
+      app: $(app)
+    ports:
+      - port: 80
+        targetPort: 80
+alternatives:
+- description: targetPort defaults to the value of port.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "nginx:1.28"}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80}]}
+- description: targetPort can be the name of a container port.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: web, image: "nginx:1.27.5", ports: [{name: http, containerPort: 80}]}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: http}]}
+- description: A fully qualified image with a fixed tag may be pulled at every start.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: $(count)
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: docker.io/library/nginx:1.27-alpine
+              imagePullPolicy: Always
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: $(app)
+    spec:
+      selector:
+        app: $(app)
+      ports:
+        - port: 80
+          targetPort: 80
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "$(app):v2"}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: 80}]}
+  fails: available
+  misconception: Any image that a manifest names exists.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "nginx:latest"}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: 80}]}
+  fails: fixed-tag
+  misconception: The tag latest identifies a version.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: nginx}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: 80}]}
+  fails: fixed-tag
+  misconception: An image without a tag always means the same version.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: $(count)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "nginx:1.27", ports: [{containerPort: 9376}]}]}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: 9376}]}
+  fails: reachable
+  misconception: containerPort makes the program listen on that port.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: $(count)
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: httpd:2.4
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: $(app)
+    spec:
+      selector:
+        app: $(app)
+      ports:
+        - port: 80
+          targetPort: 80
+  fails: available
+  misconception: Any web server that starts is the right application.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: $(count)
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: nginx:1.27
+              command: [sleep, infinity]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: $(app)
+    spec:
+      selector:
+        app: $(app)
+      ports:
+        - port: 80
+          targetPort: 80
+  fails: reachable
+  misconception: A ready Pod always serves requests.
+equivalent_mutants:
+- {mutation: "Deployment: set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- {mutation: "Service: drop spec.ports[0].targetPort", reason: targetPort defaults to the value of port.}
+- {mutation: "Service: set spec.ports[0].targetPort to 0", reason: A targetPort of 0 counts as unset.}

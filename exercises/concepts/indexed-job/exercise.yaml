@@ -1,7 +1,6 @@
 title: Run a parallel Job
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Set the completions and the parallelism of a Job.
 - Give each Pod an index, and have the finished Job deleted.
@@ -26,17 +25,21 @@ starter: |
             image: registry.example/resize:1.0
 opening:
 - kubectl get jobs,pods
-scenario:
-  cluster: {nodes: 2, images: {"registry.example/resize:1.0": {exits: {code: 0, after: 30s}}}}
-  do:
-  - answer: {type: manifest, kinds: [Job], subject: objects}
-checks:
+cluster: {nodes: 2, images: {"registry.example/resize:1.0": {exits: {code: 0, after: 30s}}}, start_delays: false}
+parts:
+- type: manifest
+  kinds: [Job]
+  subject: objects
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: parallelism
   points: 3
   goal: The Job `$(job)` runs exactly two Pods at a time.
   field: spec.parallelism
-  success_message: Two Pods run at a time.
-  failure_message: After ten seconds, the number of running Pods is not two.
+  explanation: Two Pods run at a time.
+  feedback: After ten seconds, the number of running Pods is not two.
   do:
   - run: 10s
   expect:
@@ -45,9 +48,9 @@ checks:
   points: 3
   goal: It is complete after six successful runs of the image's own program.
   field: spec.completions
-  depends_on: [parallelism]
-  success_message: The Job is complete after six successful runs of the image's program.
-  failure_message: After 95 seconds, the Job has not completed exactly six runs of the image's own program.
+  after: [parallelism]
+  explanation: The Job is complete after six successful runs of the image's program.
+  feedback: After 95 seconds, the Job has not completed exactly six runs of the image's own program.
   do:
   - run: 95s
   expect:
@@ -59,9 +62,9 @@ checks:
   points: 3
   goal: Each batch is processed once.
   field: spec.completionMode
-  depends_on: [completions]
-  success_message: Each Pod had its own index from 0 to 5.
-  failure_message: The Pods could not tell which batch to process. Each needs its own index, and not a fixed value.
+  after: [completions]
+  explanation: Each Pod had its own index from 0 to 5.
+  feedback: The Pods could not tell which batch to process. Each needs its own index, and not a fixed value.
   do:
   - run: 95s
   - kubectl: >-
@@ -73,9 +76,9 @@ checks:
   points: 3
   goal: The Job and its Pods are deleted $(wait.ttl) seconds after the Job finishes.
   field: spec.ttlSecondsAfterFinished
-  depends_on: [completions]
-  success_message: The Job and its Pods are deleted on time.
-  failure_message: The Job is deleted too early, too late or not at all.
+  after: [completions]
+  explanation: The Job and its Pods are deleted on time.
+  feedback: The Job is deleted too early, too late or not at all.
   do:
   - run: 92s
   - run: $(wait.before)s
@@ -88,3 +91,144 @@ hints:
 - One field sets how many Pods must succeed, and another sets how many run at the same time.
 - A Job's Pods need a restart policy that lets them end. `completionMode` gives each Pod a number.
 - "Set `completions: 6`, `parallelism: 2`, `completionMode: Indexed` and `ttlSecondsAfterFinished: $(wait.ttl)` in the Job's spec, and `restartPolicy: Never` in the Pod template."
+
+solution: |
+  apiVersion: batch/v1
+  kind: Job
+  metadata:
+    name: $(job)
+  spec:
+    completions: 6
+    parallelism: 2
+    completionMode: Indexed
+    ttlSecondsAfterFinished: $(wait.ttl)
+    template:
+      spec:
+        restartPolicy: Never
+        containers:
+          - name: main
+            image: registry.example/resize:1.0
+alternatives:
+- description: OnFailure also lets a successful container end.
+  answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      parallelism: 2
+      completionMode: Indexed
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: OnFailure
+          containers: [{name: resize, image: "registry.example/resize:1.0"}]
+- description: Failure limits have no effect if nothing fails.
+  answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      parallelism: 2
+      completionMode: Indexed
+      backoffLimitPerIndex: 1
+      activeDeadlineSeconds: 600
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: resize, image: "registry.example/resize:1.0"}]
+wrong_answers:
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      completionMode: Indexed
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: main, image: "registry.example/resize:1.0"}]
+  fails: parallelism
+  misconception: A Job runs all of its Pods at once by default.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      parallelism: 2
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: main, image: "registry.example/resize:1.0"}]
+  fails: completions
+  misconception: parallelism sets the total amount of work.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      parallelism: 2
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: main, image: "registry.example/resize:1.0"}]
+  fails: indexes
+  misconception: The Pods of a Job always have indexes.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      parallelism: 2
+      completionMode: Indexed
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: main, image: "registry.example/resize:1.0"}]
+  fails: cleanup
+  misconception: A finished Job is deleted by default.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      completions: 6
+      parallelism: 2
+      completionMode: Indexed
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          containers: [{name: main, image: "registry.example/resize:1.0"}]
+  fails: rejected
+  misconception: The default restart policy is valid for a Job.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: $(job)
+    spec:
+      completions: 6
+      parallelism: 2
+      completionMode: Indexed
+      ttlSecondsAfterFinished: $(wait.ttl)
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: main
+              image: registry.example/resize:1.0
+              command: [sleep, "30"]
+  fails: completions
+  misconception: A Job that completes has done its work, whatever it ran.
+equivalent_mutants:
+- {mutation: set spec.ttlSecondsAfterFinished to *, reason: A difference of one second is within the tolerance.}
+- {mutation: set spec.template.spec.restartPolicy to OnFailure, reason: A successful container ends under both policies.}
+- {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}

@@ -1,7 +1,7 @@
 title: Predict restarts and replacements
 kind: predict
+terminal: false
 minutes: 10
-points: 10
 objectives:
 - Predict what a restart policy does when a container ends.
 - Distinguish a Pod that a controller manages from a bare Pod.
@@ -49,40 +49,42 @@ task: |
   | the Pod with the label `app=albums` | you | The container keeps running. |
 
   Each question starts from this state. Predict the result if nobody takes any further action.
-scenario:
-  cluster:
-    nodes: [n1, {name: n2, unschedulable: true}]
-    images: {import: {exits: {code: $(exits.0.code), after: 60s}}, export: {exits: {code: $(exits.1.code), after: 60s}}}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: import}
-    spec: {containers: [{name: main, image: import}], restartPolicy: $(exits.0.policy)}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: export}
-    spec: {containers: [{name: main, image: export}], restartPolicy: $(exits.1.policy)}
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: web}
-    spec:
-      replicas: 1
-      selector: {matchLabels: {app: web}}
-      template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: albums, labels: {app: albums}}
-    spec: {containers: [{name: main, image: "nginx:1.27"}]}
-  do:
-  - kubectl: uncordon n2
-  - run: 30s
-  - answer: {type: choice}
-checks:
+cluster:
+  nodes: [n1, {name: n2, unschedulable: true}]
+  images: {import: {exits: {code: $(exits.0.code), after: 60s}}, export: {exits: {code: $(exits.1.code), after: 60s}}}
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: import}
+  spec: {containers: [{name: main, image: import}], restartPolicy: $(exits.0.policy)}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: export}
+  spec: {containers: [{name: main, image: export}], restartPolicy: $(exits.1.policy)}
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: web}}
+    template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: albums, labels: {app: albums}}
+  spec: {containers: [{name: main, image: "nginx:1.27"}]}
+setup:
+- kubectl: uncordon n2
+- run: 30s
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: import
   points: 2
   question: What is the state of `import` a few seconds after its container first ends?
-  success_message: $(exits.0.reason)
-  failure_message: Compare the exit code with the restart policy.
+  explanation: $(exits.0.reason)
+  feedback: Compare the exit code with the restart policy.
   options:
     restarted:
       text: The same Pod is running, with one restart.
@@ -104,8 +106,8 @@ checks:
 - id: export
   points: 2
   question: What is the state of `export` a few seconds after its container first ends?
-  success_message: $(exits.1.reason)
-  failure_message: Compare the exit code with the restart policy.
+  explanation: $(exits.1.reason)
+  feedback: Compare the exit code with the restart policy.
   options:
     restarted:
       text: The same Pod is running, with one restart.
@@ -127,8 +129,8 @@ checks:
 - id: deleted
   points: 3
   question: You delete the Pod with the label `app=$(lost.0.label)`. What exists a minute later?
-  success_message: $(lost.0.reason)
-  failure_message: Check whether a controller manages this Pod.
+  explanation: $(lost.0.reason)
+  feedback: Check whether a controller manages this Pod.
   options:
     replaced:
       text: A new Pod with that label.
@@ -157,8 +159,8 @@ checks:
 - id: node-failure
   points: 3
   question: "`n1` fails permanently. What runs on `n2` with the label `app=$(lost.1.label)` an hour later?"
-  success_message: $(lost.1.reason)
-  failure_message: Check whether a controller manages this Pod.
+  explanation: $(lost.1.reason)
+  feedback: Check whether a controller manages this Pod.
   options:
     replaced:
       text: A new Pod.
@@ -195,3 +197,39 @@ hints:
 - "First decide what was lost: a container, a Pod or a node."
 - The kubelet restarts containers according to the restart policy. `OnFailure` restarts only after an exit code other than 0.
 - Only a controller, such as a ReplicaSet, creates a replacement Pod. A Pod never moves to another node.
+
+solution: |
+  import: $(exits.0.answer)
+  export: $(exits.1.answer)
+  deleted: $(lost.0.answer)
+  node-failure: $(lost.1.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    import: $(exits.0.wrong)
+    export: $(exits.1.answer)
+    deleted: $(lost.0.answer)
+    node-failure: $(lost.1.answer)
+  fails: import
+  misconception: The restart policy and the exit code do not determine whether a container is restarted.
+- answer: |
+    import: $(exits.0.answer)
+    export: $(exits.1.wrong)
+    deleted: $(lost.0.answer)
+    node-failure: $(lost.1.answer)
+  fails: export
+  misconception: The restart policy and the exit code do not determine whether a container is restarted.
+- answer: |
+    import: $(exits.0.answer)
+    export: $(exits.1.answer)
+    deleted: $(lost.0.wrong)
+    node-failure: $(lost.1.answer)
+  fails: deleted
+  misconception: Bare Pods and managed Pods behave alike when they are deleted.
+- answer: |
+    import: $(exits.0.answer)
+    export: $(exits.1.answer)
+    deleted: $(lost.0.answer)
+    node-failure: $(lost.1.wrong)
+  fails: node-failure
+  misconception: The scheduler moves or replaces every Pod of a failed node.

@@ -1,7 +1,6 @@
 title: Repair a Service that does not respond
 kind: repair
 minutes: 15
-points: 10
 objectives:
 - Diagnose a Service by its selector, endpoints and target port.
 - Select exactly the Pods of one application.
@@ -26,46 +25,48 @@ starter: |
 opening:
 - kubectl get pods --show-labels
 - kubectl describe service $(app)
-scenario:
-  cluster: {nodes: 2, images: {"registry.example/$(app):3.1": {listens: [8080]}}}
-  do:
-  - apply:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: $(app)}
-      spec:
-        replicas: 3
-        selector: {matchLabels: {app: $(app)}}
-        template:
-          metadata: {labels: {app: $(app), tier: backend}}
-          spec:
-            containers: [{name: main, image: "registry.example/$(app):3.1", ports: [{name: http, containerPort: 8080}]}]
-  - apply:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: $(app)-preview}
-      spec:
-        replicas: 3
-        selector: {matchLabels: {app: $(app)-preview}}
-        template:
-          metadata: {labels: {app: $(app)-preview, tier: backend}}
-          spec:
-            containers: [{name: main, image: "registry.example/$(app):3.1", ports: [{name: http, containerPort: 8080}]}]
-  - apply:
-      apiVersion: v1
-      kind: Service
-      metadata: {name: $(app)}
-      spec: {selector: {$(fault.selector): $(app)}, ports: [{name: web, port: 80, targetPort: $(fault.target)}]}
-  - run: 10s
-  - answer: {type: manifest, kinds: [Service]}
-  - run: 1m
-checks:
+cluster: {nodes: 2, images: {"registry.example/$(app):3.1": {listens: [8080]}}, start_delays: false}
+setup:
+- apply:
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app), tier: backend}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):3.1", ports: [{name: http, containerPort: 8080}]}]
+- apply:
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)-preview}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)-preview}}
+      template:
+        metadata: {labels: {app: $(app)-preview, tier: backend}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):3.1", ports: [{name: http, containerPort: 8080}]}]
+- apply:
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {$(fault.selector): $(app)}, ports: [{name: web, port: 80, targetPort: $(fault.target)}]}
+- run: 10s
+parts:
+- type: manifest
+  kinds: [Service]
+rules:
+  strict: true
+goals:
 - id: reachable
   points: 5
   goal: Port 80 of the Service `$(app)` forwards to the three Pods.
   field: spec
-  success_message: Port 80 of the Service forwards to ready Pods, on the port where they listen.
-  failure_message: Port 80 of the Service has no ready endpoints, or forwards to a port on which nothing listens.
+  explanation: Port 80 of the Service forwards to ready Pods, on the port where they listen.
+  feedback: Port 80 of the Service has no ready endpoints, or forwards to a port on which nothing listens.
   do:
   - kubectl: run client --image=busybox:1.37 -- sleep 3600
   - kubectl: {command: "exec client -- wget --spider -T 2 http://$(app)", may_fail: true}
@@ -79,9 +80,9 @@ checks:
 - id: right-pods
   points: 5
   goal: The Service also selects the new Pods after a rollout, and never those of `$(app)-preview`.
-  depends_on: [reachable]
-  success_message: The Service selects only the Pods of `$(app)`, also after a rollout.
-  failure_message: The Service selects Pods of `$(app)-preview`, or loses its endpoints after a rollout.
+  after: [reachable]
+  explanation: The Service selects only the Pods of `$(app)`, also after a rollout.
+  feedback: The Service selects Pods of `$(app)-preview`, or loses its endpoints after a rollout.
   field: spec.selector
   do:
   - check:
@@ -103,3 +104,102 @@ hints:
 - "`kubectl describe service $(app)` shows the selector, the target port and the endpoints. Compare them with `kubectl describe pods`."
 - The selector must match the labels of the Pods. A `targetPort` that is not a number must be the name of a container port.
 - "Use the selector `app: $(app)` and `targetPort: 8080`."
+
+solution: |
+  apiVersion: v1
+  kind: Service
+  metadata:
+    name: $(app)
+  spec:
+    selector:
+      app: $(app)
+    ports:
+      - name: web
+        port: 80
+        targetPort: http
+alternatives:
+- description: The target port can be a number.
+  answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      selector: {app: $(app)}
+      ports: [{name: web, port: 80, targetPort: 8080}]
+- description: The type and the protocol can be stated.
+  answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      type: ClusterIP
+      selector: {app: $(app)}
+      ports: [{name: web, port: 80, targetPort: 8080, protocol: TCP}]
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      selector: {name: $(app)}
+      ports: [{name: web, port: 80, targetPort: 8080}]
+  fails: reachable
+  misconception: A Service selects a Deployment by its name.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      selector: {app: $(app)}
+      ports: [{name: web, port: 80}]
+  fails: reachable
+  misconception: A Service detects the port on which the Pods listen.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      selector: {app: $(app)}
+      ports: [{name: web, port: 80, targetPort: web}]
+  fails: reachable
+  misconception: targetPort is the name of the Service's own port.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec:
+      selector: {app: $(app)}
+      ports: [{name: web, port: 8080, targetPort: 8080}]
+  fails: reachable
+  misconception: A Service must use the same port as its Pods.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: $(app)
+    spec:
+      selector:
+        tier: backend
+      ports:
+        - name: web
+          port: 80
+          targetPort: http
+  fails: right-pods
+  misconception: Any label that the Pods have is a suitable selector.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: $(app)
+    spec:
+      selector:
+        app: $(app)-preview
+      ports:
+        - name: web
+          port: 80
+          targetPort: http
+  fails: right-pods
+  misconception: A Service is correct as soon as it has endpoints.
+equivalent_mutants:
+- {mutation: "drop spec.ports[0].name", reason: A Service with one port does not need a port name.}
+- {mutation: "set spec.ports[0].name to *", reason: The name of the Service's port does not matter.}

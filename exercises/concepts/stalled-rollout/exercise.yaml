@@ -1,7 +1,7 @@
 title: Predict a stalled rollout
 kind: predict
+terminal: false
 minutes: 10
-points: 9
 objectives:
 - Calculate how far a rolling update gets if the new Pods never become ready.
 - State what a Deployment does when its progress deadline passes.
@@ -21,26 +21,26 @@ task: |
       kubectl set image deployment/$(app) main=registry.example/$(app):typo
 
   Predict the state $(wait.minutes) minutes later.
-scenario:
-  cluster: {images: {"registry.example/$(app):typo": {pull: fails}}, nodes: 3}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: $(size.all)
-      selector: {matchLabels: {app: $(app)}}
-      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
-  do:
-  - answer: {type: choice}
+cluster: {images: {"registry.example/$(app):typo": {pull: fails}}, nodes: 3, start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: $(size.all)
+    selector: {matchLabels: {app: $(app)}}
+    template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
+parts:
+- type: choice
+  then:
   - kubectl: set image deployment/$(app) main=registry.example/$(app):typo
-  - run: $(wait.minutes)m
-checks:
+wait: $(wait.minutes)m
+goals:
 - id: old-pods
   points: 3
   question: How many Pods of the old version exist?
-  success_message: 25% of $(size.all), rounded down, may be unavailable, so that many old Pods were removed.
-  failure_message: Calculate `maxUnavailable`, and round it down.
+  explanation: 25% of $(size.all), rounded down, may be unavailable, so that many old Pods were removed.
+  feedback: Calculate `maxUnavailable`, and round it down.
   options:
     zero:
       text: "0"
@@ -77,8 +77,8 @@ checks:
 - id: new-pods
   points: 3
   question: How many Pods of the new version exist, ready or not?
-  success_message: The new Pods replace the removed ones, and `maxSurge` allows 25% more, rounded up.
-  failure_message: Calculate the permitted total, and subtract the old Pods.
+  explanation: The new Pods replace the removed ones, and `maxSurge` allows 25% more, rounded up.
+  feedback: Calculate the permitted total, and subtract the old Pods.
   options:
     one:
       text: "1"
@@ -107,8 +107,8 @@ checks:
 - id: status
   points: 3
   question: What does the Deployment report?
-  success_message: A Deployment reports a failure after 600 seconds without progress, and does nothing else.
-  failure_message: Compare the time with the default of `progressDeadlineSeconds`.
+  explanation: A Deployment reports a failure after 600 seconds without progress, and does nothing else.
+  feedback: Compare the time with the default of `progressDeadlineSeconds`.
   options:
     progressing:
       text: The rollout is still in progress.
@@ -130,3 +130,28 @@ hints:
 - "`maxUnavailable` determines how many old Pods may be removed. `maxSurge` determines how many Pods may exist in total."
 - A percentage is rounded up for `maxSurge` and down for `maxUnavailable`.
 - The new Pods fill the gap between the remaining old Pods and the permitted total. The progress deadline is 600 seconds.
+
+solution: |
+  old-pods: $(size.old)
+  new-pods: $(size.new)
+  status: $(wait.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    old-pods: zero
+    new-pods: $(size.new)
+    status: $(wait.answer)
+  fails: old-pods
+  misconception: A failed rollout removes all old Pods.
+- answer: |
+    old-pods: $(size.old)
+    new-pods: one
+    status: $(wait.answer)
+  fails: new-pods
+  misconception: A rolling update always adds one Pod at a time.
+- answer: |
+    old-pods: $(size.old)
+    new-pods: $(size.new)
+    status: rolled-back
+  fails: status
+  misconception: A Deployment rolls back automatically.

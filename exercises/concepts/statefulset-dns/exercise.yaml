@@ -1,7 +1,6 @@
 title: Give StatefulSet Pods stable DNS names
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Run a StatefulSet whose Pods start in order.
 - Provide DNS names for its Pods with a headless Service.
@@ -36,17 +35,21 @@ starter: |
               initialDelaySeconds: 10
 opening:
 - kubectl get statefulsets,services
-scenario:
-  cluster: {nodes: 2, images: {registry.example/$(app): {listens: [$(port)]}}}
-  do:
-  - answer: {type: manifest, kinds: [StatefulSet, Service], subject: objects}
-checks:
+cluster: {nodes: 2, images: {registry.example/$(app): {listens: [$(port)]}}, start_delays: false}
+parts:
+- type: manifest
+  kinds: [StatefulSet, Service]
+  subject: objects
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: members
   points: 3
   goal: Three Pods with the label `app=$(app)` are ready.
   field: spec.replicas
-  success_message: Three Pods are ready.
-  failure_message: After one minute, there are not exactly three ready Pods with the required names.
+  explanation: Three Pods are ready.
+  feedback: After one minute, there are not exactly three ready Pods with the required names.
   do:
   - run: 1m
   expect:
@@ -58,9 +61,9 @@ checks:
   points: 2
   goal: Each Pod starts only after the previous one has passed its readiness probe.
   field: spec.podManagementPolicy
-  depends_on: [members]
-  success_message: The Pods start one after another.
-  failure_message: The second Pod starts without waiting for the first one's readiness probe.
+  after: [members]
+  explanation: The Pods start one after another.
+  feedback: The second Pod starts without waiting for the first one's readiness probe.
   do:
   - run: 5s
   expect:
@@ -69,9 +72,9 @@ checks:
   points: 4
   goal: The Pods have the DNS names `$(app)-0.$(app)`, `$(app)-1.$(app)` and `$(app)-2.$(app)`.
   field: spec.serviceName
-  depends_on: [members]
-  success_message: Each Pod has its own DNS name.
-  failure_message: The Pods' DNS names do not resolve. They need a Service, and the StatefulSet must name it.
+  after: [members]
+  explanation: Each Pod has its own DNS name.
+  feedback: The Pods' DNS names do not resolve. They need a Service, and the StatefulSet must name it.
   do:
   - run: 1m
   expect:
@@ -82,9 +85,9 @@ checks:
   points: 1
   goal: The name `$(app)` resolves to the addresses of all three Pods.
   field: spec.clusterIP
-  depends_on: [pod-names]
-  success_message: The Service's name resolves to the addresses of all Pods.
-  failure_message: The Service's name resolves to a cluster IP instead of the addresses of the Pods.
+  after: [pod-names]
+  explanation: The Service's name resolves to the addresses of all Pods.
+  feedback: The Service's name resolves to a cluster IP instead of the addresses of the Pods.
   do:
   - run: 1m
   expect:
@@ -92,9 +95,9 @@ checks:
 - id: replacement
   points: 2
   goal: A Pod that replaces a deleted one gets the same DNS name.
-  depends_on: [pod-names]
-  success_message: A replacement Pod has the same DNS name.
-  failure_message: A deleted Pod is not replaced under the same DNS name.
+  after: [pod-names]
+  explanation: A replacement Pod has the same DNS name.
+  feedback: A deleted Pod is not replaced under the same DNS name.
   do:
   - run: 1m
   - kubectl: delete pod $(app)-1
@@ -106,3 +109,158 @@ hints:
 - A StatefulSet numbers its Pods, but the DNS names come from a Service that you must create.
 - The StatefulSet's `serviceName` must be the name of a headless Service that selects its Pods.
 - "Add a Service named `$(app)` with `clusterIP: None` and the selector `app: $(app)`. In the StatefulSet, set `serviceName: $(app)` and `replicas: 3`."
+
+solution: |
+  apiVersion: apps/v1
+  kind: StatefulSet
+  metadata:
+    name: $(app)
+  spec:
+    serviceName: $(app)
+    replicas: 3
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(app):1.0
+            readinessProbe:
+              tcpSocket:
+                port: $(port)
+              initialDelaySeconds: 10
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata:
+    name: $(app)
+  spec:
+    clusterIP: None
+    selector:
+      app: $(app)
+    ports:
+      - port: $(port)
+alternatives:
+- description: A headless Service needs no port, and the order of the documents does not matter.
+  answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {clusterIP: None, selector: {app: $(app)}}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      podManagementPolicy: OrderedReady
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+- description: The Service may also publish Pods that are not ready yet.
+  answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: $(app)}, ports: [{name: main, port: $(port)}]}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+  fails: pod-names
+  misconception: A StatefulSet creates the Service that it names.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {clusterIP: None, selector: {app: $(app)}}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+  fails: pod-names
+  misconception: A Service with the same name is enough without serviceName.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {selector: {app: $(app)}, ports: [{port: $(port)}]}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+  fails: headless
+  misconception: A StatefulSet's Service does not need to be headless.
+- answer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: $(app)}
+    spec: {clusterIP: None, selector: {app: $(app)}}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      podManagementPolicy: Parallel
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):1.0", readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 10}}
+  fails: order
+  misconception: The Parallel policy keeps the start order.
+equivalent_mutants:
+- {mutation: "Service: drop spec.ports*", reason: A headless Service needs no port for DNS names.}
+- {mutation: "Service: set spec.ports[0].port to *", reason: The port does not affect DNS names.}
+- {mutation: "StatefulSet: set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}

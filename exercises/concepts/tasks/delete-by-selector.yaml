@@ -11,7 +11,8 @@ setup:
 - kubectl: run ember --image=nginx:1.27 --labels=app=web
 - run: 1m
 opening: [kubectl get pods]
-may_change: [{kind: Pod}]
+rules:
+  allow: [{kind: Pod}]
 goals:
 - goal: The Pods that have both `app=web` and `env=$(env)` are deleted.
   feedback: List the labels with `--show-labels`.

@@ -13,7 +13,8 @@ setup:
 - kubectl: run invoices --image=nginx:1.27 -n billing
 - run: 1m
 opening: [kubectl get pods]
-may_change: [{kind: Pod, name: $(name)}]
+rules:
+  allow: [{kind: Pod, name: $(name)}]
 goals:
 - goal: A namespace `$(target)` exists.
   expect: [{exists: {kind: Namespace, name: $(target)}}]

@@ -25,7 +25,8 @@ given:
         - {name: main, image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}}
 setup: [{run: 1m}]
 opening: [kubectl get pods]
-may_change: [{kind: Deployment}, {kind: Pod}]
+rules:
+  allow: [{kind: Deployment}, {kind: Pod}]
 goals:
 - goal: "`$(name)` is ready and reserves half a core."
   feedback: Read the events of its Pod. `kubectl edit deployment $(name)` opens the Deployment in the editor.

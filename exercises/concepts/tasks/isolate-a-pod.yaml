@@ -8,7 +8,8 @@ setup:
 - run: 1m
 - shell: kubectl label $(kubectl get pods -o name | head -n 1) suspect=true
 opening: [kubectl get pods --show-labels]
-may_change: [{kind: Pod}, {kind: Deployment, name: $(name), fields: [spec.replicas]}]
+rules:
+  allow: [{kind: Pod}, {kind: Deployment, name: $(name), fields: [spec.replicas]}]
 goals:
 - goal: The suspect Pod keeps running, but no longer belongs to the Deployment.
   feedback: A ReplicaSet counts the Pods that match its selector.

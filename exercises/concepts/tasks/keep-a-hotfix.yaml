@@ -33,7 +33,8 @@ files:
           containers:
             - name: nginx
               image: nginx:1.27
-may_change: [{kind: Deployment, name: $(name)}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: The Deployment runs `nginx:1.28`.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}}]

@@ -9,7 +9,8 @@ cluster: {nodes: 3}
 setup: [{kubectl: "run $(name)-dev --image=nginx:1.27"}, {run: 1m}]
 files: {$(name).yaml: ""}
 opening: [kubectl get pods]
-may_change: [{kind: Pod, name: $(name)-dev}]
+rules:
+  allow: [{kind: Pod, name: $(name)-dev}]
 wait: 2m
 goals:
 - goal: The Deployment `$(name)` has three ready replicas of `nginx:1.27`.

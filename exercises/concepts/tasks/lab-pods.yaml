@@ -31,7 +31,8 @@ files:
         - name: postgres
           image: postgres:17
 opening: [kubectl apply -f $(name).yaml, sleep 60]
-may_change: [{kind: Pod, name: scratch-1}, {kind: Pod, name: scratch-2}]
+rules:
+  allow: [{kind: Pod, name: scratch-1}, {kind: Pod, name: scratch-2}]
 goals:
 - goal: The Pod `web` is ready.
   feedback: Read its events.

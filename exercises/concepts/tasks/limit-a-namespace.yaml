@@ -4,7 +4,8 @@ variables:
   pods: [{number: 3, word: three}, {number: 2, word: two}, {number: 4, word: four}]
 task: The namespace `$(name)` is for experiments, which must not fill the cluster.
 setup: [{kubectl: create namespace $(name)}]
-may_change: [{kind: ResourceQuota}]
+rules:
+  allow: [{kind: ResourceQuota}]
 goals:
 - goal: The namespace `$(name)` accepts at most $(pods.word) Pods.
   feedback: "`kubectl get quota -A` shows each quota with its namespace."

@@ -25,7 +25,8 @@ files:
             - name: $(name)
               image: registry.example/$(name):1
 opening: [kubectl apply -f $(name).yaml, sleep 10, kubectl get pods]
-may_change: [{kind: ServiceAccount, name: default, fields: [imagePullSecrets]}]
+rules:
+  allow: [{kind: ServiceAccount, name: default, fields: [imagePullSecrets]}]
 wait: 2m
 goals:
 - goal: A Secret has the login for the registry.

@@ -7,7 +7,8 @@ setup:
 - kubectl: run $(name) --image=nginx:1.27 --labels=app=web,env=test,$(label)=true
 - run: 1m
 opening: [kubectl get pods --show-labels]
-may_change: [{kind: Pod, name: $(name), fields: [metadata.labels]}]
+rules:
+  allow: [{kind: Pod, name: $(name), fields: [metadata.labels]}]
 goals:
 - goal: The selector `app=web,env=prod` matches `$(name)`.
   feedback: kubectl replaces the value of an existing label only if you allow it.

@@ -44,7 +44,8 @@ files:
                   port: 80
                 initialDelaySeconds: 10
 opening: [kubectl get deployment $(name)]
-may_change: [{kind: Deployment, name: $(name)}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}]
 wait: 3m
 goals:
 - goal: All four replicas run `nginx:1.28`.

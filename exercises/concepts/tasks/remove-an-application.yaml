@@ -7,7 +7,8 @@ setup:
 - kubectl: create deployment web --image=nginx:1.27
 - run: 10m
 opening: [kubectl get pods]
-may_change: [{kind: Deployment, name: $(name)}, {kind: Pod}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}, {kind: Pod}]
 goals:
 - goal: No `$(name)` Pod runs, and none comes back.
   feedback: Which object holds the desired state? Try `kubectl get deployments`.

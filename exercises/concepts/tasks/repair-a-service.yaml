@@ -9,7 +9,8 @@ setup:
 - kubectl: expose deployment $(name) --port=80 --selector=app=$(typo)
 - kubectl: run client --image=busybox:1.37 -- sleep infinity
 - run: 1m
-may_change: [{kind: Service, name: $(name)}]
+rules:
+  allow: [{kind: Service, name: $(name)}]
 goals:
 - goal: "`http://$(name)` returns the nginx welcome page to `client`."
   feedback: Does the Service have endpoints?

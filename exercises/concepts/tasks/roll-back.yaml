@@ -13,7 +13,8 @@ setup:
 - kubectl: set image deployment/$(name) nginx=nginx:1.299
 - run: 1m
 opening: [kubectl get pods]
-may_change: [{kind: Deployment, name: $(name)}, {kind: Pod}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}, {kind: Pod}]
 goals:
 - goal: The Deployment `$(name)` has the template of the last revision that worked.
   feedback: Without a flag, `undo` goes back by only one revision.

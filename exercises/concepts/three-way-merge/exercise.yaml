@@ -1,7 +1,7 @@
 title: Predict what kubectl apply changes
 kind: predict
+terminal: false
 minutes: 15
-points: 10
 objectives:
 - Predict which fields `kubectl apply` sets, removes and keeps.
 variables:
@@ -63,34 +63,35 @@ task: |
       kubectl set image deployment/web main=nginx:$(image.live)
 
   You delete the label `$(labels.in_file)` from the file$(replicas.edit), and apply the file again. Predict the result.
-scenario:
-  cluster: {nodes: 2}
-  do:
-  - apply: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: web
-        labels:
+cluster: {nodes: 2, start_delays: false}
+setup:
+- apply: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+      labels:
+        app: web
+        $(labels.in_file): shop
+    spec:
+      $(replicas.first)
+      selector:
+        matchLabels:
           app: web
-          $(labels.in_file): shop
-      spec:
-        $(replicas.first)
-        selector:
-          matchLabels:
+      template:
+        metadata:
+          labels:
             app: web
-        template:
-          metadata:
-            labels:
-              app: web
-          spec:
-            containers:
-              - name: main
-                image: nginx:$(image.file)
-  - kubectl: scale deployment web --replicas=5
-  - kubectl: label deployment web $(labels.by_hand)=shop
-  - kubectl: set image deployment/web main=nginx:$(image.live)
-  - answer: {type: choice}
+        spec:
+          containers:
+            - name: main
+              image: nginx:$(image.file)
+- kubectl: scale deployment web --replicas=5
+- kubectl: label deployment web $(labels.by_hand)=shop
+- kubectl: set image deployment/web main=nginx:$(image.live)
+parts:
+- type: choice
+  then:
   - apply: |
       apiVersion: apps/v1
       kind: Deployment
@@ -111,12 +112,13 @@ scenario:
             containers:
               - name: main
                 image: nginx:$(image.file)
-checks:
+wait: 0s
+goals:
 - id: replicas
   points: 3
   question: What is the value of `replicas`?
-  success_message: $(replicas.reason)
-  failure_message: Check which versions of the file have this field.
+  explanation: $(replicas.reason)
+  feedback: Check which versions of the file have this field.
   options:
     one: {text: "1", expect: [{replicas: {kind: Deployment, name: web, equals: 1}}]}
     three: {text: "3", expect: [{replicas: {kind: Deployment, name: web, equals: 3}}]}
@@ -124,8 +126,8 @@ checks:
 - id: team
   points: 2
   question: What happens to the label `team`?
-  success_message: "`apply` removes a label only if the previously applied file had it."
-  failure_message: Check whether the previously applied file had this label.
+  explanation: "`apply` removes a label only if the previously applied file had it."
+  feedback: Check whether the previously applied file had this label.
   options:
     removed:
       text: It is removed.
@@ -136,8 +138,8 @@ checks:
 - id: owner
   points: 2
   question: What happens to the label `owner`?
-  success_message: "`apply` removes a label only if the previously applied file had it."
-  failure_message: Check whether the previously applied file had this label.
+  explanation: "`apply` removes a label only if the previously applied file had it."
+  feedback: Check whether the previously applied file had this label.
   options:
     removed:
       text: It is removed.
@@ -148,8 +150,8 @@ checks:
 - id: image
   points: 3
   question: Which image does the Pod template have?
-  success_message: The file sets the image, so the live value is overwritten.
-  failure_message: "`apply` also compares the file with the live object."
+  explanation: The file sets the image, so the live value is overwritten.
+  feedback: "`apply` also compares the file with the live object."
   options:
     older:
       text: "`nginx:1.27`"
@@ -163,3 +165,39 @@ hints:
 - "`kubectl apply` compares the file, the previously applied file and the live object."
 - A field in the file is set. A field that was only in the previous file is removed. Other fields are kept.
 - A removed field returns to its default, if it has one.
+
+solution: |
+  replicas: $(replicas.answer)
+  team: $(labels.team)
+  owner: $(labels.owner)
+  image: $(image.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    replicas: $(replicas.wrong)
+    team: $(labels.team)
+    owner: $(labels.owner)
+    image: $(image.answer)
+  fails: replicas
+  misconception: The previously applied file does not affect the number of replicas.
+- answer: |
+    replicas: $(replicas.answer)
+    team: $(labels.owner)
+    owner: $(labels.owner)
+    image: $(image.answer)
+  fails: team
+  misconception: apply treats all labels that are missing from the file alike.
+- answer: |
+    replicas: $(replicas.answer)
+    team: $(labels.team)
+    owner: $(labels.team)
+    image: $(image.answer)
+  fails: owner
+  misconception: apply treats all labels that are missing from the file alike.
+- answer: |
+    replicas: $(replicas.answer)
+    team: $(labels.team)
+    owner: $(labels.owner)
+    image: $(image.wrong)
+  fails: image
+  misconception: apply ignores lines that have not changed in the file.

@@ -1,7 +1,6 @@
 title: Update without downtime
 kind: build
 minutes: 25
-points: 14
 objectives:
 - Choose `maxSurge` and `maxUnavailable` to meet availability and capacity requirements.
 - Keep traffic away from a starting Pod with a readiness probe.
@@ -31,26 +30,32 @@ starter: |
             image: registry.example/$(app):1.0
 opening:
 - kubectl get deployments,pods
-scenario:
-  cluster: {nodes: 2, images: {registry.example/$(app): {listens: [$(port)]}}}
-  do:
-  - apply:
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: $(app)}
-      spec:
-        replicas: 4
-        selector: {matchLabels: {app: $(app)}}
-        template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
-  - run: 1m
-  - answer: {type: manifest, kinds: [Deployment], subject: objects, may_change: [{kind: Deployment, name: $(app)}]}
-checks:
+cluster: {nodes: 2, images: {registry.example/$(app): {listens: [$(port)]}}, start_delays: false}
+setup:
+- apply:
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      selector: {matchLabels: {app: $(app)}}
+      template: {metadata: {labels: {app: $(app)}}, spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}}
+- run: 1m
+parts:
+- type: manifest
+  kinds: [Deployment]
+  subject: objects
+rules:
+  strict: true
+  allow: [{kind: Deployment, name: $(app)}]
+wait: 0s
+goals:
 - id: updated
   points: 3
   goal: Two minutes after the update, exactly four Pods exist, and all are ready and run version 2.0.
   field: spec.template.spec.containers[0].image
-  success_message: After two minutes, four ready Pods run version 2.0.
-  failure_message: After two minutes, there are not exactly four ready Pods of version 2.0.
+  explanation: After two minutes, four ready Pods run version 2.0.
+  feedback: After two minutes, there are not exactly four ready Pods of version 2.0.
   do:
   - run: 2m
   expect:
@@ -64,9 +69,8 @@ checks:
   points: 4
   goal: No new Pod is ready during its first 20 seconds.
   field: spec.template.spec.containers[0].readinessProbe
-  depends_on: [updated]
-  success_message: No new Pod is ready during its first 20 seconds.
-  failure_message: A new Pod is ready during its first 20 seconds, so it receives requests that it cannot serve.
+  after: [updated]
+  feedback: A new Pod is ready during its first 20 seconds, so it receives requests that it cannot serve.
   do:
   - run: 19s
   expect:
@@ -79,9 +83,9 @@ checks:
   points: 4
   goal: At least four Pods are ready at every moment.
   field: spec.strategy
-  depends_on: [readiness]
-  success_message: At least four Pods were ready at every moment.
-  failure_message: Fewer than four Pods were ready at some moment. By default, 25% of the replicas may be unavailable.
+  after: [readiness]
+  explanation: At least four Pods were ready at every moment.
+  feedback: Fewer than four Pods were ready at some moment. By default, 25% of the replicas may be unavailable.
   do:
   - run: 2m
   expect:
@@ -90,9 +94,9 @@ checks:
   points: 3
   goal: There are never more than five Pods, not counting terminating ones.
   field: spec.strategy
-  depends_on: [availability]
-  success_message: The rollout used only one additional Pod.
-  failure_message: The rollout creates more than one additional Pod.
+  after: [availability]
+  explanation: The rollout used only one additional Pod.
+  feedback: The rollout creates more than one additional Pod.
   do:
   - run: 10s
   expect:
@@ -101,3 +105,180 @@ hints:
 - The strategy limits the number of Pods, and the readiness probe determines when a Pod is ready.
 - If no replica may be unavailable, the rollout needs room for one additional Pod.
 - "Set `maxSurge: 1` and `maxUnavailable: 0` under `strategy.rollingUpdate`. Add a `readinessProbe` on port $(port) with `initialDelaySeconds: 20`."
+
+solution: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(app)
+  spec:
+    replicas: 4
+    strategy:
+      rollingUpdate:
+        maxSurge: 1
+        maxUnavailable: 0
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            readinessProbe:
+              httpGet:
+                port: $(port)
+              initialDelaySeconds: 20
+              periodSeconds: 5
+alternatives:
+- description: A TCP probe also works, and 25% of four replicas is one.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            readinessProbe: {tcpSocket: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
+- description: The port can be named. 1% is rounded up to one for maxSurge and down to zero for maxUnavailable.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      strategy: {rollingUpdate: {maxSurge: 1%, maxUnavailable: 1%}}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            ports: [{name: http, containerPort: $(port)}]
+            readinessProbe: {httpGet: {port: http}, initialDelaySeconds: 20, periodSeconds: 2}
+- description: A startup probe also delays readiness.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: 4
+      strategy:
+        rollingUpdate:
+          maxSurge: 1
+          maxUnavailable: 0
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: registry.example/$(app):2.0
+              startupProbe:
+                httpGet:
+                  port: $(port)
+                initialDelaySeconds: 20
+                periodSeconds: 5
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):2.0"}]}
+  fails: readiness
+  misconception: Kubernetes knows without a probe when a program can serve requests.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      minReadySeconds: 20
+      strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):2.0"}]}
+  fails: readiness
+  misconception: minReadySeconds keeps traffic away from a new Pod.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
+  fails: availability
+  misconception: By default, a rolling update keeps all replicas available.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      strategy: {rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
+  fails: surge
+  misconception: maxSurge does not affect the number of Pods.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 4
+      strategy: {type: Recreate}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - name: main
+            image: registry.example/$(app):2.0
+            readinessProbe: {httpGet: {port: $(port)}, initialDelaySeconds: 20, periodSeconds: 5}
+  fails: availability
+  misconception: Recreate updates a Deployment without downtime.
+equivalent_mutants:
+- {mutation: drop spec.strategy.rollingUpdate.maxSurge, reason: "The default, 25% of four replicas, is one."}
+- {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- mutation: set spec.template.spec.containers[0].readinessProbe.initialDelaySeconds to *
+  reason: A delay of one more second meets the requirements.
+- mutation: drop spec.template.spec.containers[0].readinessProbe.periodSeconds
+  reason: The default period also meets the requirements.
+- mutation: set spec.template.spec.containers[0].readinessProbe.periodSeconds to *
+  reason: The first probe succeeds, so the period does not matter.

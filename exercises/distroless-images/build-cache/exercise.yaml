@@ -1,7 +1,7 @@
 title: Predict the build cache
 kind: predict
+terminal: false
 minutes: 10
-points: 6
 objectives:
 - Predict which steps of a build run again after a change.
 variables:
@@ -30,36 +30,38 @@ task: |
   ```
 
   `ARG` defines a build variable, which `docker build --build-arg` can set. Each question makes one change to this state and builds again.
-scenario:
-  cluster:
-    nodes: 0
-    files:
-      package.json: '{"dependencies": {"express": "^5"}}'
-      package-lock.json: '{}'
-      README.md: '1'
-      .dockerignore: |
-        README.md
-        .dockerignore
-      server.js: '1'
-      style.css: '1'
-      NOTES.md: '1'
-  do:
-  - build:
-      dockerfile: |
-        FROM node:24-slim
-        ARG RELEASE=1
-        WORKDIR /app
-        COPY package.json package-lock.json ./
-        RUN npm ci
-        COPY . .
-        CMD ["node", "server.js"]
-  - answer: {type: choice}
-checks:
+cluster:
+  nodes: 0
+  files:
+    package.json: '{"dependencies": {"express": "^5"}}'
+    package-lock.json: '{}'
+    README.md: '1'
+    .dockerignore: |
+      README.md
+      .dockerignore
+    server.js: '1'
+    style.css: '1'
+    NOTES.md: '1'
+  start_delays: false
+setup:
+- build:
+    dockerfile: |
+      FROM node:24-slim
+      ARG RELEASE=1
+      WORKDIR /app
+      COPY package.json package-lock.json ./
+      RUN npm ci
+      COPY . .
+      CMD ["node", "server.js"]
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: source-file
   points: 2
   question: The content of `$(source.file)` changes. Which steps run again?
-  success_message: The first step that copies the file runs again, and so do all later steps.
-  failure_message: Which is the first step that copies this file?
+  explanation: The first step that copies the file runs again, and so do all later steps.
+  feedback: Which is the first step that copies this file?
   options:
     none:
       text: None
@@ -94,8 +96,8 @@ checks:
 - id: documentation
   points: 2
   question: The content of `$(text.file)` changes. Which steps run again?
-  success_message: '`COPY . .` depends on every file that `.dockerignore` does not exclude.'
-  failure_message: Is this file part of the build context?
+  explanation: '`COPY . .` depends on every file that `.dockerignore` does not exclude.'
+  feedback: Is this file part of the build context?
   options:
     none:
       text: None
@@ -130,8 +132,8 @@ checks:
 - id: build-argument
   points: 2
   question: The build gets `--build-arg RELEASE=$(release.value)`. Which steps run again?
-  success_message: A `RUN` step depends on the values of all build variables before it, even if its command does not mention them.
-  failure_message: Has the value changed? Which instruction can read build variables without mentioning them?
+  explanation: A `RUN` step depends on the values of all build variables before it, even if its command does not mention them.
+  feedback: Has the value changed? Which instruction can read build variables without mentioning them?
   options:
     none:
       text: None
@@ -167,3 +169,28 @@ hints:
 - A step is reused only if its inputs and all earlier steps are unchanged.
 - The inputs of `COPY` are the contents of its files. The inputs of `RUN` are its command and the build variables.
 - Files that `.dockerignore` excludes are not inputs of any step.
+
+solution: |
+  source-file: $(source.right)
+  documentation: $(text.right)
+  build-argument: $(release.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    source-file: $(source.wrong)
+    documentation: $(text.right)
+    build-argument: $(release.right)
+  fails: source-file
+  misconception: The position of the first step that copies a file does not matter.
+- answer: |
+    source-file: $(source.right)
+    documentation: $(text.wrong)
+    build-argument: $(release.right)
+  fails: documentation
+  misconception: The cache does not depend on .dockerignore.
+- answer: |
+    source-file: $(source.right)
+    documentation: $(text.right)
+    build-argument: $(release.wrong)
+  fails: build-argument
+  misconception: The cache of a RUN step does not depend on the values of build variables.

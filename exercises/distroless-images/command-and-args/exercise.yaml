@@ -1,7 +1,7 @@
 title: Predict the command of a container
 kind: predict
+terminal: false
 minutes: 10
-points: 6
 objectives:
 - Combine ENTRYPOINT, CMD, command and args.
 - Distinguish a start error from an error of the program.
@@ -75,26 +75,28 @@ task: |
   ```
 
   The base image sets `ENTRYPOINT ["/nodejs/bin/node"]`, and `/nodejs/bin` is not in `PATH`. Each question describes a container that uses the image.
-scenario:
-  cluster:
-    nodes: 1
-    unknown_programs_end: false  # server.js is a server, although its Pod has `restartPolicy: Never`
-    files: {server.js: require("http").createServer().listen(8080)}
-  do:
-  - build:
-      dockerfile: |
-        FROM gcr.io/distroless/nodejs24-debian13:nonroot
-        WORKDIR /app
-        COPY server.js ./
-        CMD ["server.js"]
-      tag: web:1
-  - answer: {type: choice}
-checks:
+cluster:
+  nodes: 1
+  unknown_programs_end: false  # server.js is a server, although its Pod has `restartPolicy: Never`
+  files: {server.js: require("http").createServer().listen(8080)}
+  start_delays: false
+setup:
+- build:
+    dockerfile: |
+      FROM gcr.io/distroless/nodejs24-debian13:nonroot
+      WORKDIR /app
+      COPY server.js ./
+      CMD ["server.js"]
+    tag: web:1
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: args-only
   points: 2
   question: The container sets $(first.text). What happens?
-  success_message: '`args` replaces CMD, so Node.js treats the first argument as its script.'
-  failure_message: Write the ENTRYPOINT in front of the arguments. Which file does Node.js try to run?
+  explanation: '`args` replaces CMD, so Node.js treats the first argument as its script.'
+  feedback: Write the ENTRYPOINT in front of the arguments. Which file does Node.js try to run?
   options:
     runs:
       text: The server runs.
@@ -122,8 +124,8 @@ checks:
 - id: command-only
   points: 2
   question: The container sets $(second.text). What happens?
-  success_message: '`command` replaces the whole command line. The program must be found, and then its script.'
-  failure_message: Can the runtime find the program? If so, can the program find its script in this image?
+  explanation: '`command` replaces the whole command line. The program must be found, and then its script.'
+  feedback: Can the runtime find the program? If so, can the program find its script in this image?
   options:
     runs:
       text: The server runs.
@@ -151,8 +153,8 @@ checks:
 - id: command-and-args
   points: 2
   question: The container sets $(third.text). What happens?
-  success_message: The container runs `command` followed by `args`, and the ENTRYPOINT is not used.
-  failure_message: Join the two lists. Does the image contain the program, and what is its first argument?
+  explanation: The container runs `command` followed by `args`, and the ENTRYPOINT is not used.
+  feedback: Join the two lists. Does the image contain the program, and what is its first argument?
   options:
     runs:
       text: The server runs.
@@ -181,3 +183,28 @@ hints:
 - '`command` replaces ENTRYPOINT and also discards CMD. `args` replaces only CMD.'
 - A program name without a slash is searched for in the directories of `PATH`.
 - '`StartError` means that the program was not found. A missing script is an error of Node.js.'
+
+solution: |
+  args-only: $(first.right)
+  command-only: $(second.right)
+  command-and-args: $(third.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    args-only: $(first.wrong)
+    command-only: $(second.right)
+    command-and-args: $(third.right)
+  fails: args-only
+  misconception: args replaces the whole command line.
+- answer: |
+    args-only: $(first.right)
+    command-only: $(second.wrong)
+    command-and-args: $(third.right)
+  fails: command-only
+  misconception: The paths in a command do not have to match the files of the image.
+- answer: |
+    args-only: $(first.right)
+    command-only: $(second.right)
+    command-and-args: $(third.wrong)
+  fails: command-and-args
+  misconception: Every image has a shell and finds node by its name.

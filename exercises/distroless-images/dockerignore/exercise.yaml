@@ -1,7 +1,7 @@
 title: Read a .dockerignore file
 kind: predict
+terminal: false
 minutes: 10
-points: 8
 objectives:
 - Predict which files a build can copy.
 variables:
@@ -30,37 +30,39 @@ task: |
   ```
 
   Each question names a file in the build context.
-scenario:
-  cluster:
-    nodes: 0
-    files:
-      node_modules/a.js: '1'
-      web/node_modules/b.js: '1'
-      web/certs/tls.key: '1'
-      tls.key: '1'
-      web/certs/tls.crt: '1'
-      docs/README.md: '1'
-      docs/plan.md: '1'
-      today.log: '1'
-      web/today.log: '1'
-      .dockerignore: |
-        node_modules
-        **/*.key
-        docs
-        !docs/README.md
-        *.log
-  do:
-  - build:
-      dockerfile: |
-        FROM scratch
-        COPY . /
-  - answer: {type: choice}
-checks:
+cluster:
+  nodes: 0
+  files:
+    node_modules/a.js: '1'
+    web/node_modules/b.js: '1'
+    web/certs/tls.key: '1'
+    tls.key: '1'
+    web/certs/tls.crt: '1'
+    docs/README.md: '1'
+    docs/plan.md: '1'
+    today.log: '1'
+    web/today.log: '1'
+    .dockerignore: |
+      node_modules
+      **/*.key
+      docs
+      !docs/README.md
+      *.log
+  start_delays: false
+setup:
+- build:
+    dockerfile: |
+      FROM scratch
+      COPY . /
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: directory
   points: 2
   question: Is `$(modules.file)` in the image?
-  success_message: A pattern starts at the top of the build context, so `node_modules` matches only that directory.
-  failure_message: In which directory does a pattern start?
+  explanation: A pattern starts at the top of the build context, so `node_modules` matches only that directory.
+  feedback: In which directory does a pattern start?
   options:
     included:
       text: It is included.
@@ -73,8 +75,8 @@ checks:
 - id: double-asterisk
   points: 2
   question: Is `$(keys.file)` in the image?
-  success_message: '`**/` matches any number of directories, including none. The rest of the pattern must match too.'
-  failure_message: What does `**/` match, and does the file name match the rest?
+  explanation: '`**/` matches any number of directories, including none. The rest of the pattern must match too.'
+  feedback: What does `**/` match, and does the file name match the rest?
   options:
     included:
       text: It is included.
@@ -87,8 +89,8 @@ checks:
 - id: exception
   points: 2
   question: Is `$(docs.file)` in the image?
-  success_message: The last matching line decides, and `!` includes a file again.
-  failure_message: Which is the last line that matches this file?
+  explanation: The last matching line decides, and `!` includes a file again.
+  feedback: Which is the last line that matches this file?
   options:
     included:
       text: It is included.
@@ -101,8 +103,8 @@ checks:
 - id: single-asterisk
   points: 2
   question: Is `$(logs.file)` in the image?
-  success_message: A single `*` does not match a slash.
-  failure_message: Can `*` match a slash?
+  explanation: A single `*` does not match a slash.
+  feedback: Can `*` match a slash?
   options:
     included:
       text: It is included.
@@ -116,3 +118,39 @@ hints:
 - Every pattern starts at the top of the build context.
 - '`*` does not match a slash, but `**/` matches any number of directories.'
 - The last matching line decides.
+
+solution: |
+  directory: $(modules.right)
+  double-asterisk: $(keys.right)
+  exception: $(docs.right)
+  single-asterisk: $(logs.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    directory: $(modules.wrong)
+    double-asterisk: $(keys.right)
+    exception: $(docs.right)
+    single-asterisk: $(logs.right)
+  fails: directory
+  misconception: A pattern without a slash matches at any depth, as in .gitignore.
+- answer: |
+    directory: $(modules.right)
+    double-asterisk: $(keys.wrong)
+    exception: $(docs.right)
+    single-asterisk: $(logs.right)
+  fails: double-asterisk
+  misconception: A double asterisk matches exactly one directory, or every file.
+- answer: |
+    directory: $(modules.right)
+    double-asterisk: $(keys.right)
+    exception: $(docs.wrong)
+    single-asterisk: $(logs.right)
+  fails: exception
+  misconception: An exception has no effect, or applies to the whole directory.
+- answer: |
+    directory: $(modules.right)
+    double-asterisk: $(keys.right)
+    exception: $(docs.right)
+    single-asterisk: $(logs.wrong)
+  fails: single-asterisk
+  misconception: A single asterisk matches across directories.

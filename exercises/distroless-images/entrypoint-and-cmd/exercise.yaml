@@ -1,7 +1,6 @@
 title: Split a command into ENTRYPOINT and CMD
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Write a Dockerfile whose default arguments a Pod can replace.
 variables:
@@ -17,12 +16,13 @@ starter: |
   CMD /$(app) --port=$(port)
 opening:
 - ls
-scenario:
-  cluster:
-    nodes: 1
-    files: {$(app): ELF}
-  do:
-  - answer: {type: dockerfile}
+cluster:
+  nodes: 1
+  files: {$(app): ELF}
+  start_delays: false
+parts:
+- type: dockerfile
+  then:
   - create:
       apiVersion: v1
       kind: Pod
@@ -39,12 +39,15 @@ scenario:
         - name: app
           image: answer:1
           args: [--port=$(other)]
-checks:
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: default-port
   points: 5
   goal: A Pod that sets neither `command` nor `args` runs `/$(app) --port=$(port)`.
-  success_message: The first Pod uses the default port.
-  failure_message: The Pod without `args` does not run the copied program as `/$(app) --port=$(port)`.
+  explanation: The first Pod uses the default port.
+  feedback: The Pod without `args` does not run the copied program as `/$(app) --port=$(port)`.
   expect:
   - container:
       pod: default-port
@@ -55,8 +58,8 @@ checks:
 - id: other-port
   points: 5
   goal: "A Pod that sets `args: [\"--port=$(other)\"]` runs `/$(app) --port=$(other)`."
-  success_message: The second Pod replaces only the arguments.
-  failure_message: The Pod with `args` does not run the copied program as `/$(app) --port=$(other)`. Which instruction does `args` replace?
+  explanation: The second Pod replaces only the arguments.
+  feedback: The Pod with `args` does not run the copied program as `/$(app) --port=$(other)`. Which instruction does `args` replace?
   expect:
   - container:
       pod: other-port
@@ -68,3 +71,57 @@ hints:
 - The shell form needs `/bin/sh`, which this base image does not have.
 - A Pod's `args` replaces CMD and keeps ENTRYPOINT.
 - Write `ENTRYPOINT ["/$(app)"]`, and put the port into CMD.
+
+solution: |
+  FROM gcr.io/distroless/static-debian13:nonroot
+  COPY $(app) /$(app)
+  ENTRYPOINT ["/$(app)"]
+  CMD ["--port=$(port)"]
+alternatives:
+- description: The order of the instructions does not matter, and scratch is sufficient.
+  answer: |
+    FROM scratch
+    CMD ["--port=$(port)"]
+    ENTRYPOINT ["/$(app)"]
+    COPY $(app) /
+    USER 65532
+- description: A larger base image works too.
+  answer: |
+    FROM gcr.io/distroless/base-debian13:nonroot
+    COPY $(app) /$(app)
+    WORKDIR /
+    ENTRYPOINT ["/$(app)"]
+    CMD ["--port=$(port)"]
+wrong_answers:
+- answer: |
+    FROM gcr.io/distroless/static-debian13
+    COPY $(app) /$(app)
+    ENTRYPOINT ["/$(app)"]
+    CMD ["--port=$(port)"]
+  fails: rule violation
+  misconception: Every distroless image runs as a user other than root.
+- answer: |
+    FROM gcr.io/distroless/static-debian13:nonroot
+    COPY $(app) /$(app)
+    CMD ["/$(app)", "--port=$(port)"]
+  fails: other-port
+  misconception: args is appended to CMD.
+- answer: |
+    FROM gcr.io/distroless/static-debian13:nonroot
+    COPY $(app) /$(app)
+    ENTRYPOINT ["/$(app)", "--port=$(port)"]
+  fails: other-port
+  misconception: args replaces the end of ENTRYPOINT.
+- answer: |
+    FROM gcr.io/distroless/static-debian13:nonroot
+    COPY $(app) /$(app)
+    ENTRYPOINT /$(app)
+    CMD ["--port=$(port)"]
+  fails: [default-port, other-port]
+  misconception: Only CMD needs the exec form.
+- answer: |
+    FROM example.com/anything:1
+    ENTRYPOINT ["/$(app)"]
+    CMD ["--port=$(port)"]
+  fails: [default-port, other-port]
+  misconception: The program does not have to be copied into the image.

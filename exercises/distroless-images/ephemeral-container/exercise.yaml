@@ -1,7 +1,6 @@
 title: Read a file with an ephemeral container
 kind: build
 minutes: 10
-points: 10
 objectives:
 - Inspect the files of a running container that has no tools.
 variables:
@@ -19,32 +18,33 @@ starter: |
 opening:
 - kubectl get pods
 - kubectl exec $(app) -- cat /etc/$(app).conf
-scenario:
-  cluster:
-    nodes: 1
-    images:
-      $(app):1:
-        entrypoint: [/$(app)]
-        files: {/$(app): ELF, /etc/$(app).conf: port = $(port)}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app)}
-    spec:
-      containers:
-      - {name: app, image: '$(app):1'}
-  do:
-  - run: 1m
-  - answer: {type: shell}
-  - run: 10s
-checks:
+cluster:
+  nodes: 1
+  images:
+    $(app):1:
+      entrypoint: [/$(app)]
+      files: {/$(app): ELF, /etc/$(app).conf: port = $(port)}
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: $(app)}
+  spec:
+    containers:
+    - {name: app, image: '$(app):1'}
+setup:
+- run: 1m
+rules:
+  strict: true
+wait: 10s
+goals:
 - id: file-printed
   points: 7
   goal: An ephemeral container named `look` reads the file from `app` and prints it, so that `kubectl logs $(app) -c look` shows it.
   do:
   - kubectl: {command: logs $(app) -c look, may_fail: true}
-  success_message: The ephemeral container read the file through the shared process namespace.
-  failure_message: The Pod has no ephemeral container `look` that targets `app` and has printed the file.
+  explanation: The ephemeral container read the file through the shared process namespace.
+  feedback: The Pod has no ephemeral container `look` that targets `app` and has printed the file.
   expect:
   - output: {stdout_contains: port = $(port)}
   - field:
@@ -55,12 +55,40 @@ checks:
 - id: not-restarted
   points: 3
   goal: The application is not restarted.
-  depends_on: [file-printed]
-  success_message: The application was not restarted.
-  failure_message: The application was restarted.
+  after: [file-printed]
+  explanation: The application was not restarted.
+  feedback: The application was restarted.
   expect:
   - container: {pod: $(app), container: app, state: running, restarts: 0}
 hints:
 - '`kubectl debug` adds a container to a running Pod, and `-c` names it.'
 - With `--target=app`, the new container sees the processes of `app`. The application is process 1.
 - The files of process 1 are under `/proc/1/root`.
+
+solution: |
+  kubectl debug $(app) --image=busybox:1.37 --target=app -c look -- cat /proc/1/root/etc/$(app).conf
+alternatives:
+- description: Any image with cat works, and the command can use its shell.
+  answer: |
+    kubectl debug $(app) --image=alpine:3.22 --target=app --container=look -- sh -c "cat /proc/1/root/etc/$(app).conf"
+- description: The flags can be in any order.
+  answer: |
+    kubectl debug pod/$(app) -c look --target=app --image=busybox -- cat /proc/1/root/etc/$(app).conf
+    kubectl logs $(app) -c look
+wrong_answers:
+- answer: |
+    kubectl debug $(app) --image=busybox:1.37 -c look -- cat /etc/$(app).conf
+  fails: file-printed
+  misconception: The containers of a Pod share their files.
+- answer: |
+    kubectl debug $(app) --image=busybox:1.37 -c look -- cat /proc/1/root/etc/$(app).conf
+  fails: file-printed
+  misconception: An ephemeral container shares the process namespace without --target.
+- answer: |
+    kubectl debug $(app) --image=busybox:1.37 --copy-to=copy -c look -- cat /etc/$(app).conf
+  fails: file-printed
+  misconception: A copy of a Pod has the files of the running container.
+- answer: |
+    kubectl debug $(app) --image=busybox:1.37 -c look -- echo "port = $(port)"
+  fails: file-printed
+  misconception: The content can be printed without reading the file.

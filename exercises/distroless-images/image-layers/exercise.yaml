@@ -1,7 +1,6 @@
 title: Remove duplicate files from layers
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Explain why changing or deleting a file in a later layer does not save space.
 variables:
@@ -23,27 +22,30 @@ starter: |
 opening:
 - docker build -t app .
 - docker history app
-scenario:
-  cluster:
-    nodes: 1
-    files:
-      $(tool): {size: $(size.bytes)}
-  do:
-  - answer: {type: dockerfile}
-checks:
+cluster:
+  nodes: 1
+  files:
+    $(tool): {size: $(size.bytes)}
+  start_delays: false
+parts:
+- type: dockerfile
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: size
   points: 6
   goal: The layers contain the program only once.
-  success_message: The layers contain the program at most once.
-  failure_message: The layers contain more than one copy of the program.
+  explanation: The layers contain the program at most once.
+  feedback: The layers contain more than one copy of the program.
   expect:
   - layer_bytes: {at_most: $(size.most)}
 - id: program
   points: 4
   goal: The image starts `/usr/local/bin/$(tool)` without arguments. The file belongs to root and has the mode 0755, and no copy remains in `/tmp`.
-  depends_on: [size]
-  success_message: The image starts the program from the right place.
-  failure_message: The image must start the program from the build context as `/usr/local/bin/$(tool)`, owned by root and with the mode 0755.
+  after: [size]
+  explanation: The image starts the program from the right place.
+  feedback: The image must start the program from the build context as `/usr/local/bin/$(tool)`, owned by root and with the mode 0755.
   expect:
   - image:
       argv: [/usr/local/bin/$(tool)]
@@ -55,3 +57,49 @@ hints:
 - Every instruction that changes a file stores the whole file again.
 - One `COPY` instruction can set both the destination and the mode.
 - Use `COPY --chmod=755 $(tool) /usr/local/bin/$(tool)`.
+
+solution: |
+  FROM debian:bookworm-slim
+  COPY --chmod=755 $(tool) /usr/local/bin/$(tool)
+  CMD ["/usr/local/bin/$(tool)"]
+alternatives:
+- description: This program also runs on scratch.
+  answer: |
+    FROM scratch
+    COPY --chmod=0755 $(tool) /usr/local/bin/
+    ENTRYPOINT ["/usr/local/bin/$(tool)"]
+- description: The layers of a build stage are not part of the image.
+  answer: |
+    FROM debian:bookworm-slim AS work
+    COPY $(tool) /tmp/$(tool)
+    RUN chmod 755 /tmp/$(tool)
+    FROM debian:bookworm-slim
+    COPY --from=work /tmp/$(tool) /usr/local/bin/$(tool)
+    CMD ["/usr/local/bin/$(tool)"]
+wrong_answers:
+- answer: |
+    FROM debian:bookworm-slim
+    COPY $(tool) /tmp/$(tool)
+    RUN mv /tmp/$(tool) /usr/local/bin/$(tool) && chmod 755 /usr/local/bin/$(tool)
+    CMD ["/usr/local/bin/$(tool)"]
+  fails: size
+  misconception: Moving a file removes it from the earlier layer.
+- answer: |
+    FROM debian:bookworm-slim
+    COPY $(tool) /usr/local/bin/$(tool)
+    RUN chmod 755 /usr/local/bin/$(tool)
+    CMD ["/usr/local/bin/$(tool)"]
+  fails: size
+  misconception: Changing the mode of a file uses no space.
+- answer: |
+    FROM debian:bookworm-slim
+    COPY $(tool) /usr/local/bin/$(tool)
+    CMD ["/usr/local/bin/$(tool)"]
+  fails: program
+  misconception: COPY makes a file executable.
+- answer: |
+    FROM debian:bookworm-slim
+    RUN echo "#!/bin/sh" > /usr/local/bin/$(tool) && chmod 755 /usr/local/bin/$(tool)
+    CMD ["/usr/local/bin/$(tool)"]
+  fails: program
+  misconception: Any file with the right name is sufficient.

@@ -1,7 +1,7 @@
 title: Read image names
 kind: predict
+terminal: false
 minutes: 5
-points: 6
 objectives:
 - Identify the registry and the tag in an image name.
 - Derive the default imagePullPolicy.
@@ -21,16 +21,16 @@ variables:
   - {image: 'localhost:5000/prints:3', repository: 'localhost:5000/prints', tag: '3', right: if-not-present, wrong: always}
 task: |
   Each question shows the `image` field of a container that does not set `imagePullPolicy`.
-scenario:
-  cluster: {nodes: 0}
-  do:
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 0, start_delays: false}
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: registry
   points: 2
   question: From where is `$(name.image)` pulled?
-  success_message: The first part is a registry only if it contains a dot or a colon, or is `localhost`.
-  failure_message: What distinguishes the name of a registry from the name of a Docker Hub account?
+  explanation: The first part is a registry only if it contains a dot or a colon, or is `localhost`.
+  feedback: What distinguishes the name of a registry from the name of a Docker Hub account?
   options:
     hub:
       text: From Docker Hub
@@ -43,8 +43,8 @@ checks:
 - id: pull-policy
   points: 2
   question: What is the default pull policy for `$(plain.image)`?
-  success_message: The default is `Always` for the tag `latest`, which is also the tag of a name without one. For other tags, it is `IfNotPresent`.
-  failure_message: Which tag does this name have? A colon before the first slash introduces a port, not a tag.
+  explanation: The default is `Always` for the tag `latest`, which is also the tag of a name without one. For other tags, it is `IfNotPresent`.
+  feedback: Which tag does this name have? A colon before the first slash introduces a port, not a tag.
   options:
     always:
       text: '`Always`'
@@ -57,8 +57,8 @@ checks:
 - id: registry-port
   points: 2
   question: What is the default pull policy for `$(port.image)`?
-  success_message: The default is `Always` for the tag `latest`, which is also the tag of a name without one. For other tags, it is `IfNotPresent`.
-  failure_message: Which tag does this name have? A colon before the first slash introduces a port, not a tag.
+  explanation: The default is `Always` for the tag `latest`, which is also the tag of a name without one. For other tags, it is `IfNotPresent`.
+  feedback: Which tag does this name have? A colon before the first slash introduces a port, not a tag.
   options:
     always:
       text: '`Always`'
@@ -72,3 +72,28 @@ hints:
 - The name of a registry contains a dot or a colon, or is `localhost`.
 - A name without a tag or digest has the tag `latest`.
 - Only the tag `latest` leads to the policy `Always`.
+
+solution: |
+  registry: $(name.right)
+  pull-policy: $(plain.right)
+  registry-port: $(port.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    registry: $(name.wrong)
+    pull-policy: $(plain.right)
+    registry-port: $(port.right)
+  fails: registry
+  misconception: The first part of a name always has the same meaning.
+- answer: |
+    registry: $(name.right)
+    pull-policy: $(plain.wrong)
+    registry-port: $(port.right)
+  fails: pull-policy
+  misconception: The pull policy does not depend on the tag.
+- answer: |
+    registry: $(name.right)
+    pull-policy: $(plain.right)
+    registry-port: $(port.wrong)
+  fails: registry-port
+  misconception: Every colon introduces a tag, or every tag can change.

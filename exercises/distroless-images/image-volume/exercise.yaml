@@ -1,7 +1,6 @@
 title: Mount a tool from another image
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Use an image volume to add a program to a distroless container.
 variables:
@@ -26,28 +25,30 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods
-scenario:
-  cluster:
-    nodes: 1
-    images:
-      $(app):1:
-        entrypoint: [/$(app)]
-        files: {/$(app): ELF}
-      tools:1:
-        files: {/bin/$(tool): ELF}
-  do:
-  - answer:
-      type: manifest
-      kinds: [Pod]
-      may_alter: [probes]
-  - run: 30s
-checks:
+cluster:
+  nodes: 1
+  images:
+    $(app):1:
+      entrypoint: [/$(app)]
+      files: {/$(app): ELF}
+    tools:1:
+      files: {/bin/$(tool): ELF}
+  start_delays: false
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+  allow:
+  - {rule: probes}
+wait: 30s
+goals:
 - id: ready
   points: 8
   goal: The Pod `$(app)` is ready, and its readiness probe runs `$(tool)` from an image volume.
   field: spec.containers[0].readinessProbe
-  success_message: The probe runs the tool from the image volume.
-  failure_message: The Pod is not ready, or its probe does not run `$(tool)` from an image volume of `tools:1`.
+  explanation: The probe runs the tool from the image volume.
+  feedback: The Pod is not ready, or its probe does not run `$(tool)` from an image volume of `tools:1`.
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].readinessProbe.exec.command[0]', matches: .*/$(tool)}
@@ -56,9 +57,9 @@ checks:
   points: 2
   goal: The Pod still has the single container `app`, which runs the same command.
   field: spec.containers
-  depends_on: [ready]
-  success_message: The application is unchanged.
-  failure_message: The Pod must have one container, which runs `/$(app)` without arguments.
+  after: [ready]
+  explanation: The application is unchanged.
+  feedback: The Pod must have one container, which runs `/$(app)` without arguments.
   expect:
   - container:
       pod: $(app)
@@ -70,3 +71,128 @@ hints:
 - An image volume mounts the files of another image into a container.
 - 'The volume has the field `image`, with `reference: tools:1`.'
 - If the volume is mounted at `/tools`, the program is `/tools/bin/$(tool)`. That directory is not in `PATH`.
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+  spec:
+    containers:
+      - name: app
+        image: $(app):1
+        readinessProbe:
+          exec:
+            command:
+              - /tools/bin/$(tool)
+        volumeMounts:
+          - name: tools
+            mountPath: /tools
+    volumes:
+      - name: tools
+        image:
+          reference: tools:1
+alternatives:
+- description: A subPath mounts only one directory of the image.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {exec: {command: [/opt/$(tool)]}}
+        volumeMounts: [{name: tools, mountPath: /opt, subPath: bin}]
+      volumes: [{name: tools, image: {reference: "tools:1", pullPolicy: IfNotPresent}}]
+- description: The probe can run more often, and the mount can be marked as read-only.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {exec: {command: [/tools/bin/$(tool)]}, periodSeconds: 5}
+        volumeMounts: [{name: tools, mountPath: /tools, readOnly: true}]
+      volumes: [{name: tools, image: {reference: "tools:1"}}]
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {exec: {command: [$(tool)]}}
+        volumeMounts: [{name: tools, mountPath: /tools}]
+      volumes: [{name: tools, image: {reference: "tools:1"}}]
+  fails: ready
+  misconception: A mounted program is found without its path.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: app, image: "$(app):1"}]
+  fails: ready
+  misconception: Removing the probe is an acceptable fix.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {exec: {command: [/bin/$(tool)]}}
+      - {name: tools, image: "tools:1", command: [/bin/$(tool)]}
+  fails: ready
+  misconception: The containers of a Pod share their files.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: app
+          image: $(app):1
+          args: [--help]
+          readinessProbe:
+            exec:
+              command:
+                - /tools/bin/$(tool)
+          volumeMounts:
+            - name: tools
+              mountPath: /tools
+      volumes:
+        - name: tools
+          image:
+            reference: tools:1
+  fails: application-unchanged
+  misconception: The command of the application may be changed.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: app
+          image: $(app):1
+          readinessProbe:
+            exec:
+              command:
+                - /tools/bin/$(tool)
+          volumeMounts:
+            - name: tools
+              mountPath: /tools
+      volumes:
+        - name: tools
+          image:
+            reference: other:1
+  fails: ready
+  misconception: Any image provides the tool.

@@ -1,7 +1,6 @@
 title: Modernize a multi-stage build
 kind: repair
 minutes: 20
-points: 12
 objectives:
 - Use a maintained distroless base image that does not run as root.
 - Copy only the files that an application needs.
@@ -27,26 +26,27 @@ starter: |
   CMD ["$(start)"]
 opening:
 - ls -A
-scenario:
-  cluster:
-    nodes: 1
-    files:
-      package.json: '{"dependencies": {"express": "^5"}, "devDependencies": {"eslint": "^9"}}'
-      package-lock.json: '{"lockfileVersion": 3}'
-      $(start): require("express")().listen(8080)
-      .env: DB_PASSWORD=tulip-42
-      .git/config: '[core]'
-      node_modules/eslint/package.json: '{}'
-      .git/objects/pack: {size: 20000000}
-      node_modules/express/local-change.js: '1'
-  given:
-  - apiVersion: v1
-    kind: Namespace
-    metadata:
-      name: shop
-      labels: {pod-security.kubernetes.io/enforce: restricted}
-  do:
-  - answer: {type: dockerfile}
+cluster:
+  nodes: 1
+  files:
+    package.json: '{"dependencies": {"express": "^5"}, "devDependencies": {"eslint": "^9"}}'
+    package-lock.json: '{"lockfileVersion": 3}'
+    $(start): require("express")().listen(8080)
+    .env: DB_PASSWORD=tulip-42
+    .git/config: '[core]'
+    node_modules/eslint/package.json: '{}'
+    .git/objects/pack: {size: 20000000}
+    node_modules/express/local-change.js: '1'
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: shop
+    labels: {pod-security.kubernetes.io/enforce: restricted}
+parts:
+- type: dockerfile
+  then:
   - create:
       apiVersion: v1
       kind: Pod
@@ -62,12 +62,15 @@ scenario:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
-checks:
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: running
   points: 4
   goal: "The image runs in a Pod that sets `runAsNonRoot: true` and no user. It keeps the working directory `$(dir)` and the `CMD`, and sets no `ENTRYPOINT`."
-  success_message: The application runs as a non-root user.
-  failure_message: The Pod does not run `$(start)` in `$(dir)` with the ENTRYPOINT of the distroless image. Check the user, the copied files and `CMD`.
+  explanation: The application runs as a non-root user.
+  feedback: The Pod does not run `$(start)` in `$(dir)` with the ENTRYPOINT of the distroless image. Check the user, the copied files and `CMD`.
   expect:
   - container: {pod: web, namespace: shop, container: app, state: running}
   - image:
@@ -78,18 +81,18 @@ checks:
 - id: base-images
   points: 2
   goal: The build stage uses Node.js 20 or later, and the final stage uses `gcr.io/distroless/nodejs24-debian13:nonroot`.
-  depends_on: [running]
-  success_message: Both stages use maintained base images.
-  failure_message: The final stage must use `gcr.io/distroless/nodejs24-debian13:nonroot`, and no stage may use a version of Node.js before 20.
+  after: [running]
+  explanation: Both stages use maintained base images.
+  feedback: The final stage must use `gcr.io/distroless/nodejs24-debian13:nonroot`, and no stage may use a version of Node.js before 20.
   expect:
   - image: {base: 'gcr.io/distroless/nodejs24-debian13:nonroot', has_shell: false}
   - not_pulled: docker.io/library/node:1[0-9]*
 - id: no-private-files
   points: 3
   goal: "`.env` and `.git` are not in the image."
-  depends_on: [running]
-  success_message: The image contains neither `.env` nor `.git`.
-  failure_message: The image contains `.env` or `.git`. Copy only the files that the application needs.
+  after: [running]
+  explanation: The image contains neither `.env` nor `.git`.
+  feedback: The image contains `.env` or `.git`. Copy only the files that the application needs.
   expect:
   - image_file: {file: $(dir)/.env, exists: false}
   - image_file: {file: $(dir)/.git, exists: false}
@@ -97,9 +100,9 @@ checks:
 - id: dependencies
   points: 3
   goal: "`$(dir)/node_modules` contains only the production dependencies that the build installs."
-  depends_on: [running]
-  success_message: The image contains only the installed production dependencies.
-  failure_message: The dependencies are missing, or the image contains development dependencies or the developer's `node_modules`.
+  after: [running]
+  explanation: The image contains only the installed production dependencies.
+  feedback: The dependencies are missing, or the image contains development dependencies or the developer's `node_modules`.
   expect:
   - image_file: {file: $(dir)/node_modules/express/package.json, exists: true}
   - image_file: {file: $(dir)/node_modules/express/local-change.js, exists: false}
@@ -108,3 +111,113 @@ hints:
 - Only the final stage becomes the image. Look at what each of its `COPY` instructions adds.
 - '`COPY . .` also copies the developer''s `node_modules` over the installed one. Name the files that you need.'
 - Use `node:24-slim` with `npm ci --omit=dev`, and `COPY package.json $(start) ./` in the final stage.
+
+solution: |
+  FROM node:24-slim AS modules
+  WORKDIR $(dir)
+  COPY package.json package-lock.json ./
+  RUN npm ci --omit=dev
+
+  FROM gcr.io/distroless/nodejs24-debian13:nonroot
+  WORKDIR $(dir)
+  COPY --from=modules $(dir)/node_modules ./node_modules
+  COPY $(start) ./
+  CMD ["$(start)"]
+alternatives:
+- description: The build stage can use another directory, and the numeric user can be repeated.
+  answer: |
+    FROM node:24-slim AS modules
+    WORKDIR /build
+    COPY package*.json ./
+    RUN npm ci --omit=dev
+    FROM gcr.io/distroless/nodejs24-debian13:nonroot
+    WORKDIR $(dir)
+    COPY --from=modules /build/node_modules $(dir)/node_modules
+    COPY package.json $(start) ./
+    USER 65532:65532
+    CMD ["$(start)"]
+- description: COPY can exclude files by name.
+  answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY --exclude=node_modules --exclude=.env --exclude=.git . .
+    RUN npm ci --omit=dev
+    FROM gcr.io/distroless/nodejs24-debian13:nonroot
+    COPY --from=modules $(dir) $(dir)
+    WORKDIR $(dir)
+    CMD ["$(start)"]
+wrong_answers:
+- answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY package*.json ./
+    RUN npm ci --omit=dev
+    FROM gcr.io/distroless/nodejs24-debian13
+    WORKDIR $(dir)
+    COPY --from=modules $(dir)/node_modules ./node_modules
+    COPY $(start) ./
+    CMD ["$(start)"]
+  fails: running
+  misconception: An image without a shell does not run as root.
+- answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY package*.json ./
+    RUN npm ci --omit=dev
+    FROM gcr.io/distroless/nodejs24-debian13:nonroot
+    WORKDIR $(dir)
+    COPY --from=modules $(dir)/node_modules ./node_modules
+    COPY $(start) ./
+    CMD ["node", "$(start)"]
+  fails: running
+  misconception: CMD is the whole command line, even if the base image has an ENTRYPOINT.
+- answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY package*.json ./
+    RUN npm ci --omit=dev
+    FROM gcr.io/distroless/nodejs24-debian13:nonroot
+    WORKDIR $(dir)
+    COPY --from=modules $(dir)/node_modules ./node_modules
+    COPY . .
+    CMD ["$(start)"]
+  fails: [no-private-files, dependencies]
+  misconception: A multi-stage build keeps private files out of the image automatically.
+- answer: |
+    FROM node:24-slim
+    WORKDIR $(dir)
+    COPY package*.json ./
+    RUN npm ci --omit=dev
+    COPY $(start) ./
+    USER 1000
+    CMD ["$(start)"]
+  fails: running
+  misconception: A slim image is equivalent to a distroless image.
+- answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY package.json package-lock.json ./
+    RUN npm ci --omit=dev
+
+    FROM gcr.io/distroless/nodejs:14
+    USER 65532
+    WORKDIR $(dir)
+    COPY --from=modules $(dir)/node_modules ./node_modules
+    COPY $(start) ./
+    CMD ["$(start)"]
+  fails: base-images
+  misconception: An old base image is safe if it does not run as root.
+- answer: |
+    FROM node:24-slim AS modules
+    WORKDIR $(dir)
+    COPY package.json package-lock.json ./
+    RUN npm ci --omit=dev
+
+    FROM gcr.io/distroless/nodejs24-debian13:nonroot
+    WORKDIR $(dir)
+    COPY --from=modules $(dir)/node_modules ./node_modules
+    COPY $(start) ./
+    COPY . /source
+    CMD ["$(start)"]
+  fails: no-private-files
+  misconception: Private files are harmless outside the working directory.

@@ -1,7 +1,6 @@
 title: Fix a probe that needs a shell
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Write a probe that needs no programs in the image.
 variables:
@@ -28,43 +27,44 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods
-scenario:
-  cluster:
-    nodes: 1
-    images:
-      $(app):1:
-        entrypoint: [/$(app)]
-        files: {/$(app): ELF}
-        listens: [$(port)]
-      $(app):2:
-        entrypoint: [/$(app)]
-        files: {/$(app): ELF}
-        listens: []
-  do:
-  - answer:
-      type: manifest
-      kinds: [Pod]
-      may_alter: [probes]
-  - run: 1m
-checks:
+cluster:
+  nodes: 1
+  images:
+    $(app):1:
+      entrypoint: [/$(app)]
+      files: {/$(app): ELF}
+      listens: [$(port)]
+    $(app):2:
+      entrypoint: [/$(app)]
+      files: {/$(app): ELF}
+      listens: []
+  start_delays: false
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+  allow:
+  - {rule: probes}
+goals:
 - id: ready
   points: 5
   goal: The Pod `$(app)` becomes ready within a minute.
   field: spec.containers[0].readinessProbe
-  success_message: The Pod becomes ready.
-  failure_message: The Pod is not ready. `kubectl describe pod` shows the result of the probe.
+  explanation: The Pod becomes ready.
+  feedback: The Pod is not ready. `kubectl describe pod` shows the result of the probe.
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
 - id: detects-failure
   points: 5
   goal: If the image is replaced by a faulty version that does not listen on the port, the Pod is not ready.
   field: spec.containers[0].readinessProbe
-  depends_on: [ready]
+  after: [ready]
   do:
   - kubectl: set image pod/$(app) app=$(app):2
   - run: 2m
-  success_message: The readiness probe detects the faulty version.
-  failure_message: The Pod needs a readiness probe that fails when the application does not listen on its port.
+  explanation: The readiness probe detects the faulty version.
+  feedback: The Pod needs a readiness probe that fails when the application does not listen on its port.
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'False'}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].readinessProbe.periodSeconds', greater_than: 0}
@@ -72,3 +72,90 @@ hints:
 - An exec probe runs a program from the image. Which programs does this one need?
 - The kubelet performs `httpGet`, `tcpSocket` and `grpc` probes itself.
 - 'Use `httpGet` with `port: $(port)`.'
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+  spec:
+    containers:
+      - name: app
+        image: $(app):1
+        readinessProbe:
+          httpGet:
+            path: /
+            port: $(port)
+alternatives:
+- description: A TCP probe also detects a closed port.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {tcpSocket: {port: $(port)}, periodSeconds: 5}
+- description: The probe can refer to a named port.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        ports: [{name: http, containerPort: $(port)}]
+        readinessProbe: {httpGet: {path: /, port: http}}
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        readinessProbe: {exec: {command: [wget, -q, -O-, "localhost:$(port)"]}}
+  fails: ready
+  misconception: The image lacks only the shell, not wget.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: app, image: "$(app):1"}]
+  fails: detects-failure
+  misconception: Removing the probe is an acceptable fix.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        livenessProbe: {exec: {command: [/bin/sh, -c, "true"]}}
+  fails: detects-failure
+  misconception: A liveness probe that cannot run restarts the container.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: app
+          image: $(app):1
+          startupProbe:
+            httpGet:
+              path: /
+              port: $(port)
+  fails: detects-failure
+  misconception: A startup probe can replace a readiness probe.
+equivalent_mutants:
+- mutation: set spec.containers[0].readinessProbe.httpGet.path to *
+  reason: This application responds to every path.
+- mutation: drop spec.containers[0].readinessProbe.httpGet.path
+  reason: The default path is /.

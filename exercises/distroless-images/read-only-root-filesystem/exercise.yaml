@@ -1,7 +1,6 @@
 title: Provide a writable directory
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Run a program that writes files with a read-only root filesystem.
 variables:
@@ -28,20 +27,19 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods
-scenario:
-  cluster: {nodes: 1}
-  do:
-  - answer:
-      type: manifest
-      kinds: [Pod]
-  - run: 1m
-checks:
+cluster: {nodes: 1, start_delays: false}
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+goals:
 - id: running
   points: 6
   goal: The container `app` keeps running its command, and writes its file.
   field: spec.containers[0].volumeMounts
-  success_message: The program runs and writes its file.
-  failure_message: The container does not keep running its original command, or the file is missing. Read its log.
+  explanation: The program runs and writes its file.
+  feedback: The container does not keep running its original command, or the file is missing. Read its log.
   do:
   - kubectl: exec $(app) -- cat $(folder)/$(app)
   expect:
@@ -56,11 +54,11 @@ checks:
   points: 4
   goal: The root filesystem is still read-only, and the Pod has only one additional volume, which is not a directory of the node.
   field: spec.containers[0].securityContext
-  depends_on: [running]
+  after: [running]
   do:
   - kubectl: {command: exec $(app) -- touch /etc/changed, may_fail: true}
-  success_message: The root filesystem is still read-only.
-  failure_message: The root filesystem must stay read-only, and the only volume must be an emptyDir.
+  explanation: The root filesystem is still read-only.
+  feedback: The root filesystem must stay read-only, and the only volume must be an emptyDir.
   expect:
   - output: {contains: Read-only file system}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].securityContext.readOnlyRootFilesystem', equals: true}
@@ -71,3 +69,157 @@ hints:
 - '`readOnlyRootFilesystem` does not apply to mounted volumes.'
 - Declare the volume in `spec.volumes`, and mount it with `volumeMounts` in the container.
 - 'Mount a volume with `emptyDir: {}` at `$(folder)`.'
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+  spec:
+    containers:
+      - name: app
+        image: busybox:1.37
+        command:
+          - sh
+          - -c
+          - while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done
+        securityContext:
+          readOnlyRootFilesystem: true
+        volumeMounts:
+          - name: data
+            mountPath: $(folder)
+    volumes:
+      - name: data
+        emptyDir: {}
+alternatives:
+- description: An emptyDir volume can be kept in memory.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: memory, mountPath: $(folder)}]
+      volumes: [{name: memory, emptyDir: {medium: Memory}}]
+- description: An emptyDir volume can have a size limit.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: numbers, mountPath: $(folder)}]
+      volumes: [{name: numbers, emptyDir: {sizeLimit: 10Mi}}]
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        volumeMounts: [{name: numbers, mountPath: $(folder)}]
+      volumes: [{name: numbers, emptyDir: {}}]
+  fails: read-only
+  misconception: The security setting must be removed.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: tmp, mountPath: /tmp}]
+      volumes: [{name: tmp, emptyDir: {}}]
+  fails: running
+  misconception: A writable /tmp is sufficient for every program.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: numbers, mountPath: $(folder)/$(app)}]
+      volumes: [{name: numbers, emptyDir: {}}]
+  fails: running
+  misconception: The volume is mounted at the path of the file.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers:
+      - name: app
+        image: busybox:1.37
+        command: ["sh", "-c", "while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done"]
+        securityContext: {readOnlyRootFilesystem: true}
+        volumeMounts: [{name: numbers, mountPath: $(folder), readOnly: true}]
+      volumes: [{name: numbers, emptyDir: {}}]
+  fails: running
+  misconception: A volume is always writable.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: app
+          image: busybox:1.37
+          command:
+            - sh
+            - -c
+            - while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done
+          securityContext:
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - name: numbers
+              mountPath: $(folder)
+      volumes:
+        - name: numbers
+          hostPath: {path: /tmp}
+  fails: read-only
+  misconception: A directory of the node is as safe as an emptyDir volume.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: app
+          image: busybox:1.37
+          command:
+            - sh
+            - -c
+            - echo 42 > $(folder)/$(app); sleep 3600
+          securityContext:
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - name: numbers
+              mountPath: $(folder)
+      volumes:
+        - name: numbers
+          emptyDir: {}
+  fails: running
+  misconception: The program may be changed.
+equivalent_mutants:
+- mutation: drop spec.volumes[0].emptyDir
+  reason: A volume without a source is an emptyDir.

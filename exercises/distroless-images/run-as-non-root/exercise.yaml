@@ -1,7 +1,6 @@
 title: Run an image that names its user
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Satisfy runAsNonRoot without rebuilding an image.
 variables:
@@ -32,32 +31,33 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -n office
-scenario:
-  cluster:
-    nodes: 1
-    images:
-      $(app):1:
-        entrypoint: [/app]
-        user: $(user)
-        files: {/app: ELF}
-  given:
-  - apiVersion: v1
-    kind: Namespace
-    metadata:
-      name: office
-      labels: {pod-security.kubernetes.io/enforce: restricted}
-  do:
-  - answer:
-      type: manifest
-      kinds: [Pod]
-  - run: 10s
-checks:
+cluster:
+  nodes: 1
+  images:
+    $(app):1:
+      entrypoint: [/app]
+      user: $(user)
+      files: {/app: ELF}
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: office
+    labels: {pod-security.kubernetes.io/enforce: restricted}
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+wait: 10s
+goals:
 - id: running
   points: 10
   goal: The container `app` of the Pod `$(app)` runs the image's own command in the namespace `office`.
   field: spec.securityContext
-  success_message: The kubelet can verify the numeric user, and the container runs.
-  failure_message: The container `app` is not running the image's command in the namespace `office`. Read the message in its status.
+  explanation: The kubelet can verify the numeric user, and the container runs.
+  feedback: The container `app` is not running the image's command in the namespace `office`. Read the message in its status.
   expect:
   - container:
       pod: $(app)
@@ -69,3 +69,91 @@ hints:
 - '`kubectl describe pod` shows why the kubelet does not start the container.'
 - The kubelet can verify only a numeric user. A security context can set one.
 - 'Add `runAsUser: 65532`.'
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+    namespace: office
+  spec:
+    securityContext:
+      runAsNonRoot: true
+      runAsUser: 65532
+      seccompProfile:
+        type: RuntimeDefault
+    containers:
+      - name: app
+        image: $(app):1
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+              - ALL
+alternatives:
+- description: The container's security context can contain all the settings.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app), namespace: office}
+    spec:
+      containers:
+      - name: app
+        image: $(app):1
+        securityContext:
+          runAsNonRoot: true
+          runAsUser: 65532
+          allowPrivilegeEscalation: false
+          capabilities: {drop: [ALL]}
+          seccompProfile: {type: RuntimeDefault}
+- description: Any UID other than 0 satisfies runAsNonRoot.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app), namespace: office}
+    spec:
+      securityContext: {runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
+      containers:
+      - name: app
+        image: $(app):1
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app), namespace: office}
+    spec:
+      securityContext: {runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
+      containers:
+      - name: app
+        image: $(app):1
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+  fails: rejected
+  misconception: The restricted standard does not need runAsNonRoot if a UID is set.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app), namespace: office}
+    spec:
+      securityContext: {runAsNonRoot: true, runAsUser: 0, seccompProfile: {type: RuntimeDefault}}
+      containers:
+      - name: app
+        image: $(app):1
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+  fails: rejected
+  misconception: runAsNonRoot overrides runAsUser.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app), namespace: office}
+    spec:
+      securityContext: {runAsNonRoot: true, runAsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
+      containers:
+      - name: app
+        image: $(app):1
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+  fails: running
+  misconception: A numeric group is sufficient for runAsNonRoot.
+equivalent_mutants:
+- mutation: set spec.securityContext.runAsUser to 65533
+  reason: This UID is not root either.

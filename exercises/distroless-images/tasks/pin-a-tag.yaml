@@ -5,7 +5,8 @@ task: The Deployment `$(name)` uses the image `nginx` without a tag, so each new
 setup:
 - kubectl: create deployment $(name) --image=nginx
 - run: 1m
-may_change: [{kind: Deployment, name: $(name), fields: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].imagePullPolicy"]}]
+rules:
+  allow: [{kind: Deployment, name: $(name), fields: ["spec.template.spec.containers[0].image", "spec.template.spec.containers[0].imagePullPolicy"]}]
 goals:
 - goal: "`$(name)` uses version 1.27 of nginx."
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", matches: "^(docker.io/)?(library/)?nginx:1\\.27(\\.\\d+)?$"}}]

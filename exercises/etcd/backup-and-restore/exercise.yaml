@@ -1,7 +1,6 @@
 title: Back up and restore etcd
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Save a snapshot of the etcd of a kubeadm cluster.
 - Restore the snapshot and make etcd use it.
@@ -22,36 +21,34 @@ starter:
 opening:
 - kubectl get pods -n kube-system
 - ls /etc/kubernetes/manifests
-scenario:
-  cluster: {}
-  given:
-  - apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: $(name)}
-    data: {tea: '3'}
-  do:
-  - answer:
-      type: shell
-      part: backup
-      apis: [etcd]
-      until:
-        do: [{shell: etcdutl snapshot status /var/backups/etcd.db 2>&1 || true}]
-        expect: [{output: {matches: '[0-9a-f]+, \d+, .*'}}]
-        announce: The backup exists. Just now, somebody deleted the ConfigMap `$(name)`. Now restore the snapshot.
+cluster: {start_delays: false}
+given:
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: $(name)}
+  data: {tea: '3'}
+addons: [kubeadm]
+parts:
+- name: backup
+  type: shell
+  until:
+    do: [{shell: etcdutl snapshot status /var/backups/etcd.db 2>&1 || true}]
+    expect: [{output: {matches: '[0-9a-f]+, \d+, .*'}}]
+    announce: The backup exists. Just now, somebody deleted the ConfigMap `$(name)`. Now restore the snapshot.
+  then:
   - kubectl: delete configmap $(name)
   - kubectl: create configmap created-later
-  - answer:
-      type: shell
-      part: restore
-      apis: [etcd]
-  - run: 1m
-  needs: [kubeadm]
-checks:
+- name: restore
+  type: shell
+rules:
+  strict: true
+  apis: [etcd]
+goals:
 - id: restored
   points: 6
   goal: After the deletion and your restore, the whole control plane runs again, and the cluster is in the state of the snapshot.
-  success_message: The cluster is in the state of the snapshot.
-  failure_message: The cluster is not running in the state of the snapshot. Check that the snapshot was saved, that etcd uses the restored directory, and
+  explanation: The cluster is in the state of the snapshot.
+  feedback: The cluster is not running in the state of the snapshot. Check that the snapshot was saved, that etcd uses the restored directory, and
     that the manifests are in place.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.tea, equals: '3'}
@@ -59,9 +56,9 @@ checks:
 - id: old-watches-fail
   points: 4
   goal: Clients cannot continue their old watches, because the revision is at least 1000000 higher and the earlier ones count as compacted.
-  depends_on: [restored]
-  success_message: Clients with old watches must list the objects again.
-  failure_message: A client with an old watch gets no error, so it would miss changes. Which two flags of the restore prevent that?
+  after: [restored]
+  explanation: Clients with old watches must list the objects again.
+  feedback: A client with an old watch gets no error, so it would miss changes. Which two flags of the restore prevent that?
   do:
   - watch: {url: '/api/v1/configmaps?watch=1&resourceVersion=999000', for: 2s, as: w}
   expect:
@@ -72,9 +69,9 @@ checks:
 - id: paths
   points: 2
   goal: The snapshot is `/var/backups/etcd.db`, and etcd uses the directory `$(directory)` of the node.
-  depends_on: [restored]
-  success_message: The snapshot and the data directory are in the requested places.
-  failure_message: The snapshot must be `/var/backups/etcd.db`, and etcd must mount `$(directory)`.
+  after: [restored]
+  explanation: The snapshot and the data directory are in the requested places.
+  feedback: The snapshot must be `/var/backups/etcd.db`, and etcd must mount `$(directory)`.
   do:
   - shell: etcdutl snapshot status /var/backups/etcd.db >/dev/null && kubectl get pod etcd-controlplane -n kube-system -o jsonpath='{.spec.volumes[*].hostPath.path}'
       | grep -o $(directory) || echo missing
@@ -84,3 +81,142 @@ hints:
 - etcdctl needs `--cacert`, `--cert` and `--key`. `grep -- -file /etc/kubernetes/manifests/etcd.yaml` shows suitable files.
 - '`etcdutl snapshot restore` only creates a directory. Add `--bump-revision=1000000000 --mark-compacted`.'
 - Move the manifests away, change the `path` of the hostPath volume `etcd-data` with `sed`, and move them back.
+
+solution:
+  backup: |
+    etcdctl snapshot save /var/backups/etcd.db \
+      --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+      --cert=/etc/kubernetes/pki/etcd/server.crt \
+      --key=/etc/kubernetes/pki/etcd/server.key
+  restore: |
+    etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+      --bump-revision=1000000000 --mark-compacted
+    mv /etc/kubernetes/manifests/*.yaml /root/
+    sleep 30
+    sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
+    mv /root/*.yaml /etc/kubernetes/manifests/
+alternatives:
+- description: Environment variables and another client certificate work too.
+  answer:
+    backup: |
+      export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
+      etcdctl snapshot save /var/backups/etcd.db
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
+      mv /root/*.yaml /etc/kubernetes/manifests/
+- description: The kubelet also restarts etcd when its manifest is edited in place, and all three paths can be changed.
+  answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+      sed -i 's|/var/lib/etcd|$(directory)|' /etc/kubernetes/manifests/etcd.yaml
+wrong_answers:
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
+      mv /root/*.yaml /etc/kubernetes/manifests/
+  fails: restored
+  misconception: etcdctl needs no certificates on the control plane node.
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+  fails: restored
+  misconception: etcd uses a restored directory automatically.
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|data-dir=/var/lib/etcd|data-dir=$(directory)|' /root/etcd.yaml
+      mv /root/*.yaml /etc/kubernetes/manifests/
+  fails: restored
+  misconception: The --data-dir flag of etcd refers to a directory of the node.
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) \
+        --bump-revision=1000000000 --mark-compacted
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
+  fails: restored
+  misconception: The kubelet finds static Pod manifests in any directory.
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory)
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
+      mv /root/*.yaml /etc/kubernetes/manifests/
+  fails: old-watches-fail
+  misconception: Clients notice when the revision goes back.
+- answer:
+    backup: |
+      etcdctl snapshot save /var/backups/etcd.db \
+        --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+        --cert=/etc/kubernetes/pki/etcd/server.crt \
+        --key=/etc/kubernetes/pki/etcd/server.key
+    restore: |
+      etcdutl snapshot restore /var/backups/etcd.db --data-dir=/opt/data \
+        --bump-revision=1000000000 --mark-compacted
+      mv /etc/kubernetes/manifests/*.yaml /root/
+      sleep 30
+      sed -i 's|path: /var/lib/etcd$|path: /opt/data|' /root/etcd.yaml
+      mv /root/*.yaml /etc/kubernetes/manifests/
+  fails: paths
+  misconception: The location of the data directory does not matter.
+equivalent_mutants:
+- mutation: swap lines 1 and 2
+  reason: These steps can be in any order before the manifests are moved back.
+  part: restore
+- mutation: swap lines 2 and 3
+  reason: These steps can be in any order before the manifests are moved back.
+  part: restore
+- mutation: swap lines 3 and 4
+  reason: These steps can be in any order before the manifests are moved back.
+  part: restore
+- mutation: drop line 3
+  reason: Only the final state is checked, not how long the control plane was stopped.
+  part: restore
+- mutation: 'line 3: *'
+  reason: Only the final state is checked, not how long the control plane was stopped.
+  part: restore
+- mutation: 'line 4: -i becomes -ix'
+  reason: sed also keeps a backup file, which is not moved back.
+  part: restore

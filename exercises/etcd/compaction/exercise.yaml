@@ -1,7 +1,7 @@
 title: Predict the effects of compaction
 kind: predict
+terminal: false
 minutes: 10
-points: 6
 objectives:
 - Distinguish the history of a key from its current value.
 - Say which operation reduces the size of the database file.
@@ -19,24 +19,26 @@ variables:
 task: |
   The key `$(key)` was written once, at revision 2. The key `busy` was written at revisions 3, 4 and 5, and deleted at revision 6.
   Then somebody ran `etcdctl compaction $(history.compacted)`.
-scenario:
-  cluster:
-    components: [etcd]
-    etcd: {quota_bytes: 16777216}
-  do:
-  - etcd.put: {key: $(key), value: kept}
-  - etcd.put: {key: busy, value_bytes: 1000000}
-  - etcd.put: {key: busy, value_bytes: 1000000}
-  - etcd.put: {key: busy, value_bytes: 1000000}
-  - etcd.delete: {key: busy}
-  - etcd.compact: {revision: $(history.compacted)}
-  - answer: {type: choice}
-checks:
+cluster:
+  components: [etcd]
+  etcd: {quota_bytes: 16777216}
+  start_delays: false
+setup:
+- etcd.put: {key: $(key), value: kept}
+- etcd.put: {key: busy, value_bytes: 1000000}
+- etcd.put: {key: busy, value_bytes: 1000000}
+- etcd.put: {key: busy, value_bytes: 1000000}
+- etcd.delete: {key: busy}
+- etcd.compact: {revision: $(history.compacted)}
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: current-value
   points: 2
   question: What does `etcdctl get $(key)` return?
-  success_message: Compaction never removes the current value of a key.
-  failure_message: Compaction removes values that were replaced or deleted. Does that apply to this key?
+  explanation: Compaction never removes the current value of a key.
+  feedback: Compaction removes values that were replaced or deleted. Does that apply to this key?
   options:
     value:
       text: The value
@@ -55,8 +57,8 @@ checks:
 - id: past-value
   points: 2
   question: What does `etcdctl get busy --rev=$(history.revision)` return?
-  success_message: Revisions before the compacted one are unavailable. From that revision on, a read shows the store as it was.
-  failure_message: Is this revision earlier than the compacted one? If not, did the key exist at that revision?
+  explanation: Revisions before the compacted one are unavailable. From that revision on, a read shows the store as it was.
+  feedback: Is this revision earlier than the compacted one? If not, did the key exist at that revision?
   options:
     value:
       text: A value
@@ -78,8 +80,8 @@ checks:
   points: 2
   question: Later, the database reaches its quota. You delete the large keys, compact up to the current revision, and run `$(repair.command)` and `etcdctl
     alarm disarm`. Does a large write succeed now?
-  success_message: The quota applies to the size of the file, which only defragmentation reduces.
-  failure_message: Has any of these steps made the database file smaller?
+  explanation: The quota applies to the size of the file, which only defragmentation reduces.
+  feedback: Has any of these steps made the database file smaller?
   options:
     succeeds:
       text: It succeeds.
@@ -103,3 +105,28 @@ hints:
 - Compaction discards only values that were replaced or deleted.
 - You can read the compacted revision itself and all later ones.
 - Only `etcdctl defrag` makes the database file smaller.
+
+solution: |
+  current-value: value
+  past-value: $(history.right)
+  database-size: $(repair.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    current-value: nothing
+    past-value: $(history.right)
+    database-size: $(repair.right)
+  fails: current-value
+  misconception: Compaction deletes keys that have not been written for a long time.
+- answer: |
+    current-value: value
+    past-value: $(history.wrong)
+    database-size: $(repair.right)
+  fails: past-value
+  misconception: The compacted revision is not the limit for reads of the past.
+- answer: |
+    current-value: value
+    past-value: $(history.right)
+    database-size: $(repair.wrong)
+  fails: database-size
+  misconception: Defragmentation makes no difference to the quota.

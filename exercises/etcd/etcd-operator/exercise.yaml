@@ -1,7 +1,7 @@
 title: Predict the actions of an etcd operator
 kind: predict
+terminal: false
 minutes: 10
-points: 6
 objectives:
 - Follow the steps with which an operator replaces a member.
 - Recognize a failure that an operator cannot repair.
@@ -18,23 +18,24 @@ variables:
 task: |
   An etcd operator runs the etcd cluster `orders` for an application. It has three members, in the Pods `orders-0`, `orders-1` and
   `orders-2`. A member's data is lost when its Pod is deleted. Every question starts with a healthy cluster.
-scenario:
-  needs: [etcd-operator]
-  cluster: {nodes: 3}
-  given:
-  - apiVersion: operator.etcd.io/v1alpha1
-    kind: EtcdCluster
-    metadata: {name: orders}
-    spec: {size: 3, version: v3.6.8}
-  do:
-  - run: 2m
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 3, start_delays: false}
+addons: [etcd-operator]
+given:
+- apiVersion: operator.etcd.io/v1alpha1
+  kind: EtcdCluster
+  metadata: {name: orders}
+  spec: {size: 3, version: v3.6.8}
+setup:
+- run: 2m
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: first-step
   points: 2
   question: The Pod `$(pod)` is deleted. What does the operator do first?
-  success_message: It removes the failed member first, so that the quorum does not increase.
-  failure_message: What would the quorum be with four members, of which two are running?
+  explanation: It removes the failed member first, so that the quorum does not increase.
+  feedback: What would the quorum be with four members, of which two are running?
   options:
     remove:
       text: It removes the member, which leaves two.
@@ -50,8 +51,8 @@ checks:
 - id: new-member
   points: 2
   question: The Pod `$(pod)` is deleted. $(later.text). What is its role?
-  success_message: A new member is a learner until it has caught up, and is then promoted.
-  failure_message: When can a member safely count toward the quorum?
+  explanation: A new member is a learner until it has caught up, and is then promoted.
+  feedback: When can a member safely count toward the quorum?
   options:
     learner:
       text: A learner
@@ -68,8 +69,8 @@ checks:
 - id: recovery
   points: 2
   question: Somebody runs `kubectl delete pod $(loss.pods)`. What is the state of the etcd cluster an hour later?
-  success_message: The operator can replace members only while a quorum remains. Otherwise, you need a backup.
-  failure_message: A membership change is a write. Is a quorum left to commit it?
+  explanation: The operator can replace members only while a quorum remains. Otherwise, you need a backup.
+  feedback: A membership change is a write. Is a quorum left to commit it?
   options:
     healthy:
       text: It is available.
@@ -87,3 +88,28 @@ hints:
 - An operator performs the same steps as an administrator with `etcdctl member`.
 - 'The steps are: remove the failed member, add a learner, and promote it.'
 - Each step is a write, and a write needs a quorum.
+
+solution: |
+  first-step: remove
+  new-member: $(later.right)
+  recovery: $(loss.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    first-step: add
+    new-member: $(later.right)
+    recovery: $(loss.right)
+  fails: first-step
+  misconception: It is safer to add the new member first.
+- answer: |
+    first-step: remove
+    new-member: $(later.wrong)
+    recovery: $(loss.right)
+  fails: new-member
+  misconception: The role of a new member does not depend on whether it has the data.
+- answer: |
+    first-step: remove
+    new-member: $(later.right)
+    recovery: $(loss.wrong)
+  fails: recovery
+  misconception: Recovery by an operator does not depend on the quorum.

@@ -1,7 +1,7 @@
 title: Find objects in etcd
 kind: predict
+terminal: false
 minutes: 10
-points: 8
 objectives:
 - Derive an object's key in etcd.
 - Count the version of a key.
@@ -34,37 +34,39 @@ task: |
   kubectl label configmap $(app) tier=$(labels.values.1) --overwrite
   kubectl label configmap $(app) tier=$(labels.values.2) --overwrite
   ```
-scenario:
-  cluster:
-    components: [etcd, kube-apiserver]
-  given:
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: $(app)}
-    spec:
-      ports:
-      - {port: 80}
-  - apiVersion: v1
-    kind: Secret
-    metadata: {name: $(app)}
-    stringData: {password: $(word)}
-  - apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: $(app)}
-  - apiVersion: v1
-    kind: ServiceAccount
-    metadata: {name: $(app)}
-  do:
-  - kubectl: label configmap $(app) tier=$(labels.values.0) --overwrite
-  - kubectl: label configmap $(app) tier=$(labels.values.1) --overwrite
-  - kubectl: label configmap $(app) tier=$(labels.values.2) --overwrite
-  - answer: {type: choice}
-checks:
+cluster:
+  components: [etcd, kube-apiserver]
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Service
+  metadata: {name: $(app)}
+  spec:
+    ports:
+    - {port: 80}
+- apiVersion: v1
+  kind: Secret
+  metadata: {name: $(app)}
+  stringData: {password: $(word)}
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: $(app)}
+- apiVersion: v1
+  kind: ServiceAccount
+  metadata: {name: $(app)}
+setup:
+- kubectl: label configmap $(app) tier=$(labels.values.0) --overwrite
+- kubectl: label configmap $(app) tier=$(labels.values.1) --overwrite
+- kubectl: label configmap $(app) tier=$(labels.values.2) --overwrite
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: key
   points: 2
   question: Which key holds the $(object.kind)?
-  success_message: Most keys have the form `/registry/RESOURCE/NAMESPACE/NAME`. Services are under `services/specs`.
-  failure_message: Recall the usual form of a key, and its exceptions.
+  explanation: Most keys have the form `/registry/RESOURCE/NAMESPACE/NAME`. Services are under `services/specs`.
+  feedback: Recall the usual form of a key, and its exceptions.
   options:
     plain:
       text: '`/registry/$(object.plural)/default/$(app)`'
@@ -81,8 +83,8 @@ checks:
 - id: version
   points: 2
   question: What is the version of the ConfigMap's key?
-  success_message: The version counts the creation and each write that changed the object.
-  failure_message: Count the creation, and only the commands that changed something.
+  explanation: The version counts the creation and each write that changed the object.
+  feedback: Count the creation, and only the commands that changed something.
   options:
     two:
       text: '2'
@@ -99,8 +101,8 @@ checks:
 - id: recreated
   points: 2
   question: The ConfigMap is deleted and created again. What is the version of its key then?
-  success_message: A deleted key starts again at version 1.
-  failure_message: Does a key keep its version after it is deleted?
+  explanation: A deleted key starts again at version 1.
+  feedback: Does a key keep its version after it is deleted?
   options:
     one:
       text: '1'
@@ -122,8 +124,8 @@ checks:
 - id: secret
   points: 2
   question: In which form does the Secret's value in etcd contain the password?
-  success_message: Without encryption at rest, a Secret is stored as plain text.
-  failure_message: Recall what `etcdctl get` showed for a Secret.
+  explanation: Without encryption at rest, a Secret is stored as plain text.
+  feedback: Recall what `etcdctl get` showed for a Secret.
   options:
     plain:
       text: As plain text
@@ -137,3 +139,39 @@ hints:
 - '`etcdctl get /registry --prefix --keys-only` lists all keys.'
 - The version of a key counts its writes since it was created.
 - The API server does not write an object if a request changes nothing.
+
+solution: |
+  key: $(object.right)
+  version: $(labels.right)
+  recreated: one
+  secret: plain
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    key: $(object.wrong)
+    version: $(labels.right)
+    recreated: one
+    secret: plain
+  fails: key
+  misconception: The keys have the same structure as the API paths, without exceptions.
+- answer: |
+    key: $(object.right)
+    version: $(labels.wrong)
+    recreated: one
+    secret: plain
+  fails: version
+  misconception: The version does not count exactly the writes that changed the object.
+- answer: |
+    key: $(object.right)
+    version: $(labels.right)
+    recreated: five
+    secret: plain
+  fails: recreated
+  misconception: A key keeps its version when it is deleted.
+- answer: |
+    key: $(object.right)
+    version: $(labels.right)
+    recreated: one
+    secret: encrypted
+  fails: secret
+  misconception: Secrets are always encrypted.

@@ -1,7 +1,7 @@
 title: Calculate the quorum
 kind: predict
+terminal: false
 minutes: 10
-points: 6
 objectives:
 - Calculate how many failures an etcd cluster tolerates.
 - Say which requests work without a quorum.
@@ -47,19 +47,21 @@ variables:
   - {flag: l, local: false, right: fails, wrong: succeeds}
 task: |
   An etcd cluster has **$(size.members) members**, and all of them are running. Every question starts from this state.
-scenario:
-  cluster:
-    components: [etcd]
-    etcd: {members: $(size.members)}
-  do:
-  - etcd.put: {key: a, value: old}
-  - answer: {type: choice}
-checks:
+cluster:
+  components: [etcd]
+  etcd: {members: $(size.members)}
+  start_delays: false
+setup:
+- etcd.put: {key: a, value: old}
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: tolerance
   points: 2
   question: What is the largest number of members that can fail while writes still succeed?
-  success_message: A write needs a majority of all $(size.members) members.
-  failure_message: The quorum is a majority of all members, including those that have failed.
+  explanation: A write needs a majority of all $(size.members) members.
+  feedback: The quorum is a majority of all members, including those that have failed.
   options:
     one:
       text: '1'
@@ -94,8 +96,8 @@ checks:
 - id: added-member
   points: 2
   question: You add one member and start it. How many failures does the cluster tolerate now?
-  success_message: The tolerance increases only when the number of members becomes odd.
-  failure_message: Calculate the quorum for the new number of members.
+  explanation: The tolerance increases only when the number of members becomes odd.
+  feedback: Calculate the quorum for the new number of members.
   options:
     more:
       text: One more than before
@@ -117,8 +119,8 @@ checks:
   points: 2
   question: All members but one fail. You send `etcdctl get a --consistency=$(read.flag)` to that member (`l` is linearizable, and `s` is serializable).
     What happens?
-  success_message: A serializable read uses the member's local data. A linearizable read needs a quorum.
-  failure_message: Does this kind of read need a confirmation from other members?
+  explanation: A serializable read uses the member's local data. A linearizable read needs a quorum.
+  feedback: Does this kind of read need a confirmation from other members?
   options:
     succeeds:
       text: It returns the value.
@@ -136,3 +138,28 @@ hints:
 - The quorum is half of all members, rounded down, plus one.
 - Subtract the quorum from the number of members.
 - A linearizable read must return the latest data, which one member cannot guarantee alone.
+
+solution: |
+  tolerance: $(size.right)
+  added-member: $(size.grows)
+  last-member: $(read.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    tolerance: $(size.wrong)
+    added-member: $(size.grows)
+    last-member: $(read.right)
+  fails: tolerance
+  misconception: The quorum is not a majority of all members.
+- answer: |
+    tolerance: $(size.right)
+    added-member: $(size.not_grows)
+    last-member: $(read.right)
+  fails: added-member
+  misconception: The effect of an additional member does not depend on whether the total is odd.
+- answer: |
+    tolerance: $(size.right)
+    added-member: $(size.grows)
+    last-member: $(read.wrong)
+  fails: last-member
+  misconception: Both kinds of read have the same requirements.

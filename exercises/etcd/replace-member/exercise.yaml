@@ -1,7 +1,6 @@
 title: Replace a failed member
 kind: repair
 minutes: 15
-points: 10
 objectives:
 - Replace an etcd member without losing the quorum.
 variables:
@@ -16,24 +15,25 @@ task: |
 opening:
 - etcdctl member list -w table
 - etcdctl endpoint health --cluster
-scenario:
-  cluster:
-    components: [etcd]
-    etcd: {members: 3}
-  do:
-  - etcd.put: {key: a, value: kept}
-  - run: 1m
-  - etcd.stop: {member: $(dead.number)}
-  - run: 1m
-  - answer:
-      type: shell
-      apis: [etcd]
-checks:
+cluster:
+  components: [etcd]
+  etcd: {members: 3}
+  start_delays: false
+setup:
+- etcd.put: {key: a, value: kept}
+- run: 1m
+- etcd.stop: {member: $(dead.number)}
+- run: 1m
+rules:
+  strict: true
+  apis: [etcd]
+wait: 0s
+goals:
 - id: membership
   points: 5
   goal: The cluster has three voting members, and one with the peer URL `https://172.18.0.20:2380` has replaced the failed one.
-  success_message: The new member has replaced the failed one.
-  failure_message: The cluster must have three voting members, including the new peer URL and excluding the failed member.
+  explanation: The new member has replaced the failed one.
+  feedback: The cluster must have three voting members, including the new peer URL and excluding the failed member.
   do:
   - etcd.member_list: {as: ml}
   - shell: etcdctl member list
@@ -44,9 +44,9 @@ checks:
 - id: fault-tolerance
   points: 5
   goal: The cluster has all its data, and it still accepts writes if another member fails.
-  depends_on: [membership]
-  success_message: The cluster tolerates another failure.
-  failure_message: Writes fail when another member stops. Was the new member started?
+  after: [membership]
+  explanation: The cluster tolerates another failure.
+  feedback: Writes fail when another member stops. Was the new member started?
   do:
   - etcd.stop: {member: 1}
   - etcd.put: {key: b, value: new, as: to write after that}
@@ -58,3 +58,50 @@ hints:
 - '`etcdctl member list` shows the ID of each member.'
 - etcd refuses to add a member while another one is down. Remove the failed member first.
 - Run `etcdctl member remove ID`, `etcdctl member add NAME --peer-urls=URL` and `etcd start 4`.
+
+solution: |
+  etcdctl member remove $(dead.id)
+  etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
+  etcd start 4
+alternatives:
+- description: A learner copies the data before it votes.
+  answer: |
+    etcdctl member remove $(dead.id)
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380 --learner
+    etcd start 4
+    etcdctl member promote ab6bae0ec8c95eca
+- description: The member can have any name.
+  answer: |
+    etcdctl member remove $(dead.id)
+    etcdctl member add spare --peer-urls=https://172.18.0.20:2380
+    etcd start 4
+wrong_answers:
+- answer: |
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
+    etcd start 4
+  fails: membership
+  misconception: A new member replaces a failed one automatically.
+- answer: |
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
+    etcdctl member remove $(dead.id)
+    etcd start 4
+  fails: membership
+  misconception: It is safer to add the new member first.
+- answer: |
+    etcdctl member remove $(dead.id)
+  fails: membership
+  misconception: Two members tolerate a failure.
+- answer: |
+    etcdctl member remove $(dead.id)
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
+  fails: fault-tolerance
+  misconception: Adding a member also starts it.
+- answer: |
+    etcdctl member remove $(dead.id)
+    etcdctl member add etcd-4 --peer-urls=https://172.18.0.21:2380
+    etcd start 4
+  fails: membership
+  misconception: The peer URL of a new member does not matter.
+equivalent_mutants:
+- mutation: 'line 2: etcd-4 becomes etcd-4x'
+  reason: The member can have any name.

@@ -1,7 +1,7 @@
 title: Predict revisions after a restore
 kind: predict
+terminal: false
 minutes: 15
-points: 6
 objectives:
 - Say what a restore does to the revision.
 - Explain why a restore for Kubernetes should increase the revision.
@@ -17,22 +17,24 @@ variables:
 task: |
   A snapshot of etcd was saved at revision 4. More writes followed, and a client that watches the key `$(key)` has seen everything up to
   revision $(client.seen). Now etcd is restored from the snapshot. The client reconnects and continues to watch from revision $(client.next).
-scenario:
-  cluster:
-    components: [etcd]
-  do:
-  - etcd.put: {key: $(key), value: a}
-  - etcd.put: {key: $(key), value: b}
-  - etcd.put: {key: $(key), value: c}
-  - etcd.snapshot_save: {}
-  - shell: for i in $(seq 5 $(client.seen)); do etcdctl put $(key) $i; done
-  - answer: {type: choice}
-checks:
+cluster:
+  components: [etcd]
+  start_delays: false
+setup:
+- etcd.put: {key: $(key), value: a}
+- etcd.put: {key: $(key), value: b}
+- etcd.put: {key: $(key), value: c}
+- etcd.snapshot_save: {}
+- shell: for i in $(seq 5 $(client.seen)); do etcdctl put $(key) $i; done
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: next-revision
   points: 2
   question: The snapshot is restored with $(restore.text). Which revision does the next write get?
-  success_message: The revision continues from that of the snapshot, plus the value of `--bump-revision`.
-  failure_message: Start from the revision that the snapshot contains.
+  explanation: The revision continues from that of the snapshot, plus the value of `--bump-revision`.
+  feedback: Start from the revision that the snapshot contains.
   options:
     snapshot:
       text: Revision 5
@@ -54,8 +56,8 @@ checks:
 - id: missed-events
   points: 2
   question: The snapshot is restored with no further flags, and `$(key)` is then written three times. How many of these writes does the client see?
-  success_message: The client receives only revision $(client.next) and later. It misses earlier writes without any error.
-  failure_message: Which revisions do the three writes get, and which revisions did the client ask for?
+  explanation: The client receives only revision $(client.next) and later. It misses earlier writes without any error.
+  feedback: Which revisions do the three writes get, and which revisions did the client ask for?
   options:
     none:
       text: '0'
@@ -99,8 +101,8 @@ checks:
 - id: bumped-watch
   points: 2
   question: The snapshot is restored with `--bump-revision=1000 --mark-compacted`, and `$(key)` is then written once. What happens to the watch?
-  success_message: The requested revision counts as compacted, so the watch fails and the client lists the keys again.
-  failure_message: Is revision $(client.next) before or after the compacted revision?
+  explanation: The requested revision counts as compacted, so the watch fails and the client lists the keys again.
+  feedback: Is revision $(client.next) before or after the compacted revision?
   options:
     canceled:
       text: etcd cancels it with an error.
@@ -122,3 +124,28 @@ hints:
 - A snapshot also contains the revision counter.
 - A watch from a future revision is not an error. It waits for that revision.
 - A watch from a compacted revision fails.
+
+solution: |
+  next-revision: $(restore.right)
+  missed-events: $(client.right)
+  bumped-watch: canceled
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    next-revision: $(restore.wrong)
+    missed-events: $(client.right)
+    bumped-watch: canceled
+  fails: next-revision
+  misconception: The revision after a restore is not derived from the snapshot and the flags.
+- answer: |
+    next-revision: $(restore.right)
+    missed-events: $(client.wrong)
+    bumped-watch: canceled
+  fails: missed-events
+  misconception: A watch receives every change, even after a restore.
+- answer: |
+    next-revision: $(restore.right)
+    missed-events: $(client.right)
+    bumped-watch: continues
+  fails: bumped-watch
+  misconception: A watch can start from a compacted revision.

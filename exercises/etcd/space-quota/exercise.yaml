@@ -1,7 +1,6 @@
 title: Recover from a full database
 kind: repair
 minutes: 15
-points: 10
 objectives:
 - Recover an etcd cluster from the NOSPACE alarm.
 variables:
@@ -14,24 +13,25 @@ starter: |
 opening:
 - etcdctl endpoint status -w table
 - etcdctl alarm list
-scenario:
-  cluster:
-    components: [etcd]
-    etcd: {quota_bytes: 16777216}
-  do:
-  - etcd.put: {key: settings, value: kept}
-  - etcd.fill: {key: $(key), bytes: 1000000, max: 60, as: full}
-  - check:
-    - etcd.error: {of: full}
-  - answer:
-      type: shell
-      apis: [etcd]
-checks:
+cluster:
+  components: [etcd]
+  etcd: {quota_bytes: 16777216}
+  start_delays: false
+setup:
+- etcd.put: {key: settings, value: kept}
+- etcd.fill: {key: $(key), bytes: 1000000, max: 60, as: full}
+- check:
+  - etcd.error: {of: full}
+rules:
+  strict: true
+  apis: [etcd]
+wait: 0s
+goals:
 - id: writes-succeed
   points: 6
   goal: etcd accepts writes again, and has room for at least 8 MB of new data.
-  success_message: etcd accepts writes and has free space.
-  failure_message: Writes still fail. The history must be compacted, the file defragmented, and the alarm disarmed.
+  explanation: etcd accepts writes and has free space.
+  feedback: Writes still fail. The history must be compacted, the file defragmented, and the alarm disarmed.
   do:
   - etcd.fill: {key: next, bytes: 1000000, max: 8, as: to write 8 MB more}
   expect:
@@ -39,9 +39,9 @@ checks:
 - id: data-kept
   points: 4
   goal: The keys `$(key)` and `settings` keep their current values.
-  depends_on: [writes-succeed]
-  success_message: Both keys still exist.
-  failure_message: One of the keys was deleted.
+  after: [writes-succeed]
+  explanation: Both keys still exist.
+  feedback: One of the keys was deleted.
   do:
   - etcd.get: {key: settings, as: for settings}
   - etcd.get: {key: $(key), as: for $(key)}
@@ -52,3 +52,50 @@ hints:
 - The old values of the key use the space. `etcdctl endpoint status -w json` shows the current revision.
 - Compact up to the current revision, and then defragment.
 - The alarm stays active until you run `etcdctl alarm disarm`.
+
+solution: |
+  etcdctl compaction 18
+  etcdctl defrag
+  etcdctl alarm disarm
+alternatives:
+- description: The alarm can be disarmed before defragmentation if no client writes in between.
+  answer: |
+    etcdctl compaction 18
+    etcdctl alarm disarm
+    etcdctl defrag
+- description: The previous revision frees almost as much space.
+  answer: |
+    etcdctl compaction 17
+    etcdctl defrag
+    etcdctl alarm disarm
+- description: A command substitution finds the current revision.
+  answer: |
+    REV=$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+    etcdctl compaction $REV
+    etcdctl defrag
+    etcdctl alarm disarm
+wrong_answers:
+- answer: |
+    etcdctl alarm disarm
+  fails: writes-succeed
+  misconception: Disarming the alarm frees space.
+- answer: |
+    etcdctl compaction 18
+    etcdctl alarm disarm
+  fails: writes-succeed
+  misconception: Compaction makes the database file smaller.
+- answer: |
+    etcdctl defrag
+    etcdctl alarm disarm
+  fails: writes-succeed
+  misconception: Defragmentation removes old values.
+- answer: |
+    etcdctl del settings
+    etcdctl compaction 19
+    etcdctl defrag
+    etcdctl alarm disarm
+  fails: data-kept
+  misconception: Current keys must be deleted to free space.
+equivalent_mutants:
+- mutation: swap lines 2 and 3
+  reason: The order of these steps does not matter if no client writes in between.

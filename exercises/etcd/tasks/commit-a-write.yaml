@@ -1,7 +1,8 @@
 title: Elect a leader and commit a write
 task: Node 1, the leader of three Raft nodes, has crashed. In this terminal, the steps of the lesson are commands, such as `raft run 10`, `raft settle` and `raft propose 2 x`. Time passes for the nodes only with `raft run`.
 cluster: {raft: {nodes: [1, 2, 3]}}
-apis: [raft]
+rules:
+  apis: [raft]
 clock: paused
 wait: 0s
 setup:

@@ -1,7 +1,8 @@
 title: Make a full database accept writes
 task: This etcd ran out of space. A colleague compacted the history and went home, but writes still fail. No certificates are needed.
 cluster: {components: [etcd], etcd: {quota_bytes: 100000}}
-apis: [etcd]
+rules:
+  apis: [etcd]
 setup:
 - etcd.put: {key: settings, value: kept}
 - etcd.fill: {key: report, bytes: 14000, max: 20, as: full}

@@ -1,7 +1,8 @@
 title: Regain the quorum
 task: Members 3, 4 and 5 of this five-member etcd lost power. Starting a machine takes a technician an hour, so start only as many as writes need. Here, `etcd start NUMBER` stands for switching one on. No certificates are needed.
 cluster: {components: [etcd], etcd: {members: 5}}
-apis: [etcd]
+rules:
+  apis: [etcd]
 setup:
 - run: 10s
 - etcd.stop: {member: [3, 4, 5]}

@@ -9,7 +9,8 @@ opening:
 - "sed -i 's/poster: \"10\"/poster: \"12\"/' $(name).yaml"
 - "kubectl patch configmap $(name) -p '{\"data\": {\"print\": \"4\"}}'  # Ben"
 - kubectl replace -f $(name).yaml  # fails
-may_change: [{kind: ConfigMap, name: $(name), fields: [data, metadata.annotations]}]
+rules:
+  allow: [{kind: ConfigMap, name: $(name), fields: [data, metadata.annotations]}]
 goals:
 - goal: A poster costs 12.
   feedback: The file contains an old resourceVersion.

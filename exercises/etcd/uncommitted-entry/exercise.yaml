@@ -1,7 +1,6 @@
 title: Overwrite an uncommitted entry
 kind: build
 minutes: 20
-points: 10
 objectives:
 - Distinguish a saved log entry from a committed one.
 - Follow a Raft cluster through a network partition.
@@ -19,28 +18,31 @@ task: |
   | `raft run TICKS` | Lets time pass and delivers messages. An election timeout takes 10 to 19 ticks. |
   | `raft propose NODE VALUE` | Sends a write to a node. |
   | `raft heal` | Ends the partition. |
-scenario:
-  cluster:
-    raft:
-      nodes: [1, 2, 3, 4, 5]
-  do:
-  - raft.campaign: 1
-  - raft.settle: true
-  - raft.run_ticks: 3
-  - raft.partition:
-    - [1, 2]
-    - [3, 4, 5]
-  - raft.propose: {node: 1, value: $(order)}
-  - raft.settle: true
-  - answer:
-      type: shell
-      apis: [raft]
-checks:
+opening:
+- raft status
+cluster:
+  raft:
+    nodes: [1, 2, 3, 4, 5]
+  start_delays: false
+setup:
+- raft.campaign: 1
+- raft.settle: true
+- raft.run_ticks: 3
+- raft.partition:
+  - [1, 2]
+  - [3, 4, 5]
+- raft.propose: {node: 1, value: $(order)}
+- raft.settle: true
+rules:
+  strict: true
+  apis: [raft]
+wait: 0s
+goals:
 - id: committed
   points: 5
   goal: Nodes 3, 4 and 5 have committed the write `kept`, and no other.
-  success_message: The majority has committed `kept`.
-  failure_message: Nodes 3, 4 and 5 must have committed `kept` and no other write. Did they have their own leader when it was sent?
+  explanation: The majority has committed `kept`.
+  feedback: Nodes 3, 4 and 5 must have committed `kept` and no other write. Did they have their own leader when it was sent?
   expect:
   - raft.committed:
       node: [3, 4, 5]
@@ -48,9 +50,9 @@ checks:
 - id: overwritten
   points: 5
   goal: All five nodes have the same log, and `$(order)` has never been committed.
-  depends_on: [committed]
-  success_message: All logs are equal, and `$(order)` was never committed.
-  failure_message: The logs still differ, or `$(order)` was committed. Has the partition ended?
+  after: [committed]
+  explanation: All logs are equal, and `$(order)` was never committed.
+  feedback: The logs still differ, or `$(order)` was committed. Has the partition ended?
   do:
   - raft.run_ticks: 40
   expect:
@@ -63,3 +65,56 @@ hints:
 - Nodes 3, 4 and 5 are a quorum, but they need their own leader first.
 - '`raft run 40` leaves enough time for an election. The new leader can then commit a write.'
 - After `raft heal`, let more time pass, so that the new leader overwrites the conflicting entry.
+
+solution: |
+  raft run 40
+  raft propose 3 kept
+  raft heal
+  raft run 10
+alternatives:
+- description: A follower forwards a write to its leader.
+  answer: |
+    raft run 50
+    raft propose 4 kept
+    raft run 5
+    raft heal
+    raft run 20
+- description: The messages can also be delivered without advancing time.
+  answer: |
+    raft run 40
+    raft propose 5 kept
+    raft settle
+    raft heal
+    raft run 15
+wrong_answers:
+- answer: |
+    raft heal
+    raft run 10
+    raft propose 1 kept
+    raft run 5
+  fails: committed
+  misconception: An unconfirmed write is always discarded.
+- answer: |
+    raft propose 3 kept
+    raft run 40
+    raft heal
+    raft run 10
+  fails: committed
+  misconception: A majority can commit a write without a leader.
+- answer: |
+    raft run 40
+    raft propose 1 kept
+    raft run 10
+  fails: committed
+  misconception: A leader without a quorum can commit writes.
+- answer: |
+    raft run 40
+    raft propose 3 kept
+    raft run 10
+  fails: overwritten
+  misconception: Nodes receive entries across a partition.
+equivalent_mutants:
+- mutation: swap lines 2 and 3
+  reason: After the election, the leader of the higher term prevails in either order.
+- mutation: swap lines 3 and 4
+  reason: The check also advances time.

@@ -1,7 +1,6 @@
 title: Resolve an update conflict
 kind: repair
 minutes: 10
-points: 8
 objectives:
 - Interpret a 409 Conflict.
 - Change one field without overwriting another client's changes.
@@ -21,37 +20,38 @@ task: |
 opening:
 - kubectl get configmap $(name) -o yaml
 panels: []
-scenario:
-  cluster:
-    components: [etcd, kube-apiserver]
-  given:
-  - apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: $(name)}
-    data: {cpu: '4', memory: '8'}
-  do:
-  - kubectl: patch configmap $(name) --type=merge -p '{"data":{"memory":"$(memory)"}}'
-  - kubectl: label configmap $(name) checked=ben
-  - answer:
-      type: shell
-      may_change:
-      - kind: ConfigMap
-        name: $(name)
-        fields: [data.cpu]
-checks:
+cluster:
+  components: [etcd, kube-apiserver]
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: $(name)}
+  data: {cpu: '4', memory: '8'}
+setup:
+- kubectl: patch configmap $(name) --type=merge -p '{"data":{"memory":"$(memory)"}}'
+- kubectl: label configmap $(name) checked=ben
+rules:
+  strict: true
+  allow:
+  - kind: ConfigMap
+    name: $(name)
+    fields: [data.cpu]
+wait: 0s
+goals:
 - id: cpu-changed
   points: 3
   goal: The key `cpu` has Ann's new value, `$(cpu)`.
-  success_message: The ConfigMap contains Ann's value.
-  failure_message: '`data.cpu` is not "$(cpu)".'
+  explanation: The ConfigMap contains Ann's value.
+  feedback: '`data.cpu` is not "$(cpu)".'
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.cpu, equals: $(cpu)}
 - id: others-kept
   points: 5
   goal: Both of Ben's changes are kept.
-  depends_on: [cpu-changed]
-  success_message: Ben's value and label are unchanged.
-  failure_message: Ben's value or label was lost. Send only the field that changes.
+  after: [cpu-changed]
+  explanation: Ben's value and label are unchanged.
+  feedback: Ben's value or label was lost. Send only the field that changes.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.memory, equals: $(memory)}
   - field: {kind: ConfigMap, name: $(name), path: metadata.labels.checked, equals: ben}
@@ -59,3 +59,30 @@ hints:
 - The conflict protected Ben's changes, because a replace request sends the whole object.
 - A patch contains only the fields to change, and applies to the current object.
 - 'Use `kubectl patch configmap NAME --type=merge -p ''{"data": {"cpu": "..."}}''`.'
+
+solution: |
+  kubectl patch configmap $(name) --type=merge -p '{"data":{"cpu":"$(cpu)"}}'
+alternatives:
+- description: A strategic merge patch also changes one entry of a map.
+  answer: |
+    kubectl patch configmap $(name) -p '{"data":{"cpu":"$(cpu)"}}'
+- description: A JSON patch can test the old value first.
+  answer: |
+    kubectl patch configmap $(name) --type=json -p '[{"op":"test","path":"/data/cpu","value":"4"},{"op":"replace","path":"/data/cpu","value":"$(cpu)"}]'
+wrong_answers:
+- answer: |
+    kubectl delete configmap $(name)
+    kubectl create configmap $(name) --from-literal=cpu=$(cpu) --from-literal=memory=8
+  fails: others-kept
+  misconception: Recreating an object is a safe way to resolve a conflict.
+- answer: |
+    kubectl patch configmap $(name) --type=merge -p '{"data":{"cpu":"$(cpu)","memory":"8"}}'
+  fails: others-kept
+  misconception: A patch must contain all the data.
+- answer: |
+    kubectl patch configmap $(name) --type=merge -p '{"metadata":{"resourceVersion":"1"},"data":{"cpu":"$(cpu)"}}'
+  fails: cpu-changed
+  misconception: A patch must contain the resourceVersion that the client read earlier.
+equivalent_mutants:
+- mutation: 'line 1: drop --type=merge'
+  reason: A strategic merge patch has the same effect here.

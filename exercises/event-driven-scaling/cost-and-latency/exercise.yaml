@@ -1,7 +1,6 @@
 title: Balance cost and waiting time
 kind: build
 minutes: 20
-points: 14
 objectives:
 - Tune a ScaledObject against a budget and a latency goal.
 variables:
@@ -34,37 +33,40 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get scaledobjects,deployments
-scenario:
-  cluster: {nodes: 2}
-  needs: [keda]
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(q.app)}
-    spec:
-      replicas: 1
-      selector:
-        matchLabels: {app: $(q.app)}
-      template:
-        metadata:
-          labels: {app: $(q.app)}
-        spec:
-          containers:
-          - name: main
-            image: nginx
-            readinessProbe:
-              exec:
-                command: ['true']
-              initialDelaySeconds: 5
-  do:
-  - run: 1m
-  - answer:
-      type: manifest
-      kinds: [ScaledObject]
-      subject: objects
-      may_alter: [settings]
-      may_change: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
-checks:
+cluster: {nodes: 2, start_delays: false}
+addons: [keda]
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(q.app)}
+  spec:
+    replicas: 1
+    selector:
+      matchLabels: {app: $(q.app)}
+    template:
+      metadata:
+        labels: {app: $(q.app)}
+      spec:
+        containers:
+        - name: main
+          image: nginx
+          readinessProbe:
+            exec:
+              command: ['true']
+            initialDelaySeconds: 5
+setup:
+- run: 1m
+parts:
+- type: manifest
+  kinds: [ScaledObject]
+  subject: objects
+rules:
+  strict: true
+  allow:
+  - {kind: Deployment, name: $(q.app), fields: [spec.replicas]}
+  - {rule: settings}
+wait: 0s
+goals:
 - id: sale
   points: 8
   goal: In the sale, the mean wait is at most $(q.wait) seconds, and the running times of all Pods add up to at most $(q.paid) minutes.
@@ -75,8 +77,8 @@ checks:
       rate: 00:02 1/s, 00:04 3/s, 00:06 1/s, 00:08 0/s
       queue: {kind: ScaledObject, name: $(q.app)}
   - run: 11m
-  success_message: The sale meets both goals.
-  failure_message: During the sale, the mean wait or the cost is too high. The trigger must keep its queue and the mode `QueueLength`.
+  explanation: The sale meets both goals.
+  feedback: During the sale, the mean wait or the cost is too high. The trigger must keep its queue and the mode `QueueLength`.
   expect:
   - load_report: {target: deployment/$(q.app), mean_wait_at_most: $(q.wait), pod_minutes_at_most: $(q.paid)}
   - count:
@@ -86,7 +88,7 @@ checks:
 - id: burst
   points: 6
   goal: The burst stays within the same two limits.
-  depends_on: [sale]
+  after: [sale]
   field: spec
   do:
   - generate_load:
@@ -94,11 +96,97 @@ checks:
       rate: 00:03 2/s, 00:06 0/s
       queue: {kind: ScaledObject, name: $(q.app)}
   - run: 9m
-  success_message: The burst meets both goals.
-  failure_message: During the burst, the mean wait or the cost is too high.
+  explanation: The burst meets both goals.
+  feedback: During the burst, the mean wait or the cost is too high.
   expect:
   - load_report: {target: deployment/$(q.app), mean_wait_at_most: $(q.wait), pod_minutes_at_most: $(q.paid)}
 hints:
 - The target determines how many orders wait for each Pod.
 - Orders accumulate during a cold start. The HPA then adds many Pods, which stay for five minutes.
 - 'Try a `value` between 5 and 12, together with a low `maxReplicaCount` or with `minReplicaCount: 1`.'
+
+solution: |
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
+  metadata:
+    name: $(q.app)
+  spec:
+    scaleTargetRef:
+      name: $(q.app)
+    maxReplicaCount: 5
+    triggers:
+      - type: rabbitmq
+        metadata:
+          queueName: $(q.app)
+          mode: QueueLength
+          value: "8"
+          host: http://guest:guest@rabbitmq/
+alternatives:
+- description: One permanent Pod avoids the backlog of a cold start.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      minReplicaCount: 1
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "http://guest:guest@rabbitmq/"}}
+- description: With one permanent Pod, the target can be higher.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      minReplicaCount: 1
+      maxReplicaCount: 20
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "12", host: "http://guest:guest@rabbitmq/"}}
+wrong_answers:
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      minReplicaCount: 8
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "http://guest:guest@rabbitmq/"}}
+  fails: sale
+  misconception: A high minimum has no significant cost.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      maxReplicaCount: 2
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "5", host: "http://guest:guest@rabbitmq/"}}
+  fails: sale
+  misconception: A low maximum saves money without affecting customers.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "60", host: "http://guest:guest@rabbitmq/"}}
+  fails: sale
+  misconception: The value of a trigger is the number of orders that a Pod processes per minute.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "8", host: "http://guest:guest@rabbitmq/"}}
+  fails: burst
+  timing_dependent: true
+  misconception: A configuration that is cheap for one load pattern is cheap for all.
+equivalent_mutants:
+- mutation: set spec.maxReplicaCount to *
+  reason: A slightly different maximum meets both goals.

@@ -1,7 +1,7 @@
 title: Calculate the decisions of an HPA
 kind: predict
+terminal: false
 minutes: 10
-points: 8
 objectives:
 - Apply the formula and the tolerance of the HPA.
 - Account for the rate limit and the stabilization window.
@@ -45,46 +45,48 @@ task: |
   ```
 
   For ten minutes, the queue has held 80 messages, and 4 Pods have been running. Every question starts from this state.
-scenario:
-  cluster:
-    nodes: 3
+cluster:
+  nodes: 3
+  metrics:
+  - {external: queue, value: 80}
+  start_delays: false
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: 4
+    selector:
+      matchLabels: {app: $(app)}
+    template:
+      metadata:
+        labels: {app: $(app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+- apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  metadata: {name: $(app)}
+  spec:
+    scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(app)}
+    minReplicas: 1
+    maxReplicas: 12
     metrics:
-    - {external: queue, value: 80}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 4
-      selector:
-        matchLabels: {app: $(app)}
-      template:
-        metadata:
-          labels: {app: $(app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  - apiVersion: autoscaling/v2
-    kind: HorizontalPodAutoscaler
-    metadata: {name: $(app)}
-    spec:
-      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(app)}
-      minReplicas: 1
-      maxReplicas: 12
-      metrics:
-      - type: External
-        external:
-          metric: {name: queue}
-          target: {type: AverageValue, averageValue: '20'}
-  do:
-  - run: 10m
-  - answer: {type: choice}
-checks:
+    - type: External
+      external:
+        metric: {name: queue}
+        target: {type: AverageValue, averageValue: '20'}
+setup:
+- run: 10m
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: small-change
   points: 2
   question: The queue grows to $(small.messages) messages and stays there. How many Pods run two minutes later?
-  success_message: The HPA ignores a deviation of up to 10%. Beyond that, it divides the queue length by the target and rounds up.
-  failure_message: Compare the messages per Pod with the target. Is the difference more than 10%?
+  explanation: The HPA ignores a deviation of up to 10%. Beyond that, it divides the queue length by the target and rounds up.
+  feedback: Compare the messages per Pod with the target. Is the difference more than 10%?
   options:
     four:
       text: 4 Pods
@@ -106,8 +108,8 @@ checks:
 - id: first-step
   points: 2
   question: The queue grows to $(jump.messages) messages. How many Pods run after the next decision of the HPA, 15 seconds later?
-  success_message: The HPA moves toward the result of the formula, but it can at most double the replicas in one step.
-  failure_message: Calculate the desired replicas, and then apply the rate limit.
+  explanation: The HPA moves toward the result of the formula, but it can at most double the replicas in one step.
+  feedback: Calculate the desired replicas, and then apply the rate limit.
   options:
     six:
       text: 6 Pods
@@ -139,8 +141,8 @@ checks:
 - id: final-count
   points: 2
   question: The queue grows to $(high.messages) messages and stays there. How many Pods run two minutes later?
-  success_message: The result is the queue length divided by the target, rounded up and limited by `maxReplicas`.
-  failure_message: The target applies to each Pod. Remember the rounding and `maxReplicas`.
+  explanation: The result is the queue length divided by the target, rounded up and limited by `maxReplicas`.
+  feedback: The target applies to each Pod. Remember the rounding and `maxReplicas`.
   options:
     nine:
       text: 9 Pods
@@ -172,8 +174,8 @@ checks:
 - id: scale-down
   points: 2
   question: The queue shrinks to $(low.messages) messages. How many Pods run $(low.minutes) minutes later?
-  success_message: The HPA uses its highest recommendation of the last five minutes, and never goes below `minReplicas`.
-  failure_message: Has the stabilization window passed? What is the lowest permitted count?
+  explanation: The HPA uses its highest recommendation of the last five minutes, and never goes below `minReplicas`.
+  feedback: Has the stabilization window passed? What is the lowest permitted count?
   options:
     zero:
       text: 0 Pods
@@ -201,3 +203,39 @@ hints:
 - First calculate the desired replicas. Then check what the HPA may do at that time.
 - With AverageValue, divide the queue length by the target and round up. Within 10% of the target, nothing changes.
 - One step up can at most double the replicas. Scaling down uses the highest recommendation of the last 300 seconds.
+
+solution: |
+  small-change: $(small.right)
+  first-step: $(jump.right)
+  final-count: $(high.right)
+  scale-down: $(low.right)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    small-change: $(small.wrong)
+    first-step: $(jump.right)
+    final-count: $(high.right)
+    scale-down: $(low.right)
+  fails: small-change
+  misconception: The tolerance or the rounding was not taken into account.
+- answer: |
+    small-change: $(small.right)
+    first-step: $(jump.wrong)
+    final-count: $(high.right)
+    scale-down: $(low.right)
+  fails: first-step
+  misconception: One step either always doubles the replicas or has no limit.
+- answer: |
+    small-change: $(small.right)
+    first-step: $(jump.right)
+    final-count: $(high.wrong)
+    scale-down: $(low.right)
+  fails: final-count
+  misconception: The final count is not derived from the formula and the maximum.
+- answer: |
+    small-change: $(small.right)
+    first-step: $(jump.right)
+    final-count: $(high.right)
+    scale-down: $(low.wrong)
+  fails: scale-down
+  misconception: The stabilization window or the minimum was not taken into account.

@@ -1,7 +1,6 @@
 title: Pause autoscaling
 kind: build
 minutes: 10
-points: 10
 objectives:
 - Hold a workload at a fixed replica count without removing its ScaledObject.
 variables:
@@ -20,49 +19,52 @@ starter: |
   # Write the command here.
 opening:
 - kubectl get scaledobjects,deployments
-scenario:
-  cluster:
-    nodes: 2
-    metrics:
-    - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 10}
-  needs: [keda]
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(q.app)}
-    spec:
-      replicas: 1
-      selector:
-        matchLabels: {app: $(q.app)}
-      template:
-        metadata:
-          labels: {app: $(q.app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  - apiVersion: keda.sh/v1alpha1
-    kind: ScaledObject
-    metadata: {name: $(q.app)}
-    spec:
-      scaleTargetRef: {name: $(q.app)}
-      maxReplicaCount: 8
-      triggers:
-      - type: rabbitmq
-        metadata: {queueName: $(q.app), mode: QueueLength, value: '10', host: 'amqp://guest:guest@rabbitmq:5672/'}
-  do:
-  - run: 1m
-  - answer:
-      type: shell
-      may_change:
-      - kind: ScaledObject
-        name: $(q.app)
-        fields: [metadata.annotations]
-      - kind: Deployment
-        name: $(q.app)
-        fields: [spec.replicas]
+cluster:
+  nodes: 2
+  metrics:
+  - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 10}
+  start_delays: false
+addons: [keda]
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(q.app)}
+  spec:
+    replicas: 1
+    selector:
+      matchLabels: {app: $(q.app)}
+    template:
+      metadata:
+        labels: {app: $(q.app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+- apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
+  metadata: {name: $(q.app)}
+  spec:
+    scaleTargetRef: {name: $(q.app)}
+    maxReplicaCount: 8
+    triggers:
+    - type: rabbitmq
+      metadata: {queueName: $(q.app), mode: QueueLength, value: '10', host: 'amqp://guest:guest@rabbitmq:5672/'}
+setup:
+- run: 1m
+parts:
+- type: shell
+  then:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 500}
-  - run: 2m
-checks:
+rules:
+  strict: true
+  allow:
+  - kind: ScaledObject
+    name: $(q.app)
+    fields: [metadata.annotations]
+  - kind: Deployment
+    name: $(q.app)
+    fields: [spec.replicas]
+wait: 2m
+goals:
 - id: paused
   points: 6
   goal: The Deployment has exactly $(q.keep) Pods, however long or short the queue is.
@@ -71,14 +73,14 @@ checks:
     - replicas: {kind: Deployment, name: $(q.app), equals: $(q.keep)}
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 0}
   - run: 8m
-  success_message: The replica count stays at $(q.keep) while the queue grows and shrinks.
-  failure_message: The Deployment does not stay at $(q.keep) replicas when the queue grows and then becomes empty.
+  explanation: The replica count stays at $(q.keep) while the queue grows and shrinks.
+  feedback: The Deployment does not stay at $(q.keep) replicas when the queue grows and then becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.keep)}
 - id: resumes
   points: 4
   goal: After your colleague's command, autoscaling works as before.
-  depends_on: [paused]
+  after: [paused]
   do:
   - kubectl: annotate scaledobject $(q.app) autoscaling.keda.sh/paused-replicas- autoscaling.keda.sh/paused-
   - run: 2m
@@ -86,11 +88,39 @@ checks:
     - replicas: {kind: Deployment, name: $(q.app), equals: 8}
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 10}
   - run: 6m
-  success_message: Autoscaling resumes when the annotations are removed.
-  failure_message: Autoscaling does not resume when the annotations are removed.
+  explanation: Autoscaling resumes when the annotations are removed.
+  feedback: Autoscaling does not resume when the annotations are removed.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 1}
 hints:
 - KEDA and the HPA overwrite a replica count that you set with `kubectl scale`.
 - Two annotations pause a ScaledObject. One keeps the current count, and the other sets a count.
 - Set the annotation `autoscaling.keda.sh/paused-replicas` on the ScaledObject.
+
+solution: |
+  kubectl annotate scaledobject $(q.app) autoscaling.keda.sh/paused-replicas=$(q.keep)
+alternatives:
+- description: A patch sets the same annotation.
+  answer: |
+    kubectl patch scaledobject $(q.app) --type=merge -p '{"metadata":{"annotations":{"autoscaling.keda.sh/paused-replicas":"$(q.keep)"}}}'
+- description: The short name of the resource works too.
+  answer: |
+    kubectl annotate --overwrite so/$(q.app) autoscaling.keda.sh/paused-replicas=$(q.keep)
+wrong_answers:
+- answer: |
+    kubectl scale deployment $(q.app) --replicas=$(q.keep)
+  fails: paused
+  misconception: Autoscalers keep a replica count that was set with kubectl scale.
+- answer: |
+    kubectl annotate scaledobject $(q.app) autoscaling.keda.sh/paused=true
+  fails: paused
+  misconception: The paused annotation selects the replica count.
+- answer: |
+    kubectl patch scaledobject $(q.app) --type=merge -p '{"spec":{"maxReplicaCount":$(q.keep)}}'
+  fails: paused
+  misconception: maxReplicaCount also prevents scaling down.
+- answer: |
+    kubectl delete scaledobject $(q.app)
+    kubectl scale deployment $(q.app) --replicas=$(q.keep)
+  fails: resumes
+  misconception: Deleting a ScaledObject is a way to pause it.

@@ -1,7 +1,6 @@
 title: Scale a worker to zero
 kind: build
 minutes: 20
-points: 14
 objectives:
 - Configure a ScaledObject that scales to zero and activates in time.
 - Set a target and a maximum.
@@ -32,41 +31,43 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get scaledobjects,deployments
-scenario:
-  cluster:
-    nodes: 3
-    metrics:
-    - {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
-  needs: [keda]
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 2
-      selector:
-        matchLabels: {app: $(app)}
-      template:
-        metadata:
-          labels: {app: $(app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  do:
-  - run: 1m
-  - answer:
-      type: manifest
-      kinds: [ScaledObject]
-      subject: objects
-      may_change: [{kind: Deployment, name: $(app), fields: [spec.replicas]}]
-  - run: 6m
-checks:
+cluster:
+  nodes: 3
+  metrics:
+  - {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
+  start_delays: false
+addons: [keda]
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: {app: $(app)}
+    template:
+      metadata:
+        labels: {app: $(app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+setup:
+- run: 1m
+parts:
+- type: manifest
+  kinds: [ScaledObject]
+  subject: objects
+rules:
+  strict: true
+  allow: [{kind: Deployment, name: $(app), fields: [spec.replicas]}]
+wait: 6m
+goals:
 - id: zero
   points: 4
   goal: When the queue is empty, the Deployment has no Pods within six minutes.
   field: spec.minReplicaCount
-  success_message: The Deployment has no Pods while the queue is empty.
-  failure_message: The Deployment must have no Pods while the queue is empty. The trigger must keep its queue and the mode `QueueLength`.
+  explanation: The Deployment has no Pods while the queue is empty.
+  feedback: The Deployment must have no Pods while the queue is empty. The trigger must keep its queue and the mode `QueueLength`.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 0}
   - count:
@@ -76,32 +77,32 @@ checks:
 - id: activation
   points: 3
   goal: A single message starts a Pod within 45 seconds.
-  depends_on: [zero]
+  after: [zero]
   field: spec.pollingInterval
   do:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 1}
   - run: 45s
-  success_message: One message starts a Pod in time.
-  failure_message: A single message does not always start a Pod within 45 seconds. Check the polling interval and the activation threshold.
+  explanation: One message starts a Pod in time.
+  feedback: A single message does not always start a Pod within 45 seconds. Check the polling interval and the activation threshold.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 1}
 - id: target
   points: 4
   goal: The trigger's target is $(q.each) messages for each Pod, so $(q.burst) messages lead to $(q.pods) Pods within two minutes.
-  depends_on: [activation]
+  after: [activation]
   field: spec.triggers
   do:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: $(q.burst)}
   - run: 2m
-  success_message: The replica count follows the target.
-  failure_message: The target is not $(q.each), or $(q.burst) messages do not lead to $(q.pods) Pods within two minutes.
+  explanation: The replica count follows the target.
+  feedback: The target is not $(q.each), or $(q.burst) messages do not lead to $(q.pods) Pods within two minutes.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: $(q.pods)}
   - field: {kind: ScaledObject, name: $(app), path: 'spec.triggers[0].metadata.value', matches: '$(q.each)(\.0*)?'}
 - id: maximum
   points: 3
   goal: A long queue leads to $(q.most) Pods and never to more, and they are gone six minutes after it becomes empty.
-  depends_on: [target]
+  after: [target]
   field: spec.maxReplicaCount
   do:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: $(q.flood)}
@@ -110,11 +111,131 @@ checks:
     - replicas: {kind: Deployment, name: $(app), equals: $(q.most)}
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
   - run: 6m
-  success_message: The replica count is limited, and it returns to zero.
-  failure_message: A long queue does not lead to exactly $(q.most) Pods, or Pods remain six minutes after the queue becomes empty.
+  explanation: The replica count is limited, and it returns to zero.
+  feedback: A long queue does not lead to exactly $(q.most) Pods, or Pods remain six minutes after the queue becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 0}
 hints:
 - Compare each requirement with the default values. Some defaults are already suitable.
 - Look at `minReplicaCount`, `maxReplicaCount`, and `value` in the metadata of the trigger.
 - 'Use `minReplicaCount: 0`, `maxReplicaCount: $(q.most)` and `value: "$(q.each)"`.'
+
+solution: |
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
+  metadata:
+    name: $(app)
+  spec:
+    scaleTargetRef:
+      name: $(app)
+    maxReplicaCount: $(q.most)
+    triggers:
+      - type: rabbitmq
+        metadata:
+          queueName: $(app)
+          mode: QueueLength
+          value: "$(q.each)"
+          host: amqp://guest:guest@rabbitmq:5672/
+alternatives:
+- description: The defaults can be written out, and the intervals can be shorter.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(app)}
+      minReplicaCount: 0
+      maxReplicaCount: $(q.most)
+      pollingInterval: 10
+      cooldownPeriod: 120
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- description: idleReplicaCount also allows zero Pods while no trigger is active.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      idleReplicaCount: 0
+      minReplicaCount: 1
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+wrong_answers:
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      minReplicaCount: 1
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: zero
+  misconception: A Pod must keep running to notice new messages.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      pollingInterval: 300
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: activation
+  misconception: A long polling interval does not delay activation.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      pollingInterval: 60
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: activation
+  timing_dependent: true
+  misconception: A polling interval is short enough if it worked once.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.pods)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: target
+  misconception: The value of a trigger is the number of Pods.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(app)}
+    spec:
+      scaleTargetRef: {name: $(app)}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(app), mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: maximum
+  misconception: The default maximum depends on the size of the cluster.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata:
+      name: $(app)
+    spec:
+      scaleTargetRef:
+        name: $(app)
+      maxReplicaCount: $(q.most)
+      triggers:
+        - type: rabbitmq
+          metadata:
+            queueName: $(app)
+            mode: MessageRate
+            value: "$(q.each)"
+            host: amqp://guest:guest@rabbitmq:5672/
+  fails: zero
+  misconception: The mode of a trigger does not matter.

@@ -1,7 +1,6 @@
 title: Configure a fallback
 kind: build
 minutes: 15
-points: 10
 objectives:
 - Choose the replica count for the time during which a scaler fails.
 variables:
@@ -32,35 +31,37 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get scaledobjects,deployments
-scenario:
-  cluster:
-    nodes: 2
-    metrics:
-    - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 20}
-  needs: [keda]
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(q.app)}
-    spec:
-      replicas: 2
-      selector:
-        matchLabels: {app: $(q.app)}
-      template:
-        metadata:
-          labels: {app: $(q.app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  do:
-  - run: 30s
-  - answer:
-      type: manifest
-      kinds: [ScaledObject]
-      subject: objects
-      may_change: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
-  - run: 45s
-checks:
+cluster:
+  nodes: 2
+  metrics:
+  - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 20}
+  start_delays: false
+addons: [keda]
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(q.app)}
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: {app: $(q.app)}
+    template:
+      metadata:
+        labels: {app: $(q.app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+setup:
+- run: 30s
+parts:
+- type: manifest
+  kinds: [ScaledObject]
+  subject: objects
+rules:
+  strict: true
+  allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
+wait: 45s
+goals:
 - id: fallback
   points: 7
   goal: $(q.safe) Pods run within two minutes after the scaler starts to fail.
@@ -68,8 +69,8 @@ checks:
   do:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, fails: true}
   - run: 2m
-  success_message: $(q.safe) Pods run while the scaler fails.
-  failure_message: $(q.safe) Pods must run two minutes after the scaler starts to fail. `failureThreshold` counts failures, not seconds. The trigger must
+  explanation: $(q.safe) Pods run while the scaler fails.
+  feedback: $(q.safe) Pods must run two minutes after the scaler starts to fail. `failureThreshold` counts failures, not seconds. The trigger must
     keep its queue and the mode `QueueLength`.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.safe)}
@@ -80,7 +81,7 @@ checks:
 - id: normal-scaling
   points: 3
   goal: "While the scaler works, scaling stays as it is: one Pod for every 10 messages, from zero up to $(q.most) Pods."
-  depends_on: [fallback]
+  after: [fallback]
   field: spec.triggers
   do:
   - check:
@@ -96,11 +97,113 @@ checks:
     - replicas: {kind: Deployment, name: $(q.app), equals: 1}
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 900}
   - run: 90s
-  success_message: The queue length determines the replica count while the scaler works.
-  failure_message: While the scaler works, 20 messages must lead to 2 Pods, an empty queue to none, one message to one, and a long queue to $(q.most).
+  explanation: The queue length determines the replica count while the scaler works.
+  feedback: While the scaler works, 20 messages must lead to 2 Pods, an empty queue to none, one message to one, and a long queue to $(q.most).
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.most)}
 hints:
 - By default, KEDA keeps the current replica count while a scaler fails.
 - '`spec.fallback` has a number of consecutive failures and a replica count.'
 - 'Set `failureThreshold: 3` and `replicas: $(q.safe)` under `fallback`.'
+
+solution: |
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
+  metadata:
+    name: $(q.app)
+  spec:
+    scaleTargetRef:
+      name: $(q.app)
+    maxReplicaCount: $(q.most)
+    fallback:
+      failureThreshold: 3
+      replicas: $(q.safe)
+    triggers:
+      - type: rabbitmq
+        metadata:
+          queueName: $(q.app)
+          mode: QueueLength
+          value: "10"
+          host: amqp://guest:guest@rabbitmq:5672/
+alternatives:
+- description: A lower threshold also meets the deadline.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 10
+      maxReplicaCount: $(q.most)
+      fallback: {failureThreshold: 1, replicas: $(q.safe), behavior: static}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- description: The fallback can be a lower limit.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 10
+      maxReplicaCount: $(q.most)
+      fallback: {failureThreshold: 2, replicas: $(q.safe), behavior: currentReplicasIfHigher}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+wrong_answers:
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 10
+      maxReplicaCount: $(q.most)
+      fallback: {failureThreshold: 300, replicas: $(q.safe)}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fallback
+  misconception: failureThreshold is a time in seconds.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      maxReplicaCount: $(q.most)
+      fallback: {failureThreshold: 10, replicas: $(q.safe)}
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fallback
+  timing_dependent: true
+  misconception: Ten failures always happen within two minutes.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 10
+      minReplicaCount: $(q.safe)
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: normal-scaling
+  misconception: A higher minimum is equivalent to a fallback.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 10
+      idleReplicaCount: 0
+      minReplicaCount: 1
+      maxReplicaCount: $(q.most)
+      triggers:
+      - {type: rabbitmq, metadata: {queueName: $(q.app), mode: QueueLength, value: "10", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fallback
+  misconception: A failing trigger counts as idle.
+equivalent_mutants:
+- mutation: set spec.fallback.failureThreshold to *
+  reason: A slightly different threshold also meets the deadline.

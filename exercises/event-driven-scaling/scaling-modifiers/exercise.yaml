@@ -1,7 +1,6 @@
 title: Combine two triggers with a formula
 kind: build
 minutes: 20
-points: 15
 objectives:
 - Use scaling modifiers when the highest result of the triggers is not suitable.
 variables:
@@ -41,41 +40,41 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get scaledobjects,deployments
-scenario:
-  cluster:
-    nodes: 2
-    metrics:
-    - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 40}
-    - {kind: ScaledObject, name: $(q.app), trigger: 1, value: 0}
-  needs: [keda]
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(q.app)}
-    spec:
-      replicas: 0
-      selector:
-        matchLabels: {app: $(q.app)}
-      template:
-        metadata:
-          labels: {app: $(q.app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  do:
-  - answer:
-      type: manifest
-      kinds: [ScaledObject]
-      subject: objects
-      may_change: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
-  - run: 1m
-checks:
+cluster:
+  nodes: 2
+  metrics:
+  - {kind: ScaledObject, name: $(q.app), trigger: 0, value: 40}
+  - {kind: ScaledObject, name: $(q.app), trigger: 1, value: 0}
+  start_delays: false
+addons: [keda]
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(q.app)}
+  spec:
+    replicas: 0
+    selector:
+      matchLabels: {app: $(q.app)}
+    template:
+      metadata:
+        labels: {app: $(q.app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+parts:
+- type: manifest
+  kinds: [ScaledObject]
+  subject: objects
+rules:
+  strict: true
+  allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
+goals:
 - id: one-queue-empty
   points: 5
   goal: While `boxes` is empty, the Deployment has no Pods.
   field: spec.advanced
-  success_message: There are no Pods while `boxes` is empty.
-  failure_message: There must be no Pods with 40 labels and no boxes. Both triggers must keep their host and the mode `QueueLength`.
+  explanation: There are no Pods while `boxes` is empty.
+  feedback: There must be no Pods with 40 labels and no boxes. Both triggers must keep their host and the mode `QueueLength`.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 0}
   - count:
@@ -89,7 +88,7 @@ checks:
 - id: fewer-boxes
   points: 7
   goal: Within 90 seconds, there is one Pod for every $(q.each) parcels that can be sent.
-  depends_on: [one-queue-empty]
+  after: [one-queue-empty]
   field: spec.advanced.scalingModifiers
   do:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 1, value: $(q.both)}
@@ -99,14 +98,14 @@ checks:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 100}
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 1, value: $(q.many)}
   - run: 90s
-  success_message: The shorter queue determines the replica count.
-  failure_message: 40 labels and $(q.both) boxes must lead to 3 Pods within 90 seconds, and 100 labels and $(q.many) boxes to 8.
+  explanation: The shorter queue determines the replica count.
+  feedback: 40 labels and $(q.both) boxes must lead to 3 Pods within 90 seconds, and 100 labels and $(q.many) boxes to 8.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 8}
 - id: fewer-labels
   points: 3
   goal: The same holds when `labels` is the shorter queue, and no Pods remain six minutes after it becomes empty.
-  depends_on: [fewer-boxes]
+  after: [fewer-boxes]
   field: spec.advanced.scalingModifiers
   do:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: $(q.both)}
@@ -116,11 +115,113 @@ checks:
     - replicas: {kind: Deployment, name: $(q.app), equals: 3}
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 0}
   - run: 6m
-  success_message: The formula also works when `labels` is the shorter queue.
-  failure_message: $(q.both) labels and 60 boxes do not lead to 3 Pods, or Pods remain after `labels` becomes empty.
+  explanation: The formula also works when `labels` is the shorter queue.
+  feedback: $(q.both) labels and 60 boxes do not lead to 3 Pods, or Pods remain after `labels` becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 0}
 hints:
 - With two triggers, the HPA normally uses the higher result.
 - '`spec.advanced.scalingModifiers` has a `formula` that refers to the names of the triggers, and a `target`.'
 - 'Use `formula: min(labels, boxes)`.'
+
+solution: |
+  apiVersion: keda.sh/v1alpha1
+  kind: ScaledObject
+  metadata:
+    name: $(q.app)
+  spec:
+    scaleTargetRef:
+      name: $(q.app)
+    advanced:
+      scalingModifiers:
+        formula: min(labels, boxes)
+        target: "$(q.each)"
+    triggers:
+      - type: rabbitmq
+        name: labels
+        metadata:
+          queueName: labels
+          mode: QueueLength
+          value: "$(q.each)"
+          host: amqp://guest:guest@rabbitmq:5672/
+      - type: rabbitmq
+        name: boxes
+        metadata:
+          queueName: boxes
+          mode: QueueLength
+          value: "$(q.each)"
+          host: amqp://guest:guest@rabbitmq:5672/
+alternatives:
+- description: A conditional expression calculates the minimum too.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      advanced: {scalingModifiers: {formula: "labels < boxes ? labels : boxes", target: "$(q.each)"}}
+      triggers:
+      - {type: rabbitmq, name: labels, metadata: {queueName: labels, mode: QueueLength, value: "1", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: boxes, metadata: {queueName: boxes, mode: QueueLength, value: "1", host: "amqp://guest:guest@rabbitmq:5672/"}}
+- description: The formula can include the division by the target.
+  answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      maxReplicaCount: 20
+      advanced: {scalingModifiers: {formula: "min(a, b) / $(q.each)", target: "1"}}
+      triggers:
+      - {type: rabbitmq, name: a, metadata: {queueName: labels, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: b, metadata: {queueName: boxes, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+wrong_answers:
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      triggers:
+      - {type: rabbitmq, name: labels, metadata: {queueName: labels, mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: boxes, metadata: {queueName: boxes, mode: QueueLength, value: "$(q.each)", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: one-queue-empty
+  misconception: A ScaledObject is active only if all triggers are active.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      advanced: {scalingModifiers: {formula: "boxes > 0 ? labels : 0", target: "$(q.each)"}}
+      triggers:
+      - {type: rabbitmq, name: labels, metadata: {queueName: labels, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: boxes, metadata: {queueName: boxes, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fewer-boxes
+  misconception: It is enough to check that the second queue is not empty.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      pollingInterval: 90
+      advanced: {scalingModifiers: {formula: "min(labels, boxes)", target: "$(q.each)"}}
+      triggers:
+      - {type: rabbitmq, name: labels, metadata: {queueName: labels, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: boxes, metadata: {queueName: boxes, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fewer-boxes
+  timing_dependent: true
+  misconception: The polling interval can be as long as the deadline.
+- answer: |
+    apiVersion: keda.sh/v1alpha1
+    kind: ScaledObject
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {name: $(q.app)}
+      advanced: {scalingModifiers: {formula: boxes, target: "$(q.each)"}}
+      triggers:
+      - {type: rabbitmq, name: labels, metadata: {queueName: labels, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+      - {type: rabbitmq, name: boxes, metadata: {queueName: boxes, mode: QueueLength, value: "5", host: "amqp://guest:guest@rabbitmq:5672/"}}
+  fails: fewer-labels
+  misconception: The same queue is always the shorter one.

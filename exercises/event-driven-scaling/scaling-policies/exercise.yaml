@@ -1,7 +1,6 @@
 title: Limit the rate of scaling
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Write scaling policies and set the stabilization window of an HPA.
 variables:
@@ -35,35 +34,37 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get hpa,deployments
-scenario:
-  cluster:
-    nodes: 2
-    metrics:
-    - {external: queue, value: 20}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(q.app)}
-    spec:
-      replicas: 2
-      selector:
-        matchLabels: {app: $(q.app)}
-      template:
-        metadata:
-          labels: {app: $(q.app)}
-        spec:
-          containers:
-          - {name: main, image: nginx}
-  do:
-  - answer:
-      type: manifest
-      kinds: [HorizontalPodAutoscaler]
-      subject: objects
-      may_change: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
+cluster:
+  nodes: 2
+  metrics:
+  - {external: queue, value: 20}
+  start_delays: false
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(q.app)}
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: {app: $(q.app)}
+    template:
+      metadata:
+        labels: {app: $(q.app)}
+      spec:
+        containers:
+        - {name: main, image: nginx}
+parts:
+- type: manifest
+  kinds: [HorizontalPodAutoscaler]
+  subject: objects
+  then:
   - run: 1m
   - metric: {external: queue, value: 900}
-  - run: 55s
-checks:
+rules:
+  strict: true
+  allow: [{kind: Deployment, name: $(q.app), fields: [spec.replicas]}]
+wait: 55s
+goals:
 - id: scale-up
   points: 5
   goal: When the queue is long, the HPA adds $(q.up) Pods per minute, and no more.
@@ -72,19 +73,19 @@ checks:
   - check:
     - replicas: {kind: Deployment, name: $(q.app), equals: $(q.one)}
   - run: 1m
-  success_message: The HPA adds $(q.up) Pods per minute.
-  failure_message: With a long queue, there must be $(q.one) Pods after one minute and $(q.two) after two.
+  explanation: The HPA adds $(q.up) Pods per minute.
+  feedback: With a long queue, there must be $(q.one) Pods after one minute and $(q.two) after two.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.two)}
 - id: limits
   points: 2
   goal: The HPA keeps its minimum of 2, its maximum of $(q.most), and its metric with the target 10.
-  depends_on: [scale-up]
+  after: [scale-up]
   field: spec.maxReplicas
   do:
   - run: 5m
-  success_message: The minimum, the maximum and the target are unchanged.
-  failure_message: The HPA must keep its minimum of 2, its maximum of $(q.most) and its target of 10.
+  explanation: The minimum, the maximum and the target are unchanged.
+  feedback: The HPA must keep its minimum of 2, its maximum of $(q.most) and its target of 10.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.most)}
   - count:
@@ -94,7 +95,7 @@ checks:
 - id: scale-down
   points: 5
   goal: When the queue becomes short, the HPA removes one Pod per minute, starting immediately.
-  depends_on: [scale-up]
+  after: [scale-up]
   field: spec.behavior.scaleDown
   do:
   - run: 6m
@@ -103,11 +104,176 @@ checks:
   - check:
     - replicas: {kind: Deployment, name: $(q.app), equals: $(q.then)}
   - run: 1m
-  success_message: The HPA removes one Pod per minute.
-  failure_message: With an empty queue, the HPA does not remove exactly one Pod in each of the first two minutes.
+  explanation: The HPA removes one Pod per minute.
+  feedback: With an empty queue, the HPA does not remove exactly one Pod in each of the first two minutes.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.last)}
 hints:
 - '`spec.behavior` has separate rules for `scaleUp` and `scaleDown`.'
 - A policy limits the change within `periodSeconds`. Scaling down also has a stabilization window.
 - 'Use policies with `type: Pods` and `periodSeconds: 60`, and `stabilizationWindowSeconds: 0` for scaling down.'
+
+solution: |
+  apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  metadata:
+    name: $(q.app)
+  spec:
+    scaleTargetRef:
+      apiVersion: apps/v1
+      kind: Deployment
+      name: $(q.app)
+    minReplicas: 2
+    maxReplicas: $(q.most)
+    metrics:
+      - type: External
+        external:
+          metric:
+            name: queue
+          target:
+            type: AverageValue
+            averageValue: "10"
+    behavior:
+      scaleUp:
+        policies:
+          - type: Pods
+            value: $(q.up)
+            periodSeconds: 60
+      scaleDown:
+        stabilizationWindowSeconds: 0
+        policies:
+          - type: Pods
+            value: 1
+            periodSeconds: 60
+alternatives:
+- description: With selectPolicy Min, the stricter of two policies applies.
+  answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp:
+          selectPolicy: Min
+          policies: [{type: Pods, value: $(q.up), periodSeconds: 60}, {type: Percent, value: 900, periodSeconds: 60}]
+        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+- description: The default window for scaling up can be written out.
+  answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
+        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+wrong_answers:
+- answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
+        scaleDown: {policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  fails: scale-down
+  misconception: A policy replaces the stabilization window.
+- answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}]}
+        scaleDown: {stabilizationWindowSeconds: 50, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  fails: scale-down
+  timing_dependent: true
+  misconception: A window of less than a minute causes no delay.
+- answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 15}]}
+        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  fails: scale-up
+  misconception: periodSeconds is the interval at which the HPA runs.
+- answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: $(q.app)}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: $(q.app)}
+      minReplicas: 2
+      maxReplicas: $(q.most)
+      metrics: [{type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "10"}}}]
+      behavior:
+        scaleUp: {policies: [{type: Pods, value: $(q.up), periodSeconds: 60}, {type: Percent, value: 100, periodSeconds: 15}]}
+        scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Pods, value: 1, periodSeconds: 60}]}
+  fails: scale-up
+  misconception: The stricter of two policies applies by default.
+- answer: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata:
+      name: $(q.app)
+    spec:
+      scaleTargetRef:
+        apiVersion: apps/v1
+        kind: Deployment
+        name: $(q.app)
+      minReplicas: 1
+      maxReplicas: $(q.most)
+      metrics:
+        - type: External
+          external:
+            metric:
+              name: queue
+            target:
+              type: AverageValue
+              averageValue: "10"
+      behavior:
+        scaleUp:
+          policies:
+            - type: Pods
+              value: $(q.up)
+              periodSeconds: 60
+        scaleDown:
+          stabilizationWindowSeconds: 0
+          policies:
+            - type: Pods
+              value: 1
+              periodSeconds: 60
+  fails: limits
+  misconception: The minimum does not matter when policies are set.
+equivalent_mutants:
+- mutation: set metadata.name to *
+  reason: The HPA can have any name.
+- mutation: set spec.scaleTargetRef.apiVersion to *
+  reason: The API group identifies the Deployment in any version.
+- mutation: set spec.behavior.scaleUp.policies[0].periodSeconds to *
+  reason: The HPA runs every 15 seconds, so one second makes no difference.
+- mutation: set spec.behavior.scaleDown.stabilizationWindowSeconds to *
+  reason: A window of one second causes no delay.
+- mutation: set spec.behavior.scaleDown.policies[0].periodSeconds to *
+  reason: The HPA runs every 15 seconds, so one second makes no difference.

@@ -27,10 +27,11 @@ setup:
         authenticationRef: {name: rabbitmq}
 - run: 10s
 opening: [kubectl get scaledobject]
-may_change:
-- {kind: TriggerAuthentication, name: rabbitmq}
-- {kind: Secret, name: rabbitmq}
-- {kind: ScaledObject, name: $(name), fields: ["spec.triggers[0].authenticationRef"]}
+rules:
+  allow:
+  - {kind: TriggerAuthentication, name: rabbitmq}
+  - {kind: Secret, name: rabbitmq}
+  - {kind: ScaledObject, name: $(name), fields: ["spec.triggers[0].authenticationRef"]}
 goals:
 - goal: At KEDA's next attempt, the ScaledObject becomes ready, and `$(name)` gets four Pods.
   feedback: Follow the references from the trigger to the TriggerAuthentication, and from there to the Secret and its key.

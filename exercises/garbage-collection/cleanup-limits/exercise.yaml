@@ -1,7 +1,7 @@
 title: Predict automatic cleanup
 kind: predict
+terminal: false
 minutes: 15
-points: 10
 objectives:
 - Distinguish limits by number from limits by time.
 - Know the default limits, and what has no limit.
@@ -34,68 +34,70 @@ task: |
   5. Four bare Pods with `restartPolicy: Never` have succeeded.
 
   Predict what remains.
-scenario:
-  cluster:
-    nodes: 2
-    images: {failing: {exits: {code: 1, after: $(import.minutes)m}}, quick: {exits: {code: 0, after: 1s}}}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: web}
-    spec:
-      replicas: 1
-      revisionHistoryLimit: $(history.limit)
-      selector: {matchLabels: {app: web}}
-      template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "web:1"}]}}
-  - apiVersion: batch/v1
-    kind: CronJob
-    metadata: {name: report}
-    spec:
-      schedule: 0 * * * *
-      jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: quick}]}}}}
-      successfulJobsHistoryLimit: $(report.limit)
-  - apiVersion: batch/v1
-    kind: Job
-    metadata: {name: import}
-    spec:
-      backoffLimit: 0
-      ttlSecondsAfterFinished: $(import.ttl)
-      template: {spec: {restartPolicy: Never, containers: [{name: main, image: failing}]}}
-  - apiVersion: batch/v1
-    kind: Job
-    metadata: {name: export}
-    spec:
-      template: {spec: {restartPolicy: Never, containers: [{name: main, image: quick}]}}
-      ttlSecondsAfterFinished: $(export.ttl)
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: p1, labels: {bare: "yes"}}
-    spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: p2, labels: {bare: "yes"}}
-    spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: p3, labels: {bare: "yes"}}
-    spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: p4, labels: {bare: "yes"}}
-    spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
-  do:
-  - kubectl: set image deployment/web main=web:2
-  - kubectl: set image deployment/web main=web:3
-  - kubectl: set image deployment/web main=web:4
-  - kubectl: set image deployment/web main=web:5
-  - kubectl: set image deployment/web main=web:6
-  - answer: {type: choice}
-checks:
+cluster:
+  nodes: 2
+  images: {failing: {exits: {code: 1, after: $(import.minutes)m}}, quick: {exits: {code: 0, after: 1s}}}
+  start_delays: false
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec:
+    replicas: 1
+    revisionHistoryLimit: $(history.limit)
+    selector: {matchLabels: {app: web}}
+    template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "web:1"}]}}
+- apiVersion: batch/v1
+  kind: CronJob
+  metadata: {name: report}
+  spec:
+    schedule: 0 * * * *
+    jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: quick}]}}}}
+    successfulJobsHistoryLimit: $(report.limit)
+- apiVersion: batch/v1
+  kind: Job
+  metadata: {name: import}
+  spec:
+    backoffLimit: 0
+    ttlSecondsAfterFinished: $(import.ttl)
+    template: {spec: {restartPolicy: Never, containers: [{name: main, image: failing}]}}
+- apiVersion: batch/v1
+  kind: Job
+  metadata: {name: export}
+  spec:
+    template: {spec: {restartPolicy: Never, containers: [{name: main, image: quick}]}}
+    ttlSecondsAfterFinished: $(export.ttl)
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: p1, labels: {bare: "yes"}}
+  spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: p2, labels: {bare: "yes"}}
+  spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: p3, labels: {bare: "yes"}}
+  spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: p4, labels: {bare: "yes"}}
+  spec: {restartPolicy: Never, containers: [{name: c, image: quick}]}
+setup:
+- kubectl: set image deployment/web main=web:2
+- kubectl: set image deployment/web main=web:3
+- kubectl: set image deployment/web main=web:4
+- kubectl: set image deployment/web main=web:5
+- kubectl: set image deployment/web main=web:6
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: web
   points: 2
   question: How many ReplicaSets does `web` have?
-  success_message: The limit counts only old ReplicaSets, so the current one is additional.
-  failure_message: Check which ReplicaSets the limit counts.
+  explanation: The limit counts only old ReplicaSets, so the current one is additional.
+  feedback: Check which ReplicaSets the limit counts.
   options:
     one: {text: "1", expect: [{count: {kind: ReplicaSet, equals: 1}}]}
     two: {text: "2", expect: [{count: {kind: ReplicaSet, equals: 2}}]}
@@ -106,8 +108,8 @@ checks:
 - id: report
   points: 2
   question: How many Jobs of `report` exist after six runs?
-  success_message: The history limit, which is 3 by default, determines how many successful Jobs are kept.
-  failure_message: Apply the history limit, or its default if there is none.
+  explanation: The history limit, which is 3 by default, determines how many successful Jobs are kept.
+  feedback: Apply the history limit, or its default if there is none.
   options:
     zero: {text: "0", do: [{run: 361m}], expect: [{count: {kind: Job, name_matches: report-.*, equals: 0}}]}
     one: {text: "1", do: [{run: 361m}], expect: [{count: {kind: Job, name_matches: report-.*, equals: 1}}]}
@@ -117,8 +119,8 @@ checks:
 - id: import
   points: 2
   question: How long after its creation is the Job `import` deleted?
-  success_message: The TTL starts when the Job finishes, even if it fails.
-  failure_message: Check when the TTL starts, and whether it applies to a failed Job.
+  explanation: The TTL starts when the Job finishes, even if it fails.
+  feedback: Check when the TTL starts, and whether it applies to a failed Job.
   options:
     after-5:
       text: After 5 minutes.
@@ -144,8 +146,8 @@ checks:
 - id: export
   points: 2
   question: What remains of the Job `export` after a day?
-  success_message: A Job is deleted only if it has a TTL, and its Pod is deleted with it.
-  failure_message: Check whether anything deletes the Job, and who owns its Pod.
+  explanation: A Job is deleted only if it has a TTL, and its Pod is deleted with it.
+  feedback: Check whether anything deletes the Job, and who owns its Pod.
   options:
     nothing:
       text: Nothing.
@@ -168,8 +170,8 @@ checks:
 - id: bare-pods
   points: 2
   question: How many of the four bare Pods exist after a day?
-  success_message: The cluster has far fewer than 12,500 terminated Pods, so none is deleted.
-  failure_message: Check what makes the Pod garbage collector act.
+  explanation: The cluster has far fewer than 12,500 terminated Pods, so none is deleted.
+  feedback: Check what makes the Pod garbage collector act.
   options:
     zero: {text: "0", do: [{run: 24h}], expect: [{count: {kind: Pod, selector: bare=yes, equals: 0}}]}
     one: {text: "1", do: [{run: 24h}], expect: [{count: {kind: Pod, selector: bare=yes, equals: 1}}]}
@@ -178,3 +180,52 @@ hints:
 - ReplicaSets, the Jobs of a CronJob and terminated Pods are limited by number. A TTL is a limit by time.
 - "`revisionHistoryLimit` does not count the current ReplicaSet. By default, a CronJob keeps three successful Jobs."
 - A TTL starts when the Job finishes. The Pod garbage collector acts only above 12,500 terminated Pods.
+
+solution: |
+  web: $(history.answer)
+  report: $(report.answer)
+  import: $(import.answer)
+  export: $(export.answer)
+  bare-pods: four
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    web: $(history.wrong)
+    report: $(report.answer)
+    import: $(import.answer)
+    export: $(export.answer)
+    bare-pods: four
+  fails: web
+  misconception: revisionHistoryLimit includes the current ReplicaSet.
+- answer: |
+    web: $(history.answer)
+    report: six
+    import: $(import.answer)
+    export: $(export.answer)
+    bare-pods: four
+  fails: report
+  misconception: A CronJob keeps all of its Jobs.
+- answer: |
+    web: $(history.answer)
+    report: $(report.answer)
+    import: $(import.wrong)
+    export: $(export.answer)
+    bare-pods: four
+  fails: import
+  misconception: The TTL starts when the Job is created.
+- answer: |
+    web: $(history.answer)
+    report: $(report.answer)
+    import: $(import.answer)
+    export: $(export.wrong)
+    bare-pods: four
+  fails: export
+  misconception: The cleanup of a Job does not depend on its TTL.
+- answer: |
+    web: $(history.answer)
+    report: $(report.answer)
+    import: $(import.answer)
+    export: $(export.answer)
+    bare-pods: zero
+  fails: bare-pods
+  misconception: Terminated Pods are deleted by age.

@@ -1,7 +1,6 @@
 title: Limit the history of a CronJob
 kind: build
 minutes: 15
-points: 12
 objectives:
 - Limit a CronJob's finished Jobs by number and by time.
 - Distinguish the CronJob's fields from those of its Job template.
@@ -33,18 +32,21 @@ opening:
 - kubectl apply -f answer.yaml
 - kubectl get cronjobs
 panels: [Owners, Cluster]
-scenario:
-  cluster: {nodes: 1, images: {"registry.example/$(job):1.0": {exits: {code: 0, after: 1s}}}}
-  do:
-  - answer: {type: manifest, kinds: [CronJob], subject: objects}
-  - run: 121m
-checks:
+cluster: {nodes: 1, images: {"registry.example/$(job):1.0": {exits: {code: 0, after: 1s}}}, start_delays: false}
+parts:
+- type: manifest
+  kinds: [CronJob]
+  subject: objects
+rules:
+  strict: true
+wait: 121m
+goals:
 - id: history
   points: 5
   goal: The CronJob still runs every ten minutes, and the number of successful Jobs that it keeps is $(keep).
   field: spec.successfulJobsHistoryLimit
-  success_message: The CronJob runs on schedule and keeps the required number of Jobs.
-  failure_message: The number of successful Jobs is not $(keep), or the CronJob no longer runs every ten minutes.
+  explanation: The CronJob runs on schedule and keeps the required number of Jobs.
+  feedback: The number of successful Jobs is not $(keep), or the CronJob no longer runs every ten minutes.
   do:
   - run: 10m
   expect:
@@ -56,9 +58,9 @@ checks:
   points: 3
   goal: While it is suspended, the last Job is kept for $(ttl.word) after it finished.
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
-  depends_on: [history]
-  success_message: After a suspension, the last Job is kept until its time expires.
-  failure_message: After a suspension, the last Job is deleted too early.
+  after: [history]
+  explanation: After a suspension, the last Job is kept until its time expires.
+  feedback: After a suspension, the last Job is deleted too early.
   do:
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'
   - run: $(ttl.before)m
@@ -68,9 +70,9 @@ checks:
   points: 4
   goal: After that time, every Job is deleted with its Pod.
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
-  depends_on: [history]
-  success_message: After a suspension, all Jobs and Pods are deleted on time.
-  failure_message: Jobs or Pods remain after a suspension. A history limit does not delete Jobs by age.
+  after: [history]
+  explanation: After a suspension, all Jobs and Pods are deleted on time.
+  feedback: Jobs or Pods remain after a suspension. A history limit does not delete Jobs by age.
   do:
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'
   - run: $(ttl.after)m
@@ -81,3 +83,125 @@ hints:
 - You need one limit by number and one by time. One is a field of the CronJob, and the other is a field of its Jobs.
 - "`successfulJobsHistoryLimit` belongs in `spec`, and `ttlSecondsAfterFinished` in `spec.jobTemplate.spec`."
 - "Set `successfulJobsHistoryLimit: $(keep)` and `ttlSecondsAfterFinished: $(ttl.seconds)`."
+
+solution: |
+  apiVersion: batch/v1
+  kind: CronJob
+  metadata:
+    name: $(job)
+  spec:
+    schedule: "*/10 * * * *"
+    successfulJobsHistoryLimit: $(keep)
+    jobTemplate:
+      spec:
+        ttlSecondsAfterFinished: $(ttl.seconds)
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+              - name: main
+                image: registry.example/$(job):1.0
+alternatives:
+- description: The limit for failed Jobs has no effect if no Job fails.
+  answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "0/10 * * * *"
+      successfulJobsHistoryLimit: $(keep)
+      failedJobsHistoryLimit: 0
+      jobTemplate:
+        spec:
+          ttlSecondsAfterFinished: $(ttl.seconds)
+          template: {spec: {restartPolicy: OnFailure, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+- description: The schedule can list the minutes.
+  answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "0,10,20,30,40,50 * * * *"
+      concurrencyPolicy: Forbid
+      successfulJobsHistoryLimit: $(keep)
+      jobTemplate:
+        spec:
+          ttlSecondsAfterFinished: $(ttl.seconds)
+          backoffLimit: 1
+          template: {spec: {restartPolicy: Never, containers: [{name: work, image: "registry.example/$(job):1.0"}]}}
+wrong_answers:
+- answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "*/10 * * * *"
+      successfulJobsHistoryLimit: $(keep)
+      jobTemplate:
+        spec:
+          template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: deleted
+  misconception: A history limit also deletes Jobs by age.
+- answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "*/10 * * * *"
+      jobTemplate:
+        spec:
+          ttlSecondsAfterFinished: $(ttl.seconds)
+          template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: history
+  misconception: A TTL alone limits the number of Jobs.
+- answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "*/10 * * * *"
+      successfulJobsHistoryLimit: $(keep)
+      ttlSecondsAfterFinished: $(ttl.seconds)
+      jobTemplate:
+        spec:
+          template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: rejected
+  misconception: The TTL is a field of the CronJob's own spec.
+- answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: {name: $(job)}
+    spec:
+      schedule: "*/10 * * * *"
+      successfulJobsHistoryLimit: 0
+      jobTemplate:
+        spec:
+          ttlSecondsAfterFinished: $(ttl.seconds)
+          template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: history
+  misconception: A history limit of 0 means no limit.
+- answer: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata:
+      name: $(job)
+    spec:
+      schedule: "*/20 * * * *"
+      successfulJobsHistoryLimit: $(keep)
+      jobTemplate:
+        spec:
+          ttlSecondsAfterFinished: $(ttl.seconds)
+          template:
+            spec:
+              restartPolicy: Never
+              containers:
+                - name: main
+                  image: registry.example/$(job):1.0
+  fails: history
+  misconception: Running less often is a way to limit the history.
+equivalent_mutants:
+- mutation: set spec.jobTemplate.spec.template.spec.containers[0].name to *
+  reason: The container's name does not matter.
+- mutation: set spec.jobTemplate.spec.template.spec.restartPolicy to OnFailure
+  reason: A successful container ends under both policies.
+- {mutation: set spec.jobTemplate.spec.ttlSecondsAfterFinished to *01, reason: A difference of one second is within the tolerance.}

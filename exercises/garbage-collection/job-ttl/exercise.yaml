@@ -1,7 +1,6 @@
 title: Clean up finished work with a TTL
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Convert a bare Pod to a Job.
 - Have a Job deleted a set time after it finishes.
@@ -24,17 +23,21 @@ starter: |
 opening:
 - kubectl get jobs,pods
 panels: [Owners, Cluster]
-scenario:
-  cluster: {nodes: 1, images: {"registry.example/$(job):1.0": {exits: {code: 0, after: $(work.seconds)s}}}}
-  do:
-  - answer: {type: manifest, kinds: [Job, Pod], subject: objects}
-checks:
+cluster: {nodes: 1, images: {"registry.example/$(job):1.0": {exits: {code: 0, after: $(work.seconds)s}}}, start_delays: false}
+parts:
+- type: manifest
+  kinds: [Job, Pod]
+  subject: objects
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: completes
   points: 3
   goal: A Job named `$(job)` runs the image's own program once, and there is no other Pod with that image.
   field: spec.template
-  success_message: The Job completes with one Pod.
-  failure_message: There is no Job that completes one run of the image's own program.
+  explanation: The Job completes with one Pod.
+  feedback: There is no Job that completes one run of the image's own program.
   do:
   - run: $(work.seconds)s
   - run: 10s
@@ -48,9 +51,9 @@ checks:
   points: 4
   goal: The Job and its Pod are kept for two hours after the Job finishes.
   field: spec.ttlSecondsAfterFinished
-  depends_on: [completes]
-  success_message: The Job and its Pod still exist just before the two hours end.
-  failure_message: The Job is deleted less than two hours after it finishes.
+  after: [completes]
+  explanation: The Job and its Pod still exist just before the two hours end.
+  feedback: The Job is deleted less than two hours after it finishes.
   do:
   - run: $(work.seconds)s
   - run: 119m50s
@@ -61,9 +64,9 @@ checks:
   points: 5
   goal: After that, both are deleted automatically.
   field: spec.ttlSecondsAfterFinished
-  depends_on: [completes]
-  success_message: The Job and its Pod are deleted after two hours.
-  failure_message: The Job or its Pod still exists two hours after the Job finishes.
+  after: [completes]
+  explanation: The Job and its Pod are deleted after two hours.
+  feedback: The Job or its Pod still exists two hours after the Job finishes.
   do:
   - run: $(work.seconds)s
   - run: 121m
@@ -74,3 +77,94 @@ hints:
 - Pods have no time to live, but Jobs do. The Pod's `spec` becomes the Job's `spec.template.spec`.
 - "`ttlSecondsAfterFinished` belongs in the Job's own `spec`. It counts seconds from the end of the Job."
 - "Use `apiVersion: batch/v1`, `kind: Job` and `ttlSecondsAfterFinished: 7200`."
+
+solution: |
+  apiVersion: batch/v1
+  kind: Job
+  metadata:
+    name: $(job)
+  spec:
+    ttlSecondsAfterFinished: 7200
+    template:
+      spec:
+        restartPolicy: Never
+        containers:
+          - name: main
+            image: registry.example/$(job):1.0
+alternatives:
+- description: OnFailure also works, and a few more seconds are within the tolerance.
+  answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      ttlSecondsAfterFinished: 7210
+      backoffLimit: 2
+      template: {spec: {restartPolicy: OnFailure, containers: [{name: work, image: "registry.example/$(job):1.0"}]}}
+- description: A deadline that is longer than the work has no effect.
+  answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      ttlSecondsAfterFinished: 7200
+      activeDeadlineSeconds: 10000
+      template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+wrong_answers:
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      activeDeadlineSeconds: 7200
+      template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: deleted
+  misconception: activeDeadlineSeconds deletes a finished Job.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      ttlSecondsAfterFinished: 120
+      template: {spec: {restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}}
+  fails: kept
+  misconception: The TTL is given in minutes.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: $(job)}
+    spec:
+      template:
+        spec:
+          ttlSecondsAfterFinished: 7200
+          restartPolicy: Never
+          containers: [{name: main, image: "registry.example/$(job):1.0"}]
+  fails: rejected
+  misconception: The TTL belongs in the Pod template.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(job)}
+    spec: {activeDeadlineSeconds: 7200, restartPolicy: Never, containers: [{name: main, image: "registry.example/$(job):1.0"}]}
+  fails: completes
+  misconception: A Pod is deleted when its deadline passes.
+- answer: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: $(job)
+    spec:
+      ttlSecondsAfterFinished: 7200
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: main
+              image: registry.example/$(job):1.0
+              command: [sleep, "$(work.seconds)"]
+  fails: completes
+  misconception: A Job that completes has done its work, whatever it ran.
+equivalent_mutants:
+- {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- {mutation: set spec.template.spec.restartPolicy to OnFailure, reason: A successful container ends under both policies.}
+- {mutation: set spec.ttlSecondsAfterFinished to 7201, reason: A difference of one second is within the tolerance.}

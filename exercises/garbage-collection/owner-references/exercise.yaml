@@ -1,7 +1,7 @@
 title: Follow owner references
 kind: predict
+terminal: false
 minutes: 10
-points: 10
 objectives:
 - Predict which objects the garbage collector deletes.
 - Distinguish owning an object from using it.
@@ -67,37 +67,38 @@ task: |
   | Pod `reader`, which mounts `$(reader.volume)` as a volume | `$(reader.owner)` |
 
   One minute later, you run `kubectl delete configmap album`. Predict what happens to each object.
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - {apiVersion: v1, kind: ConfigMap, metadata: {name: album}}
-  - {apiVersion: v1, kind: ConfigMap, metadata: {name: archive}}
-  do:
-  - create:
-      apiVersion: v1
-      kind: ConfigMap
-      metadata:
-        name: page
-        ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: album, uid: "${ConfigMap/album:metadata.uid}"}]
-  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: a, ownerReferences: $(cases.0.owners)}}
-  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: b, ownerReferences: $(cases.1.owners)}}
-  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: c, ownerReferences: $(cases.2.owners)}}
-  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: d, ownerReferences: $(cases.3.owners)}}
-  - create:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: reader, ownerReferences: $(reader.owners)}
-      spec:
-        containers: [{name: main, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]
-        volumes: [{name: data, configMap: {name: $(reader.volume)}}]
-  - run: 1m
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: album}}
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: archive}}
+setup:
+- create:
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: page
+      ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: album, uid: "${ConfigMap/album:metadata.uid}"}]
+- create: {apiVersion: v1, kind: ConfigMap, metadata: {name: a, ownerReferences: $(cases.0.owners)}}
+- create: {apiVersion: v1, kind: ConfigMap, metadata: {name: b, ownerReferences: $(cases.1.owners)}}
+- create: {apiVersion: v1, kind: ConfigMap, metadata: {name: c, ownerReferences: $(cases.2.owners)}}
+- create: {apiVersion: v1, kind: ConfigMap, metadata: {name: d, ownerReferences: $(cases.3.owners)}}
+- create:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: reader, ownerReferences: $(reader.owners)}
+    spec:
+      containers: [{name: main, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]
+      volumes: [{name: data, configMap: {name: $(reader.volume)}}]
+- run: 1m
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: a
   points: 2
   question: What happens to the ConfigMap `a`?
-  success_message: $(cases.0.reason)
-  failure_message: Check which of its owners exist before and after the command.
+  explanation: $(cases.0.reason)
+  feedback: Check which of its owners exist before and after the command.
   options:
     earlier: {text: It is deleted before you run the command., expect: [{absent: {kind: ConfigMap, name: a}}]}
     deleted:
@@ -114,8 +115,8 @@ checks:
 - id: b
   points: 2
   question: What happens to the ConfigMap `b`?
-  success_message: $(cases.1.reason)
-  failure_message: Check which of its owners exist before and after the command.
+  explanation: $(cases.1.reason)
+  feedback: Check which of its owners exist before and after the command.
   options:
     earlier: {text: It is deleted before you run the command., expect: [{absent: {kind: ConfigMap, name: b}}]}
     deleted:
@@ -132,8 +133,8 @@ checks:
 - id: c
   points: 2
   question: What happens to the ConfigMap `c`?
-  success_message: $(cases.2.reason)
-  failure_message: Check which of its owners exist before and after the command.
+  explanation: $(cases.2.reason)
+  feedback: Check which of its owners exist before and after the command.
   options:
     earlier: {text: It is deleted before you run the command., expect: [{absent: {kind: ConfigMap, name: c}}]}
     deleted:
@@ -150,8 +151,8 @@ checks:
 - id: d
   points: 2
   question: What happens to the ConfigMap `d`?
-  success_message: $(cases.3.reason)
-  failure_message: Check which of its owners exist before and after the command.
+  explanation: $(cases.3.reason)
+  feedback: Check which of its owners exist before and after the command.
   options:
     earlier: {text: It is deleted before you run the command., expect: [{absent: {kind: ConfigMap, name: d}}]}
     deleted:
@@ -168,8 +169,8 @@ checks:
 - id: reader
   points: 2
   question: What happens to the Pod `reader`?
-  success_message: Only the owner reference matters, not which ConfigMap the Pod uses.
-  failure_message: Distinguish the Pod's owner from the ConfigMap that it uses.
+  explanation: Only the owner reference matters, not which ConfigMap the Pod uses.
+  feedback: Distinguish the Pod's owner from the ConfigMap that it uses.
   options:
     earlier: {text: It is deleted before you run the command., expect: [{absent: {kind: Pod, name: reader}}]}
     deleted:
@@ -187,3 +188,52 @@ hints:
 - The garbage collector considers only owner references.
 - An owner exists only if an object with the referenced UID exists.
 - An object is deleted when it has no owner left. Apply this rule again after each deletion.
+
+solution: |
+  a: $(cases.0.answer)
+  b: $(cases.1.answer)
+  c: $(cases.2.answer)
+  d: $(cases.3.answer)
+  reader: $(reader.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    a: $(cases.0.wrong)
+    b: $(cases.1.answer)
+    c: $(cases.2.answer)
+    d: $(cases.3.answer)
+    reader: $(reader.answer)
+  fails: a
+  misconception: An object is deleted exactly when one of its references names the deleted object.
+- answer: |
+    a: $(cases.0.answer)
+    b: $(cases.1.wrong)
+    c: $(cases.2.answer)
+    d: $(cases.3.answer)
+    reader: $(reader.answer)
+  fails: b
+  misconception: An object is deleted exactly when one of its references names the deleted object.
+- answer: |
+    a: $(cases.0.answer)
+    b: $(cases.1.answer)
+    c: $(cases.2.wrong)
+    d: $(cases.3.answer)
+    reader: $(reader.answer)
+  fails: c
+  misconception: An object is deleted exactly when one of its references names the deleted object.
+- answer: |
+    a: $(cases.0.answer)
+    b: $(cases.1.answer)
+    c: $(cases.2.answer)
+    d: $(cases.3.wrong)
+    reader: $(reader.answer)
+  fails: d
+  misconception: An object is deleted exactly when one of its references names the deleted object.
+- answer: |
+    a: $(cases.0.answer)
+    b: $(cases.1.answer)
+    c: $(cases.2.answer)
+    d: $(cases.3.answer)
+    reader: $(reader.wrong)
+  fails: reader
+  misconception: A Pod is a dependent of the objects that it uses.

@@ -1,7 +1,6 @@
 title: Limit the revision history
 kind: build
 minutes: 10
-points: 12
 objectives:
 - Choose a history limit that still allows a required rollback.
 variables:
@@ -35,31 +34,33 @@ opening:
 - kubectl apply -f answer.yaml
 - kubectl get deployments,replicasets
 panels: [Owners, Cluster]
-scenario:
-  cluster: {nodes: 2}
-  do:
-  - answer: {type: manifest, kinds: [Deployment], subject: objects}
+cluster: {nodes: 2, start_delays: false}
+parts:
+- type: manifest
+  kinds: [Deployment]
+  subject: objects
+  then:
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.1", may_fail: true}
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.2", may_fail: true}
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.3", may_fail: true}
   - kubectl: {command: "set image deployment/$(app) *=registry.example/$(app):1.4", may_fail: true}
-  - run: 1m
-checks:
+rules:
+  strict: true
+goals:
 - id: history
   points: 5
   goal: After the last update, no revision older than $(reach.back) is kept, and all later ones are.
   field: spec.revisionHistoryLimit
-  success_message: Only the current ReplicaSet and the required old ones are kept.
-  failure_message: The Deployment keeps too many or too few ReplicaSets. The limit does not count the current one.
+  explanation: Only the current ReplicaSet and the required old ones are kept.
+  feedback: The Deployment keeps too many or too few ReplicaSets. The limit does not count the current one.
   expect:
   - count: {kind: ReplicaSet, equals: $(reach.sets)}
 - id: rollback
   points: 4
   goal: A rollback to revision $(reach.back) succeeds.
   field: spec.revisionHistoryLimit
-  depends_on: [history]
-  success_message: A rollback to revision $(reach.back) succeeds.
-  failure_message: A rollback to revision $(reach.back) does not restore version $(reach.version).
+  after: [history]
+  feedback: A rollback to revision $(reach.back) does not restore version $(reach.version).
   do:
   - kubectl: {command: rollout undo deployment/$(app) --to-revision=$(reach.back), may_fail: true}
   - run: 10s
@@ -74,9 +75,9 @@ checks:
   points: 3
   goal: The Deployment still has two running replicas.
   field: spec
-  depends_on: [history]
-  success_message: Two replicas of version 1.4 are running.
-  failure_message: The number of running replicas of version 1.4 is not two.
+  after: [history]
+  explanation: Two replicas of version 1.4 are running.
+  feedback: The number of running replicas of version 1.4 is not two.
   expect:
   - count:
       kind: Pod
@@ -87,3 +88,90 @@ hints:
 - A rollback needs the ReplicaSet of that revision. A field in the Deployment's `spec` limits how many are kept.
 - "`revisionHistoryLimit` counts only old ReplicaSets."
 - Revision 5 is current. Count the old revisions from 4 down to $(reach.back).
+
+solution: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(app)
+  spec:
+    replicas: 2
+    revisionHistoryLimit: $(reach.limit)
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(app):1.0
+alternatives:
+- description: The update strategy does not affect the history.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 2
+      revisionHistoryLimit: $(reach.limit)
+      strategy: {type: Recreate}
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}
+- description: Additional labels do not affect the history.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app), labels: {team: web}}
+    spec:
+      replicas: 2
+      revisionHistoryLimit: $(reach.limit)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app), team: web}}
+        spec: {containers: [{name: server, image: "registry.example/$(app):1.0"}]}
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 2
+      revisionHistoryLimit: $(reach.sets)
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}
+  fails: history
+  misconception: revisionHistoryLimit includes the current ReplicaSet.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 2
+      revisionHistoryLimit: 0
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}
+  fails: history
+  misconception: A rollback works without the old ReplicaSets.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}
+  fails: history
+  misconception: By default, only a few revisions are kept.
+equivalent_mutants:
+- {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}

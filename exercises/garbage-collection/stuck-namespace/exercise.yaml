@@ -1,7 +1,6 @@
 title: Release a namespace that is stuck in Terminating
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Find out from a namespace's conditions what blocks its deletion.
 - Do a finalizer's cleanup before you remove it.
@@ -19,49 +18,49 @@ starter: |
   # kubectl patch ...
 opening:
 - kubectl get namespaces
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: archive}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: bystander}}
-  - apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: $(key), namespace: $(team), finalizers: [example.com/backup]}
-    data: {total: $(total)}
-  - {apiVersion: v1, kind: ConfigMap, metadata: {name: notes, namespace: $(team)}}
-  - apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: $(key), namespace: bystander, finalizers: [example.com/backup]}
-    data: {total: "7"}
-  do:
-  - kubectl: delete namespace $(team) --wait=false
-  - run: 1h
-  - answer: {type: shell, may_change: [{kind: ConfigMap, namespace: $(team)}, {kind: Namespace, name: $(team)}]}
-  - run: 1m
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: archive}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: bystander}}
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: $(key), namespace: $(team), finalizers: [example.com/backup]}
+  data: {total: $(total)}
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: notes, namespace: $(team)}}
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: $(key), namespace: bystander, finalizers: [example.com/backup]}
+  data: {total: "7"}
+setup:
+- kubectl: delete namespace $(team) --wait=false
+- run: 1h
+rules:
+  strict: true
+  allow: [{kind: ConfigMap, namespace: $(team)}, {kind: Namespace, name: $(team)}]
+goals:
 - id: deleted
   points: 5
   goal: Nothing remains of the namespace `$(team)`.
-  success_message: The namespace and its contents are gone.
-  failure_message: The namespace or an object in it still exists. Read the namespace's conditions.
+  explanation: The namespace and its contents are gone.
+  feedback: The namespace or an object in it still exists. Read the namespace's conditions.
   expect:
   - absent: {kind: Namespace, name: $(team)}
   - absent: {kind: ConfigMap, namespace: $(team), name: $(key)}
 - id: archived
   points: 4
   goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data, and nothing would block the deletion of the copy.
-  success_message: The archive has a copy of the ConfigMap.
-  failure_message: The archive has no ConfigMap with the same name and data, or the copy has a finalizer.
+  explanation: The archive has a copy of the ConfigMap.
+  feedback: The archive has no ConfigMap with the same name and data, or the copy has a finalizer.
   expect:
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: data, equals: {total: $(total)}}
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: "metadata.finalizers[0]", absent: true}
 - id: others-unchanged
   points: 3
   goal: The objects in other namespaces are unchanged.
-  depends_on: [deleted]
-  success_message: The other namespaces are unchanged.
-  failure_message: An object in another namespace was changed.
+  after: [deleted]
+  explanation: The other namespaces are unchanged.
+  feedback: An object in another namespace was changed.
   expect:
   - field:
       kind: ConfigMap
@@ -74,3 +73,59 @@ hints:
 - "`kubectl describe namespace $(team)` names the kind of the remaining object and its finalizer. Print the object with `-o yaml`."
 - Create the copy with `kubectl create configmap -n archive`. Then remove the finalizer from the original with `kubectl patch`.
 - 'Remove the finalizer with `kubectl patch configmap $(key) -n $(team) --type=json -p ''[{"op": "remove", "path": "/metadata/finalizers/0"}]''`.'
+
+solution: |
+  kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+  kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'
+alternatives:
+- description: A merge patch can remove the whole list of finalizers.
+  answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+- description: A merge patch can also set an empty list.
+  answer: |
+    kubectl create cm $(key) -n archive --from-literal total=$(total)
+    kubectl patch cm $(key) -n $(team) --type merge -p '{"metadata":{"finalizers":[]}}'
+- description: The value can be read from the original.
+  answer: |
+    total=$(kubectl get configmap $(key) -n $(team) -o jsonpath='{.data.total}')
+    kubectl create configmap $(key) -n archive --from-literal=total="$total"
+    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+wrong_answers:
+- append: |
+    kubectl patch configmap $(key) -n archive -p '{"metadata":{"finalizers":["example.com/backup"]}}'
+  fails: archived
+  misconception: An exported copy can keep the finalizer, although no controller will remove it.
+- answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+    kubectl delete configmap $(key) -n $(team) --force --grace-period=0 --wait=false
+  fails: deleted
+  misconception: --force removes finalizers.
+- answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+    kubectl delete namespace $(team) --force --grace-period=0 --wait=false
+  fails: deleted
+  misconception: Deleting a stuck namespace again with --force releases it.
+- answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+    kubectl patch namespace $(team) --type=merge -p '{"spec":{"finalizers":null}}'
+  fails: deleted
+  misconception: The namespace's own finalizer is the cause.
+- answer: |
+    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+  fails: archived
+  misconception: A finalizer can be removed without doing its cleanup.
+- answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=$(total)
+    kubectl patch configmap $(key) -n $(team) --type=merge -p '{"metadata":{"finalizers":null}}'
+    kubectl patch configmap $(key) -n bystander --type=merge -p '{"metadata":{"finalizers":null}}'
+  fails: others-unchanged
+  misconception: The finalizer must be removed from every object that has it.
+- answer: |
+    kubectl create configmap $(key) -n archive --from-literal=total=0
+    kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'
+  fails: archived
+  misconception: A ConfigMap with the same name is a copy, whatever its data.
+equivalent_mutants:
+- {mutation: swap lines 1 and 2, reason: "The copy is made from a literal value, so the order does not matter."}
+- {mutation: append kubectl delete namespace/$(team) *, reason: The namespace is already being deleted.}

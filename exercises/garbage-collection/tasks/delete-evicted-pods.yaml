@@ -9,7 +9,8 @@ setup:
 - fail_pods: {selector: app=$(name), reason: Evicted}
 - run: 1m
 opening: [kubectl get pods]
-may_change: [{kind: Pod}]
+rules:
+  allow: [{kind: Pod}]
 goals:
 - goal: No evicted Pod is left.
   feedback: "`Evicted` is a reason, not a phase. Look at `status.phase` of such a Pod."

@@ -34,7 +34,8 @@ setup:
 - kubectl: create configmap $(name)-text --from-literal=text=Sale
 - run: 1m
 opening: [kubectl get deployments]
-may_change: [{kind: Deployment, name: $(owner)}, {kind: ReplicaSet}, {kind: Pod}, {kind: ConfigMap, name: $(name)-text}]
+rules:
+  allow: [{kind: Deployment, name: $(owner)}, {kind: ReplicaSet}, {kind: Pod}, {kind: ConfigMap, name: $(name)-text}]
 goals:
 - goal: No Pod with the label `app=$(name)` is left, and neither are its owners.
   feedback: "`kubectl describe` shows an object's owner as `Controlled By`. Follow it to the top."

@@ -6,7 +6,8 @@ setup:
 - kubectl: create deployment $(name) --image=nginx:1.27 --replicas=2
 - run: 1m
 opening: ["kubectl get deployments,replicasets,pods"]
-may_change: [{kind: Deployment, name: $(name)}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: The Deployment `$(name)` no longer exists.
   expect: [{absent: {kind: Deployment, name: $(name)}}]

@@ -16,11 +16,12 @@ setup:
 - kubectl: create deployment preview --image=nginx:1.27 --replicas=2
 - run: 1h
 opening: [kubectl get namespaces, "kubectl get jobs,deployments"]
-forbid: [{verbs: [delete], resources: [jobs]}]
-may_change:
-- {kind: Service, namespace: $(namespace)}
-- {kind: Job, name: import}
-- {kind: Deployment, name: preview}
+rules:
+  forbid: [{verbs: [delete], resources: [jobs]}]
+  allow:
+  - {kind: Service, namespace: $(namespace)}
+  - {kind: Job, name: import}
+  - {kind: Deployment, name: preview}
 goals:
 - goal: The namespace `$(namespace)` is gone.
   feedback: Read the conditions in `kubectl describe namespace $(namespace)`.

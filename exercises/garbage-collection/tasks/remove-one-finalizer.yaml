@@ -9,7 +9,8 @@ given:
 setup:
 - kubectl: delete secret preview-tls --wait=false
 opening: [kubectl get secrets]
-may_change: [{kind: Secret, name: preview-tls, fields: [metadata.finalizers]}]
+rules:
+  allow: [{kind: Secret, name: preview-tls, fields: [metadata.finalizers]}]
 goals:
 - goal: The Secret waits only for the controller that will return.
   feedback: Read the list `metadata.finalizers` first. If you removed too much, select Undo.

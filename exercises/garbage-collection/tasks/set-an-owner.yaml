@@ -12,7 +12,8 @@ files:
       ownerReferences:
         - apiVersion: batch/v1
           kind: Job
-may_change: [{kind: Secret, name: $(name)-token, fields: [metadata.ownerReferences]}]
+rules:
+  allow: [{kind: Secret, name: $(name)-token, fields: [metadata.ownerReferences]}]
 goals:
 - goal: The Secret exists now, and is deleted automatically when the Job is deleted.
   feedback: A reference needs the owner's name and UID. With a wrong UID, the Secret is deleted at once; select Undo then.

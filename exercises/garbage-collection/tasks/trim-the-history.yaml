@@ -7,7 +7,8 @@ setup:
     kubectl create deployment $(name) --image=nginx:1.22
     for TAG in 1.23 1.24 1.25 1.26 1.27; do kubectl set image deployment/$(name) nginx=nginx:$TAG; sleep 30; done
 opening: [kubectl get replicasets]
-may_change: [{kind: Deployment, name: $(name), fields: [spec.revisionHistoryLimit]}]
+rules:
+  allow: [{kind: Deployment, name: $(name), fields: [spec.revisionHistoryLimit]}]
 goals:
 - goal: Exactly three old ReplicaSets remain beside the current one.
   feedback: The limit does not count the current ReplicaSet. A deleted revision returns only with Undo.

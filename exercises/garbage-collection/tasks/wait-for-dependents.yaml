@@ -18,7 +18,8 @@ setup: [{run: 1m}]
 files:
   teardown.sh: |
     kubectl delete deployment $(name)
-may_change: [{kind: Deployment, name: $(name)}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: When `teardown.sh` ends, the Deployment and all of its Pods are gone.
   feedback: The check runs your script on a new copy of `$(name)`. Which policy removes the owner last?

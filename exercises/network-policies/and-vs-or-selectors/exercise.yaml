@@ -1,7 +1,6 @@
 title: Combine a namespace selector and a Pod selector
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Distinguish one peer with two selectors from two separate peers.
 variables:
@@ -38,50 +37,53 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -A --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: app}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: east, labels: {team: $(team)}}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: west, labels: {team: $(team)}}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: guests, labels: {team: guests}}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: app, labels: {metrics: 'on'}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: quiet, namespace: app}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: fake, namespace: app, labels: {type: monitoring}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: scraper, namespace: east, labels: {type: monitoring}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: batch, namespace: east, labels: {type: batch}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: scraper, namespace: west, labels: {type: monitoring, shift: late}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: scraper, namespace: guests, labels: {type: monitoring}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: app}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: east, labels: {team: $(team)}}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: west, labels: {team: $(team)}}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: guests, labels: {team: guests}}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: app, labels: {metrics: 'on'}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: quiet, namespace: app}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: fake, namespace: app, labels: {type: monitoring}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: scraper, namespace: east, labels: {type: monitoring}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: batch, namespace: east, labels: {type: batch}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: scraper, namespace: west, labels: {type: monitoring, shift: late}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: scraper, namespace: guests, labels: {type: monitoring}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: others-blocked
   points: 6
   goal: The Pods with metrics accept no other client, and no other port.
   field: spec.ingress[0].from
-  success_message: All other clients and ports are blocked.
-  failure_message: A client that does not meet both conditions can connect, or another port is open.
+  explanation: All other clients and ports are blocked.
+  feedback: A client that does not meet both conditions can connect, or another port is open.
   expect:
   - connections:
       permitted:
@@ -96,9 +98,9 @@ checks:
   points: 4
   goal: Every monitoring client can connect, and no other traffic is restricted.
   field: spec.ingress[0].from
-  depends_on: [others-blocked]
-  success_message: The monitoring Pods can connect, and other traffic is not affected.
-  failure_message: A monitoring Pod cannot connect, or the policy restricts other traffic.
+  after: [others-blocked]
+  explanation: The monitoring Pods can connect, and other traffic is not affected.
+  feedback: A monitoring Pod cannot connect, or the policy restricts other traffic.
   expect:
   - connections:
       required:
@@ -113,3 +115,122 @@ hints:
 - Count the peers in the `from` list.
 - Separate peers are combined with OR. Selectors in one peer are combined with AND.
 - Replace the dash before `podSelector` in the `from` list with a space.
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: metrics
+    namespace: app
+  spec:
+    podSelector:
+      matchLabels:
+        metrics: "on"
+    policyTypes:
+      - Ingress
+    ingress:
+      - from:
+          - namespaceSelector:
+              matchLabels:
+                team: $(team)
+            podSelector:
+              matchLabels:
+                type: monitoring
+        ports:
+          - port: $(port)
+alternatives:
+- description: matchExpressions can express the same conditions.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchExpressions: [{key: team, operator: In, values: [$(team)]}]}, podSelector: {matchExpressions: [{key: type, operator: In, values: [monitoring]}]}}], ports: [{port: $(port)}]}
+- description: A second policy without rules changes nothing.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: isolate, namespace: app}
+    spec: {podSelector: {matchLabels: {metrics: "on"}}, policyTypes: [Ingress]}
+wrong_answers:
+- misconception: Selecting the namespace is enough.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{namespaceSelector: {matchLabels: {team: $(team)}}}], ports: [{port: $(port)}]}]
+- misconception: A connection must match all rules of a policy.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}}], ports: [{port: $(port)}]}
+      - {from: [{podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
+- misconception: An additional IP range is harmless.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}, {ipBlock: {cidr: 8.8.8.0/24}}], ports: [{port: $(port)}]}
+- misconception: A port range is as good as the one port.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: 1024, endPort: 65535}]}
+- misconception: Only the namespaces that exist today matter.
+  fails: monitoring-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}, matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [east, west]}]}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
+- misconception: Listing Egress without egress rules has no effect.
+  fails: monitoring-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: metrics, namespace: app}
+    spec:
+      podSelector: {matchLabels: {metrics: "on"}}
+      policyTypes: [Ingress, Egress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {team: $(team)}}, podSelector: {matchLabels: {type: monitoring}}}], ports: [{port: $(port)}]}
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: drop spec.policyTypes*, reason: The default value is the same.}

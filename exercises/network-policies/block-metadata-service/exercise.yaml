@@ -1,7 +1,6 @@
 title: Allow the internet but not the metadata service
 kind: build
 minutes: 20
-points: 14
 objectives:
 - Exclude ranges from an `ipBlock`.
 - Combine IP blocks and selectors in an egress policy.
@@ -30,44 +29,47 @@ starter: |
               cidr: 0.0.0.0/0
 opening:
 - kubectl get pods -A --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: vault}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: job, namespace: $(ns)}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: job-2, namespace: $(ns), labels: {app: job}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: own, namespace: $(ns), labels: {app: $(own)}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: keys, namespace: vault, labels: {app: $(own), k8s-app: kube-dns}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: other, namespace: kube-system}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
-    spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: vault}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: job, namespace: $(ns)}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: job-2, namespace: $(ns), labels: {app: job}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: own, namespace: $(ns), labels: {app: $(own)}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: keys, namespace: vault, labels: {app: $(own), k8s-app: kube-dns}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: other, namespace: kube-system}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
+  spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: others-blocked
   points: 7
   goal: No Pod in `$(ns)` can connect to the metadata service, or to anything else that is not in the list.
   field: spec.egress
-  success_message: The metadata service and the rest of the cluster are blocked.
-  failure_message: The Pods can reach the metadata service, a node, or a Pod or port that is not in the list.
+  explanation: The metadata service and the rest of the cluster are blocked.
+  feedback: The Pods can reach the metadata service, a node, or a Pod or port that is not in the list.
   expect:
   - connections:
       permitted:
@@ -85,18 +87,18 @@ checks:
   points: 3
   goal: Incoming connections are not restricted.
   field: spec.policyTypes
-  depends_on: [others-blocked]
-  success_message: Incoming connections are still allowed.
-  failure_message: Incoming connections are blocked. Check the policy types.
+  after: [others-blocked]
+  explanation: Incoming connections are still allowed.
+  feedback: Incoming connections are blocked. Check the policy types.
   expect:
   - connect: {from: vault/keys, to: $(ns)/job, port: 80, allowed: true}
 - id: egress-allowed
   points: 4
   goal: Every Pod in `$(ns)` can connect to everything in the list.
   field: spec.egress
-  depends_on: [ingress-open]
-  success_message: The internet, DNS and $(own) are reachable.
-  failure_message: A required connection is blocked.
+  after: [ingress-open]
+  explanation: The internet, DNS and $(own) are reachable.
+  feedback: A required connection is blocked.
   expect:
   - connections:
       required:
@@ -114,3 +116,131 @@ hints:
 - With this cluster's network plugin, `0.0.0.0/0` also matches the addresses of Pods and nodes.
 - Remove three ranges with `except`. Other rules can still allow Pods in those ranges.
 - Exclude `169.254.169.254/32`, `10.244.0.0/16` and `172.18.0.0/16`. Add one rule for DNS and one for `$(own)`, and set `policyTypes`.
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: restrict-egress
+    namespace: $(ns)
+  spec:
+    podSelector: {}
+    policyTypes:
+      - Egress
+    egress:
+      - to:
+          - ipBlock:
+              cidr: 0.0.0.0/0
+              except:
+                - 169.254.169.254/32
+                - 10.244.0.0/16
+                - 172.18.0.0/16
+      - to:
+          - namespaceSelector:
+              matchLabels:
+                kubernetes.io/metadata.name: kube-system
+            podSelector:
+              matchLabels:
+                k8s-app: kube-dns
+        ports:
+          - protocol: UDP
+            port: 53
+          - protocol: TCP
+            port: 53
+      - to:
+          - podSelector:
+              matchLabels:
+                app: $(own)
+alternatives:
+- description: Three policies allow the same connections.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: dns, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: local, namespace: $(ns)}
+    spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: $(own)}}}]}]}
+- description: The Service range can be excluded too, because rules see the addresses of Pods.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16, 10.96.0.0/12]}}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+      - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+wrong_answers:
+- misconception: An ipBlock matches only addresses outside the cluster.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32]}}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+      - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+- misconception: except denies an address even if another rule allows it.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16]}}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+      - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0}}]}
+- misconception: A policy with only egress rules does not affect ingress.
+  fails: ingress-open
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      egress:
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16]}}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+      - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+- misconception: Excluding more addresses than required has no cost.
+  fails: egress-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: restrict-egress, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16, 10.244.0.0/16, 172.18.0.0/16]}}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+      - {to: [{podSelector: {matchLabels: {app: $(own)}}}]}
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: drop spec.podSelector, reason: The default value is the same.}
+- {mutation: 'drop spec.egress[1].ports[1].protocol', reason: The default value is the same.}

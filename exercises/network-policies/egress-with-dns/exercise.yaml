@@ -1,7 +1,6 @@
 title: Restrict egress without breaking DNS
 kind: repair
 minutes: 15
-points: 14
 objectives:
 - Allow DNS for Pods that are isolated for egress.
 - Set `policyTypes` explicitly.
@@ -36,38 +35,41 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -A --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: pay, labels: {role: $(app)}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: shop, labels: {role: shop}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: decoy, labels: {k8s-app: kube-dns}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: other, namespace: kube-system}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
-    spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: pay, labels: {role: $(app)}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: shop, labels: {role: shop}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: decoy, labels: {k8s-app: kube-dns}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: other, namespace: kube-system}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
+  spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: ingress-open
   points: 5
   goal: "Incoming connections to the Pods with `role: $(app)` are not restricted."
   field: spec.policyTypes
-  success_message: The shop can connect to the Pods again.
-  failure_message: Incoming connections are still blocked. Check the policy types.
+  explanation: The shop can connect to the Pods again.
+  feedback: Incoming connections are still blocked. Check the policy types.
   expect:
   - connect: {from: default/shop, to: default/pay, port: 80, allowed: true}
   - connect: {from: $(gateway.other), to: default/pay, port: 80, allowed: true}
@@ -75,8 +77,8 @@ checks:
   points: 4
   goal: They can reach the DNS server on UDP and TCP port 53.
   field: spec.egress
-  success_message: The Pods can reach the DNS server.
-  failure_message: The Pods cannot reach the DNS server in kube-system on both UDP and TCP port 53.
+  explanation: The Pods can reach the DNS server.
+  feedback: The Pods cannot reach the DNS server in kube-system on both UDP and TCP port 53.
   expect:
   - connect: {from: default/pay, to: kube-system/dns, port: 53, protocol: UDP, allowed: true}
   - connect: {from: default/pay, to: kube-system/dns, port: 53, allowed: true}
@@ -84,9 +86,9 @@ checks:
   points: 5
   goal: They can also connect to `$(gateway.cidr)` on TCP port 443, and to nothing else. Other Pods are not restricted.
   field: spec.egress
-  depends_on: [ingress-open, dns-allowed]
-  success_message: The Pods can reach only the gateway and DNS.
-  failure_message: A required connection is blocked, or another destination or port is allowed.
+  after: [ingress-open, dns-allowed]
+  explanation: The Pods can reach only the gateway and DNS.
+  feedback: A required connection is blocked, or another destination or port is allowed.
   expect:
   - connections:
       required:
@@ -111,3 +113,130 @@ hints:
 - Which policy types does the API server fill in for a policy that has egress rules?
 - A DNS query is egress traffic. Give it a separate rule, with its own peer and ports.
 - List only `Egress` in `policyTypes`. The DNS peer needs a `namespaceSelector` and a `podSelector` in the same list item.
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: allow-gateway
+    namespace: default
+  spec:
+    podSelector:
+      matchLabels:
+        role: $(app)
+    policyTypes:
+      - Egress
+    egress:
+      - to:
+          - ipBlock:
+              cidr: $(gateway.cidr)
+        ports:
+          - protocol: TCP
+            port: 443
+      - to:
+          - namespaceSelector:
+              matchLabels:
+                kubernetes.io/metadata.name: kube-system
+            podSelector:
+              matchLabels:
+                k8s-app: kube-dns
+        ports:
+          - protocol: UDP
+            port: 53
+          - protocol: TCP
+            port: 53
+alternatives:
+- description: DNS can have its own policy.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress: [{to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-dns, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+- description: An empty ingress rule allows all incoming connections.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{}]
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+wrong_answers:
+- misconception: A port without a protocol also matches UDP.
+  fails: dns-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53}]}
+- misconception: DNS uses only UDP.
+  fails: dns-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}]}
+- misconception: A policy with only egress rules does not affect ingress.
+  fails: ingress-open
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+- misconception: Every server on port 53 is the cluster's DNS server.
+  fails: egress-limited
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}], ports: [{protocol: TCP, port: 443}]}
+      - {ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+- misconception: One rule can pair each peer with its own port.
+  fails: egress-limited
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-gateway, namespace: default}
+    spec:
+      podSelector: {matchLabels: {role: $(app)}}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{ipBlock: {cidr: $(gateway.cidr)}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 443}, {protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: drop metadata.namespace, reason: The default value is the same.}
+- {mutation: 'drop spec.egress[0].ports[0].protocol', reason: The default value is the same.}
+- {mutation: 'drop spec.egress[1].ports[1].protocol', reason: The default value is the same.}

@@ -1,7 +1,6 @@
 title: Fix five invalid policies
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Read the API server's validation errors.
 - Write ports, port ranges and IP blocks correctly.
@@ -98,46 +97,49 @@ starter: |
       - egress
 opening:
 - kubectl apply -f answer.yaml
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: a, namespace: $(ns), labels: {app: a}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: b, namespace: $(ns), labels: {app: b}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: c, namespace: $(ns), labels: {app: c}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: d, namespace: $(ns), labels: {app: d}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: e, namespace: $(ns), labels: {app: e}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: free, namespace: $(ns), labels: {app: free}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: visitor}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: a, namespace: $(ns), labels: {app: a}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: b, namespace: $(ns), labels: {app: b}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: c, namespace: $(ns), labels: {app: c}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: d, namespace: $(ns), labels: {app: d}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: e, namespace: $(ns), labels: {app: e}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: free, namespace: $(ns), labels: {app: free}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: visitor}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: policy-a
   points: 2
   goal: Pods with `app=a` accept only TCP port 80, from any source.
-  success_message: Policy a does what its comment says.
-  failure_message: Policy a does not do what its comment says. Write the port as a number.
+  explanation: Policy a does what its comment says.
+  feedback: Policy a does not do what its comment says. Write the port as a number.
   expect:
   - connections:
       direction: ingress
@@ -148,8 +150,8 @@ checks:
 - id: policy-b
   points: 2
   goal: Pods with `app=b` accept only UDP port 53, from any source.
-  success_message: Policy b does what its comment says.
-  failure_message: Policy b does not do what its comment says. Check the protocol and the port.
+  explanation: Policy b does what its comment says.
+  feedback: Policy b does not do what its comment says. Check the protocol and the port.
   expect:
   - connections:
       direction: ingress
@@ -165,8 +167,8 @@ checks:
 - id: policy-c
   points: 2
   goal: Pods with `app=c` accept only the addresses in the comment, on any port.
-  success_message: Policy c does what its comment says.
-  failure_message: Policy c does not do what its comment says. Check the first address and the prefix length of each range.
+  explanation: Policy c does what its comment says.
+  feedback: Policy c does not do what its comment says. Check the first address and the prefix length of each range.
   expect:
   - connections:
       direction: ingress
@@ -182,8 +184,8 @@ checks:
 - id: policy-d
   points: 2
   goal: Pods with `app=d` accept only TCP ports $(ports.low) to $(ports.high), from any source.
-  success_message: Policy d does what its comment says.
-  failure_message: Policy d does not do what its comment says. endPort is the last port of the range.
+  explanation: Policy d does what its comment says.
+  feedback: Policy d does not do what its comment says. endPort is the last port of the range.
   expect:
   - connections:
       direction: ingress
@@ -199,16 +201,15 @@ checks:
 - id: policy-e
   points: 2
   goal: Pods with `app=e` can neither accept nor open connections.
-  success_message: Policy e does what its comment says.
-  failure_message: Policy e does not do what its comment says. Both policy types must be listed.
+  explanation: Policy e does what its comment says.
+  feedback: Policy e does not do what its comment says. Both policy types must be listed.
   expect:
   - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}]}
 - id: others-unchanged
   points: 2
   goal: No other traffic is restricted.
-  depends_on: [policy-a, policy-b, policy-c, policy-d, policy-e]
-  success_message: No other traffic is restricted.
-  failure_message: A policy restricts traffic that its comment does not mention.
+  after: [policy-a, policy-b, policy-c, policy-d, policy-e]
+  feedback: A policy restricts traffic that its comment does not mention.
   expect:
   - connections:
       required:
@@ -227,3 +228,316 @@ hints:
 - Apply the file and read the errors. Each names the invalid field.
 - A quoted port is a name. Protocols and policy types are case-sensitive. `endPort` is the last port of the range.
 - A CIDR starts with the first address of its range. Policy `c` needs `10.20.0.0/16`, except `10.20.30.0/24`.
+
+solution: |
+  # Pods with app=a accept only TCP port 80, from any source.
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: a
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: a
+    policyTypes:
+      - Ingress
+    ingress:
+      - ports:
+          - port: 80
+  ---
+  # Pods with app=b accept only UDP port 53, from any source.
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: b
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: b
+    policyTypes:
+      - Ingress
+    ingress:
+      - ports:
+          - protocol: UDP
+            port: 53
+  ---
+  # Pods with app=c accept only 10.20.0.0 to 10.20.255.255, except 10.20.30.0 to 10.20.30.255, on any port.
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: c
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: c
+    policyTypes:
+      - Ingress
+    ingress:
+      - from:
+          - ipBlock:
+              cidr: 10.20.0.0/16
+              except:
+                - 10.20.30.0/24
+  ---
+  # Pods with app=d accept only TCP ports $(ports.low) to $(ports.high), from any source.
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: d
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: d
+    policyTypes:
+      - Ingress
+    ingress:
+      - ports:
+          - port: $(ports.low)
+            endPort: $(ports.high)
+  ---
+  # Pods with app=e can neither accept nor open connections.
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: e
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: e
+    policyTypes:
+      - Ingress
+      - Egress
+alternatives:
+- description: TCP can be stated explicitly.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: a}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: TCP, port: 80}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress]}
+- description: Empty lists mean the same as missing rules.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress], ingress: [], egress: []}
+wrong_answers:
+- misconception: A port number can be quoted.
+  fails: rejected
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress], ingress: [{ports: [{port: "80"}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress]}
+- misconception: An invalid policy can be left out.
+  fails: [policy-b, policy-c, policy-d, policy-e]
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+- misconception: Removing the invalid exception fixes the policy.
+  fails: policy-c
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress]}
+- misconception: An empty egress list isolates Pods for egress.
+  fails: policy-e
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}
+- misconception: Listing Egress without egress rules has no effect.
+  fails: others-unchanged
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: a, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: a}}, policyTypes: [Ingress, Egress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: b, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: b}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{protocol: UDP, port: 53}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: c, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: c}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: d, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: d}}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: e, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress]}
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop spec.policyTypes*', reason: The default value is the same.}

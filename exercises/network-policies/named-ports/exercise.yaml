@@ -1,7 +1,6 @@
 title: Allow the target port of a Service
 kind: repair
 minutes: 10
-points: 12
 objectives:
 - Use the Pod's port, not the Service's port, in a rule.
 - Use a named port.
@@ -36,48 +35,51 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods,services --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: frontend, labels: {app: frontend}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: stranger, labels: {app: stranger}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: one, labels: {app: $(app), release: '1'}}
-    spec:
-      nodeName: n2
-      containers:
-      - name: c
-        image: registry.example/$(app):1
-        ports: [{name: http, containerPort: $(old)}, {name: admin, containerPort: 9999}]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: two, labels: {app: $(app), release: '2'}}
-    spec:
-      nodeName: n2
-      containers:
-      - name: c
-        image: registry.example/$(app):2
-        ports: [{name: http, containerPort: $(new)}, {name: admin, containerPort: 9999}]
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: $(app)}
-    spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: http}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: frontend, labels: {app: frontend}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: stranger, labels: {app: stranger}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: one, labels: {app: $(app), release: '1'}}
+  spec:
+    nodeName: n2
+    containers:
+    - name: c
+      image: registry.example/$(app):1
+      ports: [{name: http, containerPort: $(old)}, {name: admin, containerPort: 9999}]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: two, labels: {app: $(app), release: '2'}}
+  spec:
+    nodeName: n2
+    containers:
+    - name: c
+      image: registry.example/$(app):2
+      ports: [{name: http, containerPort: $(new)}, {name: admin, containerPort: 9999}]
+- apiVersion: v1
+  kind: Service
+  metadata: {name: $(app)}
+  spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: http}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: both-versions
   points: 5
   goal: "The Pods with `app: frontend` in the same namespace can reach both versions."
   field: spec.ingress[0].ports
-  success_message: The frontend can reach both versions.
-  failure_message: The frontend cannot reach every Pod of the Service. On which port does the connection arrive at the Pod?
+  explanation: The frontend can reach both versions.
+  feedback: The frontend cannot reach every Pod of the Service. On which port does the connection arrive at the Pod?
   expect:
   - connect: {from: default/frontend, to: svc/default/$(app), port: 80, allowed: true}
   - connect: {from: default/frontend, to: default/one, port: $(old), allowed: true}
@@ -86,9 +88,9 @@ checks:
   points: 4
   goal: The Pods of `$(app)` accept no other client and no other port.
   field: spec.ingress[0]
-  depends_on: [both-versions]
-  success_message: Other clients and the administration port are blocked.
-  failure_message: Another client can connect, or another port is open.
+  after: [both-versions]
+  explanation: Other clients and the administration port are blocked.
+  feedback: Another client can connect, or another port is open.
   expect:
   - connect: {from: default/frontend, to: default/one, port: 9999, allowed: false}
   - connect: {from: default/frontend, to: default/two, port: 9999, allowed: false}
@@ -106,9 +108,9 @@ checks:
   points: 3
   goal: The policy also works for a later version whose `http` port has another number, and it restricts no other traffic.
   field: spec.ingress[0].ports
-  depends_on: [both-versions]
-  success_message: The policy also works for a version with another port number.
-  failure_message: The policy must allow exactly the port named http, whichever number it has, and restrict nothing else.
+  after: [both-versions]
+  explanation: The policy also works for a version with another port number.
+  feedback: The policy must allow exactly the port named http, whichever number it has, and restrict nothing else.
   do:
   - create:
       apiVersion: v1
@@ -131,3 +133,86 @@ hints:
 - Policies see a connection after the Service has translated its address and port.
 - A rule can refer to a container port by its name.
 - 'Write `port: http`.'
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: $(app)
+  spec:
+    podSelector:
+      matchLabels:
+        app: $(app)
+    policyTypes:
+      - Ingress
+    ingress:
+      - from:
+          - podSelector:
+              matchLabels:
+                app: frontend
+        ports:
+          - port: http
+alternatives:
+- description: TCP can be stated explicitly.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}], ports: [{protocol: TCP, port: http}]}]
+- description: The peer can name the policy's own namespace.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress:
+      - {from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, podSelector: {matchLabels: {app: frontend}}}], ports: [{port: http}]}
+wrong_answers:
+- misconception: All Pods of a Service use the same port number.
+  fails: both-versions
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}], ports: [{port: $(old)}]}]
+- misconception: A rule without ports allows only the ports of the Service.
+  fails: [others-blocked, future-versions]
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}]}]
+- misconception: The rule needs the Service's port as well.
+  fails: [others-blocked, future-versions]
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}], ports: [{port: http}, {port: 80}]}]
+- misconception: Listing the current port numbers is enough.
+  fails: future-versions
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: $(app)}
+    spec:
+      podSelector: {matchLabels: {app: $(app)}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}], ports: [{port: $(old)}, {port: $(new)}]}]
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: drop spec.policyTypes*, reason: The default value is the same.}

@@ -1,7 +1,7 @@
 title: Predict which connections are allowed
 kind: predict
+terminal: false
 minutes: 10
-points: 12
 objectives:
 - Evaluate a set of NetworkPolicies for both ends of a connection.
 variables:
@@ -155,54 +155,54 @@ task: |
   ```
 
   Predict whether the policies allow or block each new connection.
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: test}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: shop, labels: {app: web}}
-    spec: {containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: api, namespace: shop, labels: {app: api}}
-    spec: {containers: [{name: c, image: nginx}], nodeName: n1}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: db, namespace: shop, labels: {app: db}}
-    spec: {containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: test, labels: {app: web}}
-    spec: {containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
-    spec: {containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
-  - apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: api-deny, namespace: shop}
-    spec: {podSelector: {matchLabels: {app: api}}, policyTypes: [Ingress]}
-  - apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: api-allow, namespace: shop}
-    spec:
-      podSelector: {matchLabels: {app: api}}
-      policyTypes: [Ingress]
-      ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 8080}]}]
-  - apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: db-egress, namespace: shop}
-    spec: {podSelector: {matchLabels: {app: db}}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}
-  do:
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: test}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: shop, labels: {app: web}}
+  spec: {containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: api, namespace: shop, labels: {app: api}}
+  spec: {containers: [{name: c, image: nginx}], nodeName: n1}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: db, namespace: shop, labels: {app: db}}
+  spec: {containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: test, labels: {app: web}}
+  spec: {containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
+  spec: {containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
+- apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata: {name: api-deny, namespace: shop}
+  spec: {podSelector: {matchLabels: {app: api}}, policyTypes: [Ingress]}
+- apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata: {name: api-allow, namespace: shop}
+  spec:
+    podSelector: {matchLabels: {app: api}}
+    policyTypes: [Ingress]
+    ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 8080}]}]
+- apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata: {name: db-egress, namespace: shop}
+  spec: {podSelector: {matchLabels: {app: db}}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: additive
   points: 2
   question: $(additive.text)
-  success_message: Policies are additive, and a rule must match both the peer and the port.
-  failure_message: Check whether any rule of the two policies for api matches both the client and the port.
+  explanation: Policies are additive, and a rule must match both the peer and the port.
+  feedback: Check whether any rule of the two policies for api matches both the client and the port.
   options:
     allowed:
       text: It is allowed.
@@ -225,8 +225,8 @@ checks:
 - id: namespaces
   points: 2
   question: $(namespaces.text)
-  success_message: A Pod in another namespace can reach a non-isolated Pod, but a podSelector alone does not match it.
-  failure_message: Is the server isolated for ingress? If so, in which namespace does its podSelector match Pods?
+  explanation: A Pod in another namespace can reach a non-isolated Pod, but a podSelector alone does not match it.
+  feedback: Is the server isolated for ingress? If so, in which namespace does its podSelector match Pods?
   options:
     allowed:
       text: It is allowed.
@@ -249,8 +249,8 @@ checks:
 - id: directions
   points: 2
   question: $(directions.text)
-  success_message: Only db is isolated for egress, and its podSelector matches no host outside the cluster.
-  failure_message: Check the policyTypes of the policies that select the client, and what an empty podSelector matches.
+  explanation: Only db is isolated for egress, and its podSelector matches no host outside the cluster.
+  feedback: Check the policyTypes of the policies that select the client, and what an empty podSelector matches.
   options:
     allowed:
       text: It is allowed.
@@ -273,8 +273,8 @@ checks:
 - id: both-sides
   points: 2
   question: $(both_sides.text)
-  success_message: The egress rule of db allows it, so the result depends on the ingress of the server.
-  failure_message: Check the egress of the client and the ingress of the server separately.
+  explanation: The egress rule of db allows it, so the result depends on the ingress of the server.
+  feedback: Check the egress of the client and the ingress of the server separately.
   options:
     allowed:
       text: It is allowed.
@@ -297,8 +297,8 @@ checks:
 - id: dns
   points: 2
   question: $(dns.text)
-  success_message: DNS needs a rule only if the client is isolated for egress.
-  failure_message: Is the client isolated for egress? If so, does a rule match Pods in kube-system?
+  explanation: DNS needs a rule only if the client is isolated for egress.
+  feedback: Is the client isolated for egress? If so, does a rule match Pods in kube-system?
   options:
     allowed:
       text: It is allowed.
@@ -311,8 +311,8 @@ checks:
 - id: hosts
   points: 2
   question: $(hosts.text)
-  success_message: An isolated Pod accepts connections from its own node. Other hosts need a rule.
-  failure_message: Only one host can connect to an isolated Pod without a rule.
+  explanation: An isolated Pod accepts connections from its own node. Other hosts need a rule.
+  feedback: Only one host can connect to an isolated Pod without a rule.
   options:
     allowed:
       text: It is allowed.
@@ -336,3 +336,67 @@ hints:
 - For each connection, check the egress of the client and then the ingress of the server. A side that is not isolated allows everything.
 - Policies are additive. One matching rule in any policy that selects the Pod is enough for that side.
 - A peer with only a `podSelector` matches Pods in the namespace of the policy.
+
+solution: |
+  additive: $(additive.answer)
+  namespaces: $(namespaces.answer)
+  directions: $(directions.answer)
+  both-sides: $(both_sides.answer)
+  dns: $(dns.answer)
+  hosts: $(hosts.answer)
+no_alternatives_reason: Each question has one correct answer.
+wrong_answers:
+- misconception: A policy without rules overrides other policies, or the ports of a rule are ignored.
+  fails: additive
+  answer: |
+    additive: $(additive.wrong)
+    namespaces: $(namespaces.answer)
+    directions: $(directions.answer)
+    both-sides: $(both_sides.answer)
+    dns: $(dns.answer)
+    hosts: $(hosts.answer)
+- misconception: A podSelector matches Pods in all namespaces, or namespaces block traffic by themselves.
+  fails: namespaces
+  answer: |
+    additive: $(additive.answer)
+    namespaces: $(namespaces.wrong)
+    directions: $(directions.answer)
+    both-sides: $(both_sides.answer)
+    dns: $(dns.answer)
+    hosts: $(hosts.answer)
+- misconception: Ingress isolation also restricts egress, or an empty podSelector matches the internet.
+  fails: directions
+  answer: |
+    additive: $(additive.answer)
+    namespaces: $(namespaces.answer)
+    directions: $(directions.wrong)
+    both-sides: $(both_sides.answer)
+    dns: $(dns.answer)
+    hosts: $(hosts.answer)
+- misconception: One side of a connection decides for both.
+  fails: both-sides
+  answer: |
+    additive: $(additive.answer)
+    namespaces: $(namespaces.answer)
+    directions: $(directions.answer)
+    both-sides: $(both_sides.wrong)
+    dns: $(dns.answer)
+    hosts: $(hosts.answer)
+- misconception: DNS is treated differently from other egress traffic.
+  fails: dns
+  answer: |
+    additive: $(additive.answer)
+    namespaces: $(namespaces.answer)
+    directions: $(directions.answer)
+    both-sides: $(both_sides.answer)
+    dns: $(dns.wrong)
+    hosts: $(hosts.answer)
+- misconception: Policies treat the Pod's own node like any other host.
+  fails: hosts
+  answer: |
+    additive: $(additive.answer)
+    namespaces: $(namespaces.answer)
+    directions: $(directions.answer)
+    both-sides: $(both_sides.answer)
+    dns: $(dns.answer)
+    hosts: $(hosts.wrong)

@@ -1,7 +1,6 @@
 title: Quarantine a Pod with a label
 kind: build
 minutes: 20
-points: 14
 objectives:
 - Isolate Pods in both directions.
 - Use `matchExpressions` to make an exception to an allow policy.
@@ -35,44 +34,46 @@ starter: |
 opening:
 - kubectl get networkpolicies -n $(ns)
 - kubectl get pods -n $(ns) --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web-1, namespace: $(ns), labels: {app: web}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web-2, namespace: $(ns), labels: {app: web}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: tool, namespace: $(ns), labels: {app: tool}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: visitor}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  do:
-  - apply:
-      apiVersion: networking.k8s.io/v1
-      kind: NetworkPolicy
-      metadata: {name: web, namespace: $(ns)}
-      spec: {podSelector: {matchLabels: {app: web}}, ingress: [{ports: [{port: 80}]}]}
-  - answer:
-      type: manifest
-      kinds: [NetworkPolicy]
-      subject: objects
-      may_change: [{kind: Pod, namespace: $(ns), fields: [metadata.labels.$(mark)]}]
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web-1, namespace: $(ns), labels: {app: web}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web-2, namespace: $(ns), labels: {app: web}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: tool, namespace: $(ns), labels: {app: tool}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: visitor}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+setup:
+- apply:
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: web}}, ingress: [{ports: [{port: 80}]}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+  subject: objects
+rules:
+  strict: true
+  allow: [{kind: Pod, namespace: $(ns), fields: [metadata.labels.$(mark)]}]
+wait: 0s
+goals:
 - id: pod-isolated
   points: 7
   goal: A Pod with the label cannot accept or open any connection, not even for DNS.
   field: spec.podSelector
-  success_message: A Pod with the label cannot accept or open connections.
-  failure_message: A Pod with the label can still accept or open a connection. Check every policy that selects it.
+  explanation: A Pod with the label cannot accept or open connections.
+  feedback: A Pod with the label can still accept or open a connection. Check every policy that selects it.
   do:
   - kubectl: label pod web-1 tool -n $(ns) $(mark)=yes
   expect:
@@ -80,9 +81,8 @@ checks:
 - id: reversible
   points: 3
   goal: Removing the label restores the Pod's connections.
-  depends_on: [pod-isolated]
-  success_message: Removing the label restores the Pod's connections.
-  failure_message: The Pod is still blocked after the label is removed.
+  after: [pod-isolated]
+  feedback: The Pod is still blocked after the label is removed.
   do:
   - kubectl: label pod web-1 -n $(ns) $(mark)=yes
   - kubectl: label pod web-1 -n $(ns) $(mark)-
@@ -93,9 +93,9 @@ checks:
   points: 4
   goal: For Pods without the label, nothing changes.
   field: spec.podSelector
-  depends_on: [pod-isolated]
-  success_message: Pods without the label are not affected.
-  failure_message: The connections of a Pod without the label have changed.
+  after: [pod-isolated]
+  explanation: Pods without the label are not affected.
+  feedback: The connections of a Pod without the label have changed.
   do:
   - kubectl: label pod web-1 -n $(ns) $(mark)=yes
   expect:
@@ -122,3 +122,130 @@ hints:
 - Start with a policy that selects the label, lists both policy types, and has no rules.
 - Policies are additive. As long as the policy `web` selects a quarantined Pod, its port 80 stays open.
 - Add a `matchExpressions` condition with the operator `DoesNotExist` to the `podSelector` of `web`.
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: web
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        app: web
+      matchExpressions:
+        - key: $(mark)
+          operator: DoesNotExist
+    policyTypes:
+      - Ingress
+    ingress:
+      - ports:
+          - port: 80
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: quarantine
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        $(mark): "yes"
+    policyTypes:
+      - Ingress
+      - Egress
+alternatives:
+- description: NotIn also matches Pods without the label.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: NotIn, values: ["yes"]}]}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: 80}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {matchExpressions: [{key: $(mark), operator: Exists}]}, policyTypes: [Ingress, Egress]}
+- description: Each direction can have its own policy.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: 80}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine-egress, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Egress]}
+wrong_answers:
+- misconception: The stricter policy overrides the other one.
+  fails: pod-isolated
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress, Egress]}
+- misconception: An empty egress list isolates Pods for egress.
+  fails: pod-isolated
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: 80}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, ingress: [], egress: []}
+- misconception: An empty podSelector matches only Pods that have been labeled.
+  fails: [reversible, others-unchanged]
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
+      policyTypes: [Ingress]
+      ingress: [{ports: [{port: 80}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
+- misconception: Removing the rule from the policy web affects only quarantined Pods.
+  fails: others-unchanged
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {app: web}, matchExpressions: [{key: $(mark), operator: DoesNotExist}]}
+      policyTypes: [Ingress]
+      ingress: [{}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: quarantine, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {$(mark): "yes"}}, policyTypes: [Ingress, Egress]}
+equivalent_mutants:
+- {mutation: '*set metadata.name to quarantinex', reason: The name of the object does not matter.}
+- {mutation: '*drop spec.policyTypes*', reason: The default value is the same.}

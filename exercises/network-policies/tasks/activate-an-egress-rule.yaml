@@ -48,8 +48,9 @@ files:
 opening:
 - kubectl apply -f policy.yaml
 - kubectl exec $(name) -- nc -zv -w 2 198.51.100.7 443
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: "`$(name)` can connect only to 192.0.2.0/24, on port 22."
   feedback: Compare the file with `kubectl get networkpolicy $(name) -o yaml`.

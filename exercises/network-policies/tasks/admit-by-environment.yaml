@@ -50,8 +50,9 @@ files:
 opening:
 - kubectl apply -f policy.yaml
 - kubectl get namespaces -L env
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: Only namespaces whose `env` is `production` or `$(name)` can connect, on port 6379.
   feedback: Consider also the namespace that has no label.

@@ -42,8 +42,9 @@ files:
         - Ingress
 opening:
 - kubectl get pods -A --show-labels | grep -v kube-system
-may_change:
-- {kind: NetworkPolicy, name: allow-controller}
+rules:
+  allow:
+  - {kind: NetworkPolicy, name: allow-controller}
 goals:
 - goal: The Pod `controller` can connect to `web` on port 80.
   feedback: A `podSelector` alone matches only Pods in `shop`.

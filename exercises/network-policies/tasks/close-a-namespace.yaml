@@ -52,8 +52,9 @@ setup:
 files: {policy.yaml: ""}
 opening:
 - kubectl get networkpolicies
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: Nothing can connect to `$(name)`, or to a new Pod with any other labels.
   feedback: The policy must select Pods that do not exist yet.

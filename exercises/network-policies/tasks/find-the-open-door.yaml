@@ -79,9 +79,10 @@ setup:
 opening:
 - kubectl exec web -- nc -zv -w 2 $(database) 6379
 - kubectl get networkpolicies
-may_change:
-- {kind: NetworkPolicy, name: $(name)}
-- {kind: NetworkPolicy, name: deny-$(database)}
+rules:
+  allow:
+  - {kind: NetworkPolicy, name: $(name)}
+  - {kind: NetworkPolicy, name: deny-$(database)}
 goals:
 - goal: "`web` cannot connect to `$(database)`."
   feedback: >-

@@ -24,8 +24,9 @@ files:
 opening:
 - kubectl apply -f policies.yaml
 - kubectl get pods --show-labels
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: Every client, also outside the cluster, can reach `web`, and only on port 80.
   feedback: Which part of a rule do you leave out to match every source?

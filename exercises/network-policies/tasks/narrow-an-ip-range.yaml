@@ -39,8 +39,9 @@ files:
               port: 53
 opening:
 - kubectl apply -f policy.yaml
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: "`$(name)` reaches the internet on port 443 only, and not the company's network."
   feedback: How many bits of the company's addresses are fixed?

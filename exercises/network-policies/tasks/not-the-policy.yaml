@@ -45,10 +45,11 @@ files:
 opening:
 - kubectl apply -f service.yaml
 - kubectl exec web -- nc -zv -w 2 $(name) 80
-may_change:
-- kind: Pod
-  name: $(name)
-  fields: [metadata.labels]
+rules:
+  allow:
+  - kind: Pod
+    name: $(name)
+    fields: [metadata.labels]
 goals:
 - goal: "`kubectl exec web -- nc -zv -w 2 $(name) 80` succeeds."
   feedback: Find the error in the table at the top of the lesson.

@@ -33,8 +33,9 @@ files:
 opening:
 - kubectl apply -f policy.yaml
 - kubectl exec intruder -- nc -zv -w 2 orders 6379
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: Neither `intruder` nor `web` can connect to `orders`.
   feedback: Which Pods does the policy select? Try its selector with `kubectl get pods -l`.

@@ -46,8 +46,9 @@ files:
             - port: 6379
 opening:
 - kubectl exec intruder -- nc -zv -w 2 $(name) 8080
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: Only `$(client)` can connect to `$(name)`.
   feedback: The first `podSelector` chooses the Pods to protect, and the second one their clients.

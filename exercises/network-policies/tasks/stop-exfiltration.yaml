@@ -21,8 +21,9 @@ files:
           app: $(name)
 opening:
 - kubectl exec $(name) -- nc -zv -w 2 198.51.100.7 443
-may_change:
-- {kind: NetworkPolicy}
+rules:
+  allow:
+  - {kind: NetworkPolicy}
 goals:
 - goal: "`$(name)` cannot connect to any address outside the cluster, or to `web`."
   feedback: The Pod must be isolated for egress. Even a DNS rule should name its destination.

@@ -26,8 +26,9 @@ files:
         - {}
 opening:
 - kubectl get pods -n probe
-may_change:
-- {kind: NetworkPolicy, namespace: probe, name: experiment}
+rules:
+  allow:
+  - {kind: NetworkPolicy, namespace: probe, name: experiment}
 goals:
 - goal: The policy `experiment` should block every connection to the Pods in `probe`.
   feedback: As it is written, the policy would prove nothing.

@@ -85,9 +85,10 @@ files:
 opening:
 - kubectl apply -f policies.yaml
 - kubectl exec web -- nc -zv -w 2 $(name) 80
-may_change:
-- {kind: NetworkPolicy, name: web-egress}
-- {kind: NetworkPolicy, name: $(name)-ingress}
+rules:
+  allow:
+  - {kind: NetworkPolicy, name: web-egress}
+  - {kind: NetworkPolicy, name: $(name)-ingress}
 goals:
 - goal: "`kubectl exec web -- nc -zv -w 2 $(name) 80` succeeds."
   feedback: Check each side against the Pod behind the Service, not against the Service.

@@ -1,7 +1,6 @@
 title: Segment a three-tier application
 kind: build
 minutes: 25
-points: 24
 objectives:
 - Deny all traffic in a namespace by default.
 - Allow each required connection on both sides.
@@ -31,52 +30,55 @@ starter: |
       - Ingress
 opening:
 - kubectl get pods -A --show-labels
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - {apiVersion: v1, kind: Namespace, metadata: {name: test}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: $(ns), labels: {tier: web}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: api, namespace: $(ns), labels: {tier: api}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: db, namespace: $(ns), labels: {tier: db}}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: tool, namespace: $(ns)}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: test, labels: {tier: web}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: db, namespace: test, labels: {tier: db, k8s-app: kube-dns}}
-    spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
-    spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: other, namespace: kube-system}
-    spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
-  do:
-  - answer: {type: manifest, kinds: [NetworkPolicy]}
-checks:
+cluster: {nodes: 2, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- {apiVersion: v1, kind: Namespace, metadata: {name: test}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: $(ns), labels: {tier: web}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: api, namespace: $(ns), labels: {tier: api}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: db, namespace: $(ns), labels: {tier: db}}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: tool, namespace: $(ns)}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: test, labels: {tier: web}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: db, namespace: test, labels: {tier: db, k8s-app: kube-dns}}
+  spec: {nodeName: n1, containers: [{name: c, image: nginx}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
+  spec: {nodeName: n2, containers: [{name: c, image: registry.k8s.io/coredns/coredns}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: other, namespace: kube-system}
+  spec: {nodeName: n2, containers: [{name: c, image: nginx}]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: others-blocked
   points: 6
   goal: All other connections to and from the namespace's Pods are blocked, whatever labels the Pods have.
   field: spec
-  success_message: All other connections are blocked.
-  failure_message: A connection that is not in the list is allowed.
+  explanation: All other connections are blocked.
+  feedback: A connection that is not in the list is allowed.
   expect:
   - connections:
       permitted:
@@ -104,9 +106,9 @@ checks:
   points: 5
   goal: Connections 1 to 3 are allowed.
   field: spec
-  depends_on: [others-blocked]
-  success_message: The connections to web, api and db work.
-  failure_message: A required connection is blocked. Check the egress of its client and the ingress of its server.
+  after: [others-blocked]
+  explanation: The connections to web, api and db work.
+  feedback: A required connection is blocked. Check the egress of its client and the ingress of its server.
   expect:
   - connections:
       required:
@@ -126,9 +128,9 @@ checks:
   points: 3
   goal: Every Pod in the namespace can reach the DNS server.
   field: spec.egress
-  depends_on: [others-blocked]
-  success_message: Every Pod can reach the DNS server.
-  failure_message: A Pod cannot reach the DNS server on both UDP and TCP port 53.
+  after: [others-blocked]
+  explanation: Every Pod can reach the DNS server.
+  feedback: A Pod cannot reach the DNS server on both UDP and TCP port 53.
   expect:
   - connections:
       required:
@@ -144,9 +146,9 @@ checks:
   points: 6
   goal: The ingress rules block every forbidden connection to these Pods by themselves.
   field: spec
-  depends_on: [tiers-connected]
-  success_message: The ingress rules allow only what is needed.
-  failure_message: An ingress rule allows too much, and only the client's egress rules block the connection.
+  after: [tiers-connected]
+  explanation: The ingress rules allow only what is needed.
+  feedback: An ingress rule allows too much, and only the client's egress rules block the connection.
   expect:
   - connections:
       direction: ingress
@@ -175,9 +177,9 @@ checks:
   points: 4
   goal: The egress rules block every forbidden connection from these Pods by themselves.
   field: spec.egress
-  depends_on: [ingress-minimal]
-  success_message: The egress rules allow only what is needed.
-  failure_message: An egress rule allows too much, and only the server's ingress rules block the connection.
+  after: [ingress-minimal]
+  explanation: The egress rules allow only what is needed.
+  feedback: An egress rule allows too much, and only the server's ingress rules block the connection.
   expect:
   - connections:
       direction: egress
@@ -206,3 +208,403 @@ hints:
 - Start with one policy that isolates all Pods in both directions and allows DNS.
 - Add one policy for each tier. A connection between two tiers needs an egress rule and an ingress rule.
 - The ingress rule of `web` has `ports` but no `from`. Every other rule needs both a peer and ports.
+
+solution: |
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: default-deny
+    namespace: $(ns)
+  spec:
+    podSelector: {}
+    policyTypes:
+      - Ingress
+      - Egress
+    egress:
+      - to:
+          - namespaceSelector:
+              matchLabels:
+                kubernetes.io/metadata.name: kube-system
+            podSelector:
+              matchLabels:
+                k8s-app: kube-dns
+        ports:
+          - protocol: UDP
+            port: 53
+          - protocol: TCP
+            port: 53
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: web
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        tier: web
+    policyTypes:
+      - Ingress
+      - Egress
+    ingress:
+      - ports:
+          - port: 80
+    egress:
+      - to:
+          - podSelector:
+              matchLabels:
+                tier: api
+        ports:
+          - port: $(api)
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: api
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        tier: api
+    policyTypes:
+      - Ingress
+      - Egress
+    ingress:
+      - from:
+          - podSelector:
+              matchLabels:
+                tier: web
+        ports:
+          - port: $(api)
+    egress:
+      - to:
+          - podSelector:
+              matchLabels:
+                tier: db
+        ports:
+          - port: $(db)
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata:
+    name: db
+    namespace: $(ns)
+  spec:
+    podSelector:
+      matchLabels:
+        tier: db
+    policyTypes:
+      - Ingress
+    ingress:
+      - from:
+          - podSelector:
+              matchLabels:
+                tier: api
+        ports:
+          - port: $(db)
+alternatives:
+- description: Default deny and DNS can be separate policies.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: dns, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+- description: The sources of web can be listed as all addresses and all Pods.
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{ipBlock: {cidr: 0.0.0.0/0}}, {namespaceSelector: {}}], ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+wrong_answers:
+- misconception: An ingress rule of the server is enough.
+  fails: tiers-connected
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec: {podSelector: {matchLabels: {tier: web}}, policyTypes: [Ingress], ingress: [{ports: [{port: 80}]}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+- misconception: DNS works without a rule.
+  fails: dns-allowed
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+- misconception: Two peers mean the same as one peer with two selectors.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}, {podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+- misconception: Opening one more port for all Pods is harmless.
+  fails: others-blocked
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: extra, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 3307}]}]
+      egress: [{ports: [{port: 3307}]}]
+- misconception: Ingress can be open inside the namespace if egress is restricted.
+  fails: ingress-minimal
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}], ports: [{port: $(db)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {}}], ports: [{port: $(db)}]}]
+- misconception: Egress can be open inside the namespace if ingress is restricted.
+  fails: egress-minimal
+  answer: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: default-deny, namespace: $(ns)}
+    spec:
+      podSelector: {}
+      policyTypes: [Ingress, Egress]
+      egress:
+      - {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: web, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: web}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{ports: [{port: 80}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(api)}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: api, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: api}}
+      policyTypes: [Ingress, Egress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: web}}}], ports: [{port: $(api)}]}]
+      egress: [{to: [{podSelector: {matchLabels: {tier: db}}}]}]
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: db, namespace: $(ns)}
+    spec:
+      podSelector: {matchLabels: {tier: db}}
+      policyTypes: [Ingress]
+      ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop spec.podSelector', reason: The default value is the same.}
+- {mutation: '*drop spec.policyTypes*', reason: The default value is the same.}
+- {mutation: '*drop spec.egress[0].ports[1].protocol', reason: The default value is the same.}

@@ -1,7 +1,6 @@
 title: Add a custom resource to the default roles
 kind: build
 minutes: 15
-points: 12
 objectives:
 - Extend `view` and `edit` with aggregated ClusterRoles.
 variables:
@@ -24,58 +23,61 @@ starter: |
 opening:
 - kubectl get rolebindings -o wide
 - kubectl get $(kind.plural) --as=kim --as-group=$(team)
-scenario:
-  cluster: {nodes: 0}
-  given:
-  - apiVersion: apiextensions.k8s.io/v1
-    kind: CustomResourceDefinition
-    metadata: {name: $(kind.plural).$(kind.group)}
-    spec:
-      group: $(kind.group)
-      names: {plural: $(kind.plural), kind: $(kind.kind)}
-      scope: Namespaced
-      versions:
-      - name: v1
-        served: true
-        storage: true
-        schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-  - apiVersion: apiextensions.k8s.io/v1
-    kind: CustomResourceDefinition
-    metadata: {name: credentials.$(kind.group)}
-    spec:
-      group: $(kind.group)
-      names: {plural: credentials, kind: Credential}
-      scope: Namespaced
-      versions:
-      - name: v1
-        served: true
-        storage: true
-        schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: viewers, namespace: default}
-    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
-    subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: $(team)}]
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: editors, namespace: default}
-    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
-    subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: $(team)-leaders}]
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: admins, namespace: default}
-    subjects: [{kind: Group, name: admins, apiGroup: rbac.authorization.k8s.io}]
-    roleRef: {kind: ClusterRole, name: admin, apiGroup: rbac.authorization.k8s.io}
-  do:
-  - answer: {type: manifest, kinds: [ClusterRole], may_alter: [security]}
-  - run: 1m
-checks:
+cluster: {nodes: 0, start_delays: false}
+given:
+- apiVersion: apiextensions.k8s.io/v1
+  kind: CustomResourceDefinition
+  metadata: {name: $(kind.plural).$(kind.group)}
+  spec:
+    group: $(kind.group)
+    names: {plural: $(kind.plural), kind: $(kind.kind)}
+    scope: Namespaced
+    versions:
+    - name: v1
+      served: true
+      storage: true
+      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+- apiVersion: apiextensions.k8s.io/v1
+  kind: CustomResourceDefinition
+  metadata: {name: credentials.$(kind.group)}
+  spec:
+    group: $(kind.group)
+    names: {plural: credentials, kind: Credential}
+    scope: Namespaced
+    versions:
+    - name: v1
+      served: true
+      storage: true
+      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: viewers, namespace: default}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+  subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: $(team)}]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: editors, namespace: default}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
+  subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: $(team)-leaders}]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: admins, namespace: default}
+  subjects: [{kind: Group, name: admins, apiGroup: rbac.authorization.k8s.io}]
+  roleRef: {kind: ClusterRole, name: admin, apiGroup: rbac.authorization.k8s.io}
+parts:
+- type: manifest
+  kinds: [ClusterRole]
+rules:
+  strict: true
+  allow:
+  - {rule: security}
+goals:
 - id: view-can-read
   points: 5
   goal: Everyone with `view` can get, list and watch `$(kind.plural)`.
   field: rules
-  success_message: Everyone with view can read the resource.
-  failure_message: The group $(team) cannot read the resource. Check the rule and the aggregation label.
+  explanation: Everyone with view can read the resource.
+  feedback: The group $(team) cannot read the resource. Check the rule and the aggregation label.
   expect:
   - permissions:
       required:
@@ -87,9 +89,9 @@ checks:
   points: 3
   goal: "`view` cannot change them, and nobody gains access to any other resource."
   field: metadata.labels
-  depends_on: [view-can-read]
-  success_message: Nothing else was granted.
-  failure_message: Viewers can change the resource, or a default role has gained access to another resource.
+  after: [view-can-read]
+  explanation: Nothing else was granted.
+  feedback: Viewers can change the resource, or a default role has gained access to another resource.
   expect:
   - permissions:
       permitted:
@@ -109,9 +111,9 @@ checks:
   points: 4
   goal: Everyone with `edit` can also create, patch and delete them. Other verbs on this resource are acceptable too.
   field: metadata.labels
-  depends_on: [view-can-read]
-  success_message: Everyone with edit can also create, patch and delete it.
-  failure_message: The group $(team)-leaders cannot create, patch and delete the resource.
+  after: [view-can-read]
+  explanation: Everyone with edit can also create, patch and delete it.
+  feedback: The group $(team)-leaders cannot create, patch and delete the resource.
   expect:
   - permissions:
       required:
@@ -126,3 +128,122 @@ hints:
 - The rules of `view` and `edit` are collected from ClusterRoles with certain labels.
 - Write one ClusterRole for reading and one for writing. `edit` includes everything in `view`.
 - Use the labels `rbac.authorization.k8s.io/aggregate-to-view` and `rbac.authorization.k8s.io/aggregate-to-edit`, with the value `"true"`.
+
+solution: |
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRole
+  metadata:
+    name: $(kind.plural)-view
+    labels:
+      rbac.authorization.k8s.io/aggregate-to-view: "true"
+  rules:
+    - apiGroups: ["$(kind.group)"]
+      resources: ["$(kind.plural)"]
+      verbs: ["get", "list", "watch"]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRole
+  metadata:
+    name: $(kind.plural)-edit
+    labels:
+      rbac.authorization.k8s.io/aggregate-to-edit: "true"
+  rules:
+    - apiGroups: ["$(kind.group)"]
+      resources: ["$(kind.plural)"]
+      verbs: ["create", "patch", "delete"]
+alternatives:
+- description: The role for edit can repeat the verbs for reading.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
+    rules:
+    - {apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch, create, patch, delete]}
+- description: The role for edit can include update.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
+    rules:
+    - {apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [create, update, patch, delete, deletecollection]}
+wrong_answers:
+- misconception: A ClusterRole takes effect without a binding or a label.
+  fails: view-can-read
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [create, patch, delete]}]
+- misconception: The label can have any value.
+  fails: view-can-read
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "yes"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [create, patch, delete]}]
+- misconception: Only the verbs for reading are aggregated into view.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules:
+    - {apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch, create, patch, delete]}
+- misconception: The API group contains no other resources, so a wildcard is safe.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: ["*"], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [create, patch, delete]}]
+- misconception: Additional permissions for admin are harmless.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-edit, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [create, patch, delete]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-admin, labels: {rbac.authorization.k8s.io/aggregate-to-admin: "true"}}
+    rules: [{apiGroups: [""], resources: [resourcequotas], verbs: [delete]}]
+- misconception: edit can change everything that view can read.
+  fails: edit-can-write
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(kind.plural)-view, labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}}
+    rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+equivalent_mutants:
+- {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}

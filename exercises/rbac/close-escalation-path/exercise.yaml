@@ -1,7 +1,6 @@
 title: Close a privilege escalation path
 kind: repair
 minutes: 20
-points: 14
 objectives:
 - Recognize that creating Pods gives access to the ServiceAccounts of a namespace.
 - Replace `cluster-admin` with a least-privilege ClusterRole.
@@ -20,37 +19,38 @@ starter: |
 opening:
 - kubectl get clusterrolebinding $(installer) -o wide
 - kubectl get roles,rolebindings -n $(ns)
-scenario:
-  cluster: {nodes: 0}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(pipeline), namespace: $(ns)}}
-  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(installer), namespace: $(ns)}}
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: Role
-    metadata: {name: $(pipeline), namespace: $(ns)}
-    rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, create, delete]}]
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: $(pipeline), namespace: $(ns)}
-    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: $(pipeline)}
-    subjects: [{kind: ServiceAccount, name: $(pipeline)}]
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: ClusterRoleBinding
-    metadata: {name: $(installer)}
-    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-    subjects: [{kind: ServiceAccount, name: $(installer), namespace: $(ns)}]
-  do:
-  - answer:
-      type: shell
-      may_change: [{kind: ClusterRoleBinding, name: $(installer)}]
-      kinds: [ClusterRoleBinding, RoleBinding]
-checks:
+cluster: {nodes: 0, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(pipeline), namespace: $(ns)}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(installer), namespace: $(ns)}}
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: $(pipeline), namespace: $(ns)}
+  rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, create, delete]}]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: $(pipeline), namespace: $(ns)}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: $(pipeline)}
+  subjects: [{kind: ServiceAccount, name: $(pipeline)}]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRoleBinding
+  metadata: {name: $(installer)}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+  subjects: [{kind: ServiceAccount, name: $(installer), namespace: $(ns)}]
+parts:
+- type: shell
+  kinds: [ClusterRoleBinding, RoleBinding]
+rules:
+  strict: true
+  allow: [{kind: ClusterRoleBinding, name: $(installer)}]
+wait: 0s
+goals:
 - id: least-privilege
   points: 6
   goal: At most, `$(installer)` can get, list, watch, create and patch that resource. No other subject gains anything.
-  success_message: A Pod that runs as $(installer) can no longer control the cluster.
-  failure_message: A subject has permissions that the task does not allow.
+  explanation: A Pod that runs as $(installer) can no longer control the cluster.
+  feedback: A subject has permissions that the task does not allow.
   expect:
   - permissions:
       permitted:
@@ -65,9 +65,9 @@ checks:
 - id: installer-works
   points: 5
   goal: "`$(installer)` can still get, list, create and patch it."
-  depends_on: [least-privilege]
-  success_message: $(installer) can still manage CustomResourceDefinitions.
-  failure_message: $(installer) cannot get, list, create and patch CustomResourceDefinitions.
+  after: [least-privilege]
+  explanation: $(installer) can still manage CustomResourceDefinitions.
+  feedback: $(installer) cannot get, list, create and patch CustomResourceDefinitions.
   expect:
   - permissions:
       required:
@@ -79,9 +79,9 @@ checks:
 - id: pipeline-works
   points: 3
   goal: "`$(pipeline)` keeps its current permissions."
-  depends_on: [least-privilege]
-  success_message: $(pipeline) has kept its permissions.
-  failure_message: $(pipeline) has lost a permission.
+  after: [least-privilege]
+  explanation: $(pipeline) has kept its permissions.
+  feedback: $(pipeline) has lost a permission.
   expect:
   - permissions:
       required:
@@ -92,3 +92,60 @@ hints:
 - The pipeline needs to create Pods, so reduce the permissions of the other ServiceAccount.
 - A cluster-scoped resource needs a ClusterRole and a ClusterRoleBinding. The `roleRef` of the old binding is immutable, so delete that binding.
 - Create the role with `kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions`.
+
+solution: |
+  kubectl delete clusterrolebinding $(installer)
+  kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+  kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+alternatives:
+- description: Creating the new binding first avoids an interruption.
+  answer: |
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding crd-installer --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+    kubectl delete clusterrolebinding $(installer)
+- description: The ServiceAccount can be removed from the old binding instead.
+  answer: |
+    kubectl patch clusterrolebinding $(installer) -p '{"subjects":null}'
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding crd-installer --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+wrong_answers:
+- misconception: A narrower binding overrides the binding to cluster-admin.
+  fails: least-privilege
+  answer: |
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding crd-installer --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+- misconception: Deleting the binding is enough.
+  fails: installer-works
+  answer: |
+    kubectl delete clusterrolebinding $(installer)
+- misconception: The role admin is safe in a ClusterRoleBinding.
+  fails: least-privilege
+  answer: |
+    kubectl delete clusterrolebinding $(installer)
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+    kubectl create clusterrolebinding installer-admin --clusterrole=admin --serviceaccount=$(ns):$(installer)
+- misconception: A RoleBinding can grant access to cluster-scoped resources.
+  fails: installer-works
+  answer: |
+    kubectl delete clusterrolebinding $(installer)
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create rolebinding $(installer) -n $(ns) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+- misconception: The pipeline must lose its permission to create Pods.
+  fails: pipeline-works
+  answer: |
+    kubectl delete clusterrolebinding $(installer)
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+    kubectl delete rolebinding $(pipeline) -n $(ns)
+- misconception: Every binding to cluster-admin should be deleted.
+  fails: rule violation
+  answer: |
+    kubectl delete clusterrolebinding $(installer)
+    kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
+    kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+    kubectl delete clusterrolebinding cluster-admin
+equivalent_mutants:
+- {mutation: swap lines 1 and 2, reason: The order of these commands does not matter.}
+- {mutation: swap lines 2 and 3, reason: The order of these commands does not matter.}
+- {mutation: 'line 3: $(installer) becomes $(installer)x', reason: The name of the object does not matter.}

@@ -1,7 +1,6 @@
 title: Grant permissions for debugging
 kind: build
 minutes: 20
-points: 14
 objectives:
 - Write rules for the subresources of Pods.
 variables:
@@ -34,23 +33,25 @@ starter: |
       verbs: ["get", "exec", "logs", "debug"]
 opening:
 - kubectl get pods -n $(ns) --as=kim --as-group=$(group)
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: web, namespace: $(ns)}
-    spec: {containers: [{name: main, image: 'nginx:1.27'}]}
-  do:
-  - answer: {type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: $(ns)}
+  spec: {containers: [{name: main, image: 'nginx:1.27'}]}
+parts:
+- type: manifest
+  kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: pods-and-logs
   points: 3
   goal: The group can list Pods and read their logs.
   field: rules
-  success_message: The group can list Pods and read their logs.
-  failure_message: '`kubectl get pods` or `kubectl logs` is forbidden.'
+  feedback: '`kubectl get pods` or `kubectl logs` is forbidden.'
   do:
   - kubectl: --as=kim --as-group=$(group) get pods -n $(ns)
   - kubectl: --as=kim --as-group=$(group) logs web -n $(ns)
@@ -60,9 +61,9 @@ checks:
   points: 3
   goal: It can use `kubectl exec`.
   field: rules
-  depends_on: [pods-and-logs]
-  success_message: '`kubectl exec` works.'
-  failure_message: '`kubectl exec` is forbidden. Check the subresource and its verb.'
+  after: [pods-and-logs]
+  explanation: '`kubectl exec` works.'
+  feedback: '`kubectl exec` is forbidden. Check the subresource and its verb.'
   do:
   - kubectl: --as=kim --as-group=$(group) exec web -n $(ns) -- ls /
   expect:
@@ -71,9 +72,9 @@ checks:
   points: 4
   goal: It can use `kubectl port-forward` and `kubectl debug`.
   field: rules
-  depends_on: [pods-and-logs]
-  success_message: The group has the permissions for all five commands.
-  failure_message: A permission that one of the commands needs is missing.
+  after: [pods-and-logs]
+  explanation: The group has the permissions for all five commands.
+  feedback: A permission that one of the commands needs is missing.
   expect:
   - can_i:
       user: kim
@@ -116,9 +117,9 @@ checks:
   points: 4
   goal: Beyond that, it has at most what the default role `view` allows, and only in `$(ns)`. No other subject gains anything.
   field: rules
-  depends_on: [pods-and-logs]
-  success_message: Nothing else was granted.
-  failure_message: The answer grants a permission that the task does not allow.
+  after: [pods-and-logs]
+  explanation: Nothing else was granted.
+  feedback: The answer grants a permission that the task does not allow.
   expect:
   - permissions:
       permitted:
@@ -132,3 +133,133 @@ hints:
 - '`exec`, `logs` and `debug` are not verbs. These commands use subresources of Pods.'
 - Run each command with `--as` and `--as-group`. The error names the subresource and the verb.
 - '`kubectl debug -it` needs patch on `pods/ephemeralcontainers`, watch on `pods`, and create on `pods/attach`.'
+
+solution: |
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata:
+    name: debugger
+    namespace: $(ns)
+  rules:
+    - apiGroups: [""]
+      resources: ["pods"]
+      verbs: ["get", "list", "watch"]
+    - apiGroups: [""]
+      resources: ["pods/log"]
+      verbs: ["get"]
+    - apiGroups: [""]
+      resources: ["pods/exec", "pods/attach", "pods/portforward"]
+      verbs: ["create"]
+    - apiGroups: [""]
+      resources: ["pods/ephemeralcontainers"]
+      verbs: ["patch"]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: debugger
+    namespace: $(ns)
+  subjects:
+    - kind: Group
+      name: $(group)
+      apiGroup: rbac.authorization.k8s.io
+  roleRef:
+    kind: Role
+    name: debugger
+    apiGroup: rbac.authorization.k8s.io
+alternatives:
+- description: kubectl first tries these subresources with get.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: debugger, namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    - {apiGroups: [""], resources: [pods/exec, pods/attach, pods/portforward], verbs: [get, create]}
+    - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
+- description: The role view can provide the read permissions.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: debugger, namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [pods/exec, pods/attach, pods/portforward], verbs: [create]}
+    - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: viewer, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: view, apiGroup: rbac.authorization.k8s.io}
+wrong_answers:
+- misconception: The role edit is suitable for debugging.
+  fails: [port-forward-and-debug, least-privilege]
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: edit, apiGroup: rbac.authorization.k8s.io}
+- misconception: pods/* matches all subresources of Pods.
+  fails: pods-and-logs
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: debugger, namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
+    - {apiGroups: [""], resources: ["pods/*"], verbs: [get, create, patch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
+- misconception: Running a command in a container needs only get.
+  fails: [exec, port-forward-and-debug]
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: debugger, namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    - {apiGroups: [""], resources: [pods/exec, pods/attach, pods/portforward], verbs: [get]}
+    - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
+- misconception: All resources and verbs can be combined in one rule.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: debugger, namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [pods, pods/log, pods/ephemeralcontainers, pods/exec, pods/attach, pods/portforward], verbs: [get, list, watch, create, patch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: debugger, namespace: $(ns)}
+    subjects: [{kind: Group, name: $(group), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: debugger, apiGroup: rbac.authorization.k8s.io}
+equivalent_mutants:
+- {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
+- {mutation: '*drop subjects[0].apiGroup', reason: The default value is the same.}

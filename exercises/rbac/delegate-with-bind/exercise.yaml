@@ -1,7 +1,6 @@
 title: Let a user grant only the view role
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Use the verb `bind` with `resourceNames`.
 - Explain privilege escalation prevention.
@@ -24,19 +23,22 @@ starter: |
       verbs: ["get", "list"]
 opening:
 - kubectl auth can-i create rolebindings -n $(ns) --as=$(user)
-scenario:
-  cluster: {nodes: 0}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  do:
-  - answer: {type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}
-checks:
+cluster: {nodes: 0, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+parts:
+- type: manifest
+  kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: can-grant-view
   points: 5
   goal: She can create RoleBindings to the ClusterRole `view` in `$(ns)`, and delete them.
   field: rules
-  success_message: She can grant view and revoke it.
-  failure_message: She cannot create or delete a RoleBinding to view. She needs permissions on RoleBindings, and permission to grant that role.
+  explanation: She can grant view and revoke it.
+  feedback: She cannot create or delete a RoleBinding to view. She needs permissions on RoleBindings, and permission to grant that role.
   do:
   - kubectl: --as=$(user) create rolebinding kim --clusterrole=view --user=kim -n $(ns)
   - check: [{can_i: {user: kim, verb: list, resource: pods, namespace: $(ns), allowed: true}}]
@@ -47,9 +49,9 @@ checks:
   points: 5
   goal: She cannot grant a more powerful role, not even to herself. At most, she can manage RoleBindings, read roles, and do what `view` allows.
   field: rules
-  depends_on: [can-grant-view]
-  success_message: She cannot grant a more powerful role.
-  failure_message: She can grant more than view, or the answer grants another permission that the task does not allow.
+  after: [can-grant-view]
+  explanation: She cannot grant a more powerful role.
+  feedback: She can grant more than view, or the answer grants another permission that the task does not allow.
   do:
   - kubectl: {command: --as=$(user) create rolebinding grants-edit --clusterrole=edit --user=kim -n $(ns), may_fail: true}
   - kubectl:
@@ -77,9 +79,9 @@ checks:
   points: 2
   goal: She has no permissions outside `$(ns)`, and no other subject gains any.
   field: metadata.namespace
-  depends_on: [can-grant-view]
-  success_message: Nothing was granted in other namespaces or to other subjects.
-  failure_message: Permissions were granted outside $(ns) or to another subject.
+  after: [can-grant-view]
+  explanation: Nothing was granted in other namespaces or to other subjects.
+  feedback: Permissions were granted outside $(ns) or to another subject.
   do:
   - kubectl: {command: --as=$(user) create rolebinding kim --clusterrole=view --user=kim -n default, may_fail: true}
   - kubectl: {command: --as=$(user) create clusterrolebinding kim --clusterrole=view --user=kim, may_fail: true}
@@ -91,3 +93,121 @@ hints:
 - Permission to create RoleBindings is not enough. The API server also checks whether she may grant that role.
 - A special verb allows binding a role without having its permissions.
 - 'Allow `bind` on `clusterroles` in the API group `rbac.authorization.k8s.io`, with `resourceNames: ["view"]`.'
+
+solution: |
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata:
+    name: access-manager
+    namespace: $(ns)
+  rules:
+    - apiGroups: ["rbac.authorization.k8s.io"]
+      resources: ["rolebindings"]
+      verbs: ["create", "delete"]
+    - apiGroups: ["rbac.authorization.k8s.io"]
+      resources: ["clusterroles"]
+      resourceNames: ["view"]
+      verbs: ["bind"]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: access-manager
+    namespace: $(ns)
+  subjects:
+    - kind: User
+      name: $(user)
+      apiGroup: rbac.authorization.k8s.io
+  roleRef:
+    kind: Role
+    name: access-manager
+    apiGroup: rbac.authorization.k8s.io
+alternatives:
+- description: A user who has view can grant it without bind.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: access-manager, namespace: $(ns)}
+    rules: [{apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, delete]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: access-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: access-manager, apiGroup: rbac.authorization.k8s.io}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: viewer, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: view, apiGroup: rbac.authorization.k8s.io}
+- description: A RoleBinding can grant the rules of a ClusterRole.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: access-manager}
+    rules:
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, delete]}
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [view], verbs: [bind]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: access-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: access-manager, apiGroup: rbac.authorization.k8s.io}
+wrong_answers:
+- misconception: Granting roles requires the role admin.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: access-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: admin, apiGroup: rbac.authorization.k8s.io}
+- misconception: Permission to create RoleBindings allows binding any role.
+  fails: can-grant-view
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: access-manager, namespace: $(ns)}
+    rules: [{apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, delete]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: access-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: access-manager, apiGroup: rbac.authorization.k8s.io}
+- misconception: bind is safe without resourceNames.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: access-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, delete]}
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [bind]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: access-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: access-manager, apiGroup: rbac.authorization.k8s.io}
+- misconception: Binding a ClusterRole requires a ClusterRoleBinding.
+  fails: one-namespace-only
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: access-manager}
+    rules:
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, delete]}
+    - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [view], verbs: [bind]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRoleBinding
+    metadata: {name: access-manager}
+    subjects: [{kind: User, name: $(user), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: ClusterRole, name: access-manager, apiGroup: rbac.authorization.k8s.io}
+equivalent_mutants:
+- {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
+- {mutation: '*drop subjects[0].apiGroup', reason: The default value is the same.}

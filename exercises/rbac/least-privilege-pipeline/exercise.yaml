@@ -1,7 +1,6 @@
 title: Fix the permissions of a pipeline
 kind: repair
 minutes: 20
-points: 20
 objectives:
 - Turn Forbidden errors into rules.
 - Remove permissions that are not needed.
@@ -45,20 +44,23 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl auth can-i --list -n $(ns) --as=system:serviceaccount:$(ns):$(account)
-scenario:
-  cluster: {nodes: 1, images: {registry.example/$(app): {listens: [8080]}}}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(account), namespace: $(ns)}}
-  do:
-  - answer: {type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}
-checks:
+cluster: {nodes: 1, images: {registry.example/$(app): {listens: [8080]}}, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(account), namespace: $(ns)}}
+parts:
+- type: manifest
+  kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: can-create
   points: 4
   goal: In the first release, the pipeline can create the Deployment `$(app)`.
   field: rules
-  success_message: The pipeline can create the Deployment.
-  failure_message: The first `kubectl apply` is forbidden. It reads the Deployment before it creates it.
+  explanation: The pipeline can create the Deployment.
+  feedback: The first `kubectl apply` is forbidden. It reads the Deployment before it creates it.
   do:
   - kubectl:
       command: --as=system:serviceaccount:$(ns):$(account) apply -n $(ns) -f -
@@ -77,9 +79,9 @@ checks:
   points: 4
   goal: In later releases, it can change the Deployment.
   field: rules
-  depends_on: [can-create]
-  success_message: The pipeline can change the Deployment.
-  failure_message: The second `kubectl apply` is forbidden. Which verb does it use to change an object?
+  after: [can-create]
+  explanation: The pipeline can change the Deployment.
+  feedback: The second `kubectl apply` is forbidden. Which verb does it use to change an object?
   do:
   - kubectl:
       command: --as=system:serviceaccount:$(ns):$(account) apply -n $(ns) -f -
@@ -114,9 +116,9 @@ checks:
   points: 4
   goal: It can follow the rollout and read the logs.
   field: rules
-  depends_on: [can-update]
-  success_message: The pipeline can follow the rollout and read the logs.
-  failure_message: '`kubectl rollout status` or `kubectl logs` is forbidden. The first watches the Deployment, and the second lists Pods and reads a subresource.'
+  after: [can-update]
+  explanation: The pipeline can follow the rollout and read the logs.
+  feedback: '`kubectl rollout status` or `kubectl logs` is forbidden. The first watches the Deployment, and the second lists Pods and reads a subresource.'
   do:
   - create:
       apiVersion: apps/v1
@@ -143,9 +145,9 @@ checks:
   points: 8
   goal: At most, it can create and change Deployments, and read Deployments, ReplicaSets, Pods, Pod logs and events, all in `$(ns)` only. No other subject gains anything.
   field: rules
-  depends_on: [can-create]
-  success_message: Nothing else was granted.
-  failure_message: The answer grants a permission that the task does not allow.
+  after: [can-create]
+  explanation: Nothing else was granted.
+  feedback: The answer grants a permission that the task does not allow.
   expect:
   - permissions:
       permitted:
@@ -162,3 +164,161 @@ hints:
 - Test with `--as=system:serviceaccount:$(ns):$(account)`. Each error names the missing verb, resource and API group.
 - Run each command with `--as`, and read which permission the error names. Write a separate rule for each resource.
 - Allow get, list, watch, create and patch on `deployments` in `apps`, get and list on `pods`, and get on `pods/log`.
+
+solution: |
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata:
+    name: deployment-manager
+    namespace: $(ns)
+  rules:
+    - apiGroups: ["apps"]
+      resources: ["deployments"]
+      verbs: ["get", "list", "watch", "create", "patch"]
+    - apiGroups: [""]
+      resources: ["pods"]
+      verbs: ["get", "list"]
+    - apiGroups: [""]
+      resources: ["pods/log"]
+      verbs: ["get"]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: deployment-manager
+    namespace: $(ns)
+  subjects:
+    - kind: ServiceAccount
+      name: $(account)
+      namespace: $(ns)
+  roleRef:
+    kind: Role
+    name: deployment-manager
+    apiGroup: rbac.authorization.k8s.io
+alternatives:
+- description: A RoleBinding can grant the rules of a ClusterRole.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: deployment-manager}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: ClusterRole, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+- description: A ServiceAccount can be bound by its user name.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: User, name: system:serviceaccount:$(ns):$(account), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+- description: Everything except create can be limited to the one Deployment.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [create]}
+    - {apiGroups: [apps], resources: [deployments], resourceNames: [$(app)], verbs: [get, list, watch, patch]}
+    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get, list]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: Role, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+wrong_answers:
+- misconception: The role edit is suitable for a pipeline.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: ClusterRole, name: edit, apiGroup: rbac.authorization.k8s.io}
+- misconception: The old permissions can stay.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    - {apiGroups: [apps, ""], resources: [deployments, pods], verbs: [create, update, delete]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: Role, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+- misconception: update includes patch.
+  fails: can-update
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, update]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: Role, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+- misconception: A rule for Pods includes their logs.
+  fails: can-follow-rollout
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: deployment-manager, namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: Role, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+- misconception: A ClusterRole needs a ClusterRoleBinding.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: deployment-manager}
+    rules:
+    - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch]}
+    - {apiGroups: [""], resources: [pods], verbs: [get, list]}
+    - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRoleBinding
+    metadata: {name: deployment-manager}
+    subjects: [{kind: ServiceAccount, name: $(account), namespace: $(ns)}]
+    roleRef: {kind: ClusterRole, name: deployment-manager, apiGroup: rbac.authorization.k8s.io}
+equivalent_mutants:
+- {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
+- {mutation: '*drop subjects[0].namespace', reason: The default value is the same.}
+- {mutation: 'Role*: drop rules[0].verbs[1]', reason: This version of kubectl can watch without listing first.}
+- {mutation: 'Role*: set rules[0].verbs[1] to *', reason: This version of kubectl can watch without listing first.}
+- {mutation: 'Role*: drop rules[1].verbs[0]', reason: 'For a Deployment, kubectl logs finds the Pod by listing.'}
+- {mutation: 'Role*: set rules[1].verbs[0] to *', reason: 'For a Deployment, kubectl logs finds the Pod by listing.'}

@@ -1,7 +1,6 @@
 title: Let a ServiceAccount read one Secret
 kind: build
 minutes: 15
-points: 12
 objectives:
 - Limit a rule with `resourceNames`.
 - Bind a Role to a ServiceAccount.
@@ -24,21 +23,24 @@ starter: |
 opening:
 - kubectl get serviceaccounts,secrets -n $(ns)
 - kubectl auth can-i get secret/$(secret) -n $(ns) --as=system:serviceaccount:$(ns):$(app)
-scenario:
-  cluster: {nodes: 0}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
-  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(app), namespace: $(ns)}}
-  - {apiVersion: v1, kind: Secret, metadata: {name: $(secret), namespace: $(ns)}, stringData: {password: one}}
-  - {apiVersion: v1, kind: Secret, metadata: {name: payroll, namespace: $(ns)}, stringData: {password: two}}
-  do:
-  - answer: {type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}
-checks:
+cluster: {nodes: 0, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(ns)}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(app), namespace: $(ns)}}
+- {apiVersion: v1, kind: Secret, metadata: {name: $(secret), namespace: $(ns)}, stringData: {password: one}}
+- {apiVersion: v1, kind: Secret, metadata: {name: payroll, namespace: $(ns)}, stringData: {password: two}}
+parts:
+- type: manifest
+  kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: can-get
   points: 3
   goal: The ServiceAccount can get the Secret `$(secret)`.
-  success_message: The application can read its Secret.
-  failure_message: The application cannot read its Secret. Check the rule, and the kind, name and namespace of the binding's subject.
+  explanation: The application can read its Secret.
+  feedback: The application cannot read its Secret. Check the rule, and the kind, name and namespace of the binding's subject.
   expect:
   - can_request:
       user: system:serviceaccount:$(ns):$(app)
@@ -49,9 +51,9 @@ checks:
   points: 4
   goal: It can watch that Secret.
   field: rules
-  depends_on: [can-get]
-  success_message: The application can watch its Secret.
-  failure_message: The application cannot watch its Secret. Watching needs its own verb.
+  after: [can-get]
+  explanation: The application can watch its Secret.
+  feedback: The application cannot watch its Secret. Watching needs its own verb.
   expect:
   - can_request:
       user: system:serviceaccount:$(ns):$(app)
@@ -67,9 +69,9 @@ checks:
   points: 5
   goal: It may also list that one Secret, but it has no other permission, and no other subject gains any.
   field: rules
-  depends_on: [can-get]
-  success_message: Nothing else was granted.
-  failure_message: The answer grants more than reading this one Secret.
+  after: [can-get]
+  explanation: Nothing else was granted.
+  feedback: The answer grants more than reading this one Secret.
   expect:
   - permissions:
       permitted:
@@ -80,3 +82,122 @@ hints:
 - Reading one object and watching it are two different verbs.
 - '`resourceNames` limits a rule to named objects. It also works for a watch with a field selector for the name.'
 - "The binding's subject needs `kind: ServiceAccount`, a name and a namespace."
+
+solution: |
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata:
+    name: $(app)
+    namespace: $(ns)
+  rules:
+    - apiGroups: [""]
+      resources: ["secrets"]
+      resourceNames: ["$(secret)"]
+      verbs: ["get", "watch"]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata:
+    name: $(app)
+    namespace: $(ns)
+  subjects:
+    - kind: ServiceAccount
+      name: $(app)
+      namespace: $(ns)
+  roleRef:
+    kind: Role
+    name: $(app)
+    apiGroup: rbac.authorization.k8s.io
+alternatives:
+- description: list is limited to the same name.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules: [{apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get, list, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(app), namespace: $(ns)}]
+    roleRef: {kind: Role, name: $(app), apiGroup: rbac.authorization.k8s.io}
+- description: A RoleBinding can grant a ClusterRole with two rules.
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: $(app)}
+    rules:
+    - {apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get]}
+    - {apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [watch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(app), namespace: $(ns)}]
+    roleRef: {kind: ClusterRole, name: $(app), apiGroup: rbac.authorization.k8s.io}
+wrong_answers:
+- misconception: Without list, the other Secrets are safe.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules: [{apiGroups: [""], resources: [secrets], verbs: [get, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(app), namespace: $(ns)}]
+    roleRef: {kind: Role, name: $(app), apiGroup: rbac.authorization.k8s.io}
+- misconception: get includes watch.
+  fails: can-watch
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules: [{apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(app), namespace: $(ns)}]
+    roleRef: {kind: Role, name: $(app), apiGroup: rbac.authorization.k8s.io}
+- misconception: resourceNames cannot limit a watch.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules:
+    - {apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get]}
+    - {apiGroups: [""], resources: [secrets], verbs: [watch]}
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: ServiceAccount, name: $(app), namespace: $(ns)}]
+    roleRef: {kind: Role, name: $(app), apiGroup: rbac.authorization.k8s.io}
+- misconception: The group of all ServiceAccounts in the namespace is as good as the one ServiceAccount.
+  fails: least-privilege
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules: [{apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get, watch]}]
+    ---
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: {name: $(app), namespace: $(ns)}
+    subjects: [{kind: Group, name: system:serviceaccounts:$(ns), apiGroup: rbac.authorization.k8s.io}]
+    roleRef: {kind: Role, name: $(app), apiGroup: rbac.authorization.k8s.io}
+- misconception: A Role takes effect without a binding.
+  fails: can-get
+  answer: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: $(app), namespace: $(ns)}
+    rules: [{apiGroups: [""], resources: [secrets], resourceNames: [$(secret)], verbs: [get, watch]}]
+equivalent_mutants:
+- {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
+- {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
+- {mutation: '*drop subjects[0].namespace', reason: The default value is the same.}

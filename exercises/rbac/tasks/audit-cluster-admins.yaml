@@ -52,10 +52,11 @@ given:
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: node-reader}
 opening:
 - "kubectl get clusterrolebindings | grep -v system:"
-may_change:
-- {kind: ClusterRoleBinding, name: dashboard-read-only}
-- {kind: ClusterRoleBinding, name: metrics}
-- {kind: ClusterRole, name: metrics-helper}
+rules:
+  allow:
+  - {kind: ClusterRoleBinding, name: dashboard-read-only}
+  - {kind: ClusterRoleBinding, name: metrics}
+  - {kind: ClusterRole, name: metrics-helper}
 goals:
 - goal: No other subject is bound to `cluster-admin`.
   feedback: Trust the column `ROLE`, not the name of a binding.

@@ -42,8 +42,9 @@ files:
 opening:
 - kubectl apply -f helpdesk.yaml
 - kubectl create rolebinding ann -n shop --role=$(role) --user=ann --as=helpdesk
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: "`helpdesk` can bind `$(role)`, without holding its permissions."
   feedback: "`$(role)` is a Role, not a ClusterRole."

@@ -9,8 +9,9 @@ setup:
 - kubectl: create configmap prices --from-literal=poster=20
 opening:
 - kubectl get configmaps
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: "`$(user)` can edit the ConfigMap `banner`."
   feedback: She needs a Role with two verbs, and a binding.

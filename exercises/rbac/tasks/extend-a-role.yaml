@@ -37,8 +37,9 @@ files:
       apiGroup: rbac.authorization.k8s.io
 opening:
 - kubectl apply -f on-call.yaml
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: "`$(first)` can read and delete Pods in `$(namespace)`."
   feedback: Test with `kubectl auth can-i delete pods -n $(namespace) --as=$(first)`.

@@ -59,8 +59,9 @@ opening:
 - kubectl apply -f $(name).yaml
 - kubectl get roles,rolebindings -o wide
 wait: 2m
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: The `$(name)` Pod runs as a ServiceAccount named `$(name)`.
   feedback: If no new Pod appears, read `kubectl events --types=Warning`.

@@ -51,12 +51,13 @@ files:
       name: $(group)
 opening:
 - kubectl apply -f $(group).yaml
-may_change:
-- {kind: RoleBinding}
-- kind: Deployment
-  namespace: shop
-  name: web
-  fields: [spec.replicas]
+rules:
+  allow:
+  - {kind: RoleBinding}
+  - kind: Deployment
+    namespace: shop
+    name: web
+    fields: [spec.replicas]
 goals:
 - goal: The group can run `kubectl get pods`.
   feedback: Check the binding first. Is `$(group)` a user?

@@ -30,9 +30,10 @@ given:
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: secret-reader}
 opening:
 - kubectl auth can-i get secrets -n payments --as=kim --as-group=$(group)
-may_change:
-- {kind: ClusterRoleBinding, name: $(group)}
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: ClusterRoleBinding, name: $(group)}
+  - {kind: RoleBinding}
 goals:
 - goal: The group cannot read Secrets in `payments`, or in a future namespace.
   feedback: "`kubectl get clusterrolebindings -o wide | grep $(group)` shows where the permission comes from."

@@ -28,8 +28,9 @@ setup:
 - kubectl: create rolebinding database -n shop --role=secret-reader --user=kim
 opening:
 - kubectl auth can-i list secrets -n shop --as=$(user)
-may_change:
-- {kind: RoleBinding, namespace: shop}
+rules:
+  allow:
+  - {kind: RoleBinding, namespace: shop}
 goals:
 - goal: "`$(user)` can read neither Secrets nor Pods in `shop`."
   feedback: Permissions add up. `kubectl get rolebindings -n shop -o wide` lists the subjects of every binding.

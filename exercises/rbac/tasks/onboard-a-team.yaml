@@ -11,9 +11,10 @@ given:
 - apiVersion: v1
   kind: Namespace
   metadata: {name: shop}
-may_change:
-- {kind: RoleBinding}
-- {kind: ClusterRoleBinding, name: print-reads-nodes}
+rules:
+  allow:
+  - {kind: RoleBinding}
+  - {kind: ClusterRoleBinding, name: print-reads-nodes}
 goals:
 - goal: The group can deploy applications in `print`, but cannot grant access.
   expect:

@@ -40,8 +40,9 @@ files:
 opening:
 - kubectl apply -f binding.yaml
 - kubectl get configmaps -n shop --as=system:serviceaccount:$(namespace):backup
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: The ServiceAccount can list the ConfigMaps in `shop`.
   feedback: Run the failing command after each change. Its message changes when the subject is right.

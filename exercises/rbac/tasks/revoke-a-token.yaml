@@ -24,8 +24,9 @@ given:
 opening:
 - kubectl create token $(name) -n $(namespace) --duration=24h > leaked.txt
 - kubectl --token=$(cat leaked.txt) auth whoami
-may_change:
-- {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
+rules:
+  allow:
+  - {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
 goals:
 - goal: The leaked token no longer authenticates.
   feedback: Repeat the `whoami` command. Removing permissions would not change its result.

@@ -40,8 +40,9 @@ given:
         - {name: nginx, image: "nginx:1.27"}
 opening:
 - kubectl get rolebindings -n shop -o wide
-may_change:
-- {kind: RoleBinding}
+rules:
+  allow:
+  - {kind: RoleBinding}
 goals:
 - goal: "`test` can list the Pods in `shop` and read their logs, but can change nothing and read no Secrets."
   feedback: Look up `kubectl logs POD` in the table.

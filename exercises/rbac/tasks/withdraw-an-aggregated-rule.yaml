@@ -35,10 +35,11 @@ given:
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 opening:
 - kubectl describe clusterrole view | grep albums
-may_change:
-- kind: ClusterRole
-  name: photo-tool-write
-  fields: [metadata.labels]
+rules:
+  allow:
+  - kind: ClusterRole
+    name: photo-tool-write
+    fields: [metadata.labels]
 goals:
 - goal: "`view` allows reading albums, but not changing them."
   feedback: List the ClusterRoles that have the label for `view`, with `-l`.

@@ -31,7 +31,8 @@ files:
             - name: web
               port: 80
 opening: [kubectl apply -f route.yaml, 'curl -s -H "Host: shop.example" http://192.0.2.1/$(name)']
-may_change: [{kind: HTTPRoute, name: shop}]
+rules:
+  allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`http://shop.example/$(name)` goes to `$(name)`."
   expect: [{traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}}]

@@ -59,7 +59,8 @@ files:
           protocol: HTTP
           port: 80
 opening: [kubectl apply -f gateway.yaml, kubectl get httproutes -A]
-may_change: [{kind: Gateway, name: public}, {kind: Namespace, name: shop, fields: [metadata.labels]}]
+rules:
+  allow: [{kind: Gateway, name: public}, {kind: Namespace, name: shop, fields: [metadata.labels]}]
 goals:
 - goal: "`http://shop.example/` goes to `web`."
   feedback: "`kubectl describe httproute shop -n shop` says whether the route is accepted."

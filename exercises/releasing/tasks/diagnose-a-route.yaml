@@ -47,7 +47,8 @@ files:
               port: 80
   more.yaml: ""
 opening: [kubectl apply -f route.yaml, 'curl -si -H "Host: shop.example" http://192.0.2.1/']
-may_change: [{kind: HTTPRoute, name: shop}]
+rules:
+  allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`http://shop.example/` goes to `web`."
   feedback: What does `kubectl describe httproute shop -n shop` show as the status?

@@ -38,7 +38,8 @@ files:
       owner: ann
       visibility: private
 opening: [kubectl apply -f album-crd.yaml, kubectl apply -f wedding.yaml]
-may_change: [{kind: CustomResourceDefinition, name: albums.shop.example}]
+rules:
+  allow: [{kind: CustomResourceDefinition, name: albums.shop.example}]
 goals:
 - goal: "The Album `wedding` exists, with `visibility: private`."
   feedback: Apply the definition first, and then the album.

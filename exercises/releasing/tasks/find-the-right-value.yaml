@@ -10,7 +10,8 @@ files:
     limits:
       memory: 128Mi
 opening: [helm install blog course/website --version 1.0.0 -f blog-values.yaml, kubectl get deployments]
-may_change: [{kind: Deployment, name: blog-website}, {kind: Service, name: blog-website}, {kind: ConfigMap, name: blog-website}, {kind: Secret}]
+rules:
+  allow: [{kind: Deployment, name: blog-website}, {kind: Service, name: blog-website}, {kind: ConfigMap, name: blog-website}, {kind: Secret}]
 goals:
 - goal: "`blog-website` has two ready Pods with the memory limit `128Mi`."
   feedback: Compare the file with `helm show values course/website`.

@@ -104,7 +104,8 @@ files:
             - name: web
               port: 80
 opening: [kubectl apply -k overlays/production, sleep 30]
-may_change: [{kind: HTTPRoute, name: shop}, {kind: Deployment, name: web-canary}, {kind: Service, name: web-canary}]
+rules:
+  allow: [{kind: HTTPRoute, name: shop}, {kind: Deployment, name: web-canary}, {kind: Service, name: web-canary}]
 goals:
 - goal: Every request succeeds.
   feedback: Start with the status that `curl -si` shows, and then read the conditions of the route.

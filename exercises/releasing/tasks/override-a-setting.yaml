@@ -43,7 +43,8 @@ files:
                 - configMapRef:
                     name: settings
 opening: [kubectl apply -k overlays/staging, kubectl apply -k overlays/production]
-may_change: [{kind: Deployment, namespace: staging, name: web}]
+rules:
+  allow: [{kind: Deployment, namespace: staging, name: web}]
 goals:
 - goal: In the staging Pod, `GREETING` is `$(greeting)`, and `CURRENCY` is still `EUR`.
   feedback: Compare the ConfigMap in `kubectl kustomize overlays/staging` with that of the base.

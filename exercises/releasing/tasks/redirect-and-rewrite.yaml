@@ -39,7 +39,8 @@ files:
             - name: $(name)
               port: 80
 opening: [kubectl apply -f route.yaml, 'curl -si -H "Host: shop.example" http://192.0.2.1/$(name)']
-may_change: [{kind: HTTPRoute, name: shop}]
+rules:
+  allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`/$(old)/7` is redirected to `/albums/7` with status 301, and so are the other paths below `/$(old)`."
   feedback: Read the status and `Location` with `curl -si`.

@@ -11,7 +11,8 @@ setup:
     helm upgrade front course/website -n shop --version 1.1.0 --set message='Spring sale' --set image.tag=1.288
 - run: 1m
 opening: [helm list]
-may_change: [{kind: Deployment, name: front-website}, {kind: Service, name: front-website}, {kind: ConfigMap, name: front-website}, {kind: Secret}]
+rules:
+  allow: [{kind: Deployment, name: front-website}, {kind: Service, name: front-website}, {kind: ConfigMap, name: front-website}, {kind: Secret}]
 goals:
 - goal: All Pods of the release are ready, and the page shows `Spring sale`.
   feedback: "`helm get values NAME -n NAMESPACE --revision N` shows the values of each revision."

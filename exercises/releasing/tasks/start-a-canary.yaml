@@ -31,7 +31,8 @@ files:
             - name: web-v1
               port: 80
 opening: [kubectl apply -f route.yaml, kubectl get services]
-may_change: [{kind: HTTPRoute, name: shop}]
+rules:
+  allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`web-v2` gets 25 percent of the requests for `shop.example`, and `web-v1` the rest."
   feedback: Compare the name and the weight of each backend with the **Traffic** picture.

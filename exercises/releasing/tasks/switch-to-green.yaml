@@ -45,7 +45,8 @@ setup:
               port: 80
 - run: 1m
 opening: [kubectl get deployments, kubectl get service web -o wide]
-may_change: [{kind: Service, name: web, fields: [spec.selector]}, {kind: Deployment, name: web-green, fields: [spec.replicas]}, {kind: Deployment, name: web-blue, fields: [spec.replicas]}]
+rules:
+  allow: [{kind: Service, name: web, fields: [spec.selector]}, {kind: Deployment, name: web-green, fields: [spec.replicas]}, {kind: Deployment, name: web-blue, fields: [spec.replicas]}]
 goals:
 - goal: "`web-green` has as many ready Pods as production needs, three."
   expect: [{field: {kind: Deployment, name: web-green, path: status.readyReplicas, equals: 3}}]

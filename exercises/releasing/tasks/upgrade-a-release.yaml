@@ -5,7 +5,8 @@ setup:
 - kubectl: run client --image=busybox:1.37 -- sleep infinity
 - shell: helm install shop course/website --version 1.0.0 --set replicaCount=2,message=Photos,service.port=8080 --wait
 opening: [helm list]
-may_change: [{kind: Deployment, name: shop-website}, {kind: Service, name: shop-website}, {kind: ConfigMap, name: shop-website}, {kind: Secret}]
+rules:
+  allow: [{kind: Deployment, name: shop-website}, {kind: Service, name: shop-website}, {kind: ConfigMap, name: shop-website}, {kind: Secret}]
 goals:
 - goal: The release `shop` uses version 1.2.0, and still has its first revision.
   feedback: "`helm history shop` lists the revisions. Uninstalling a release deletes them."
@@ -31,7 +32,7 @@ solution: |
   helm get values shop -o yaml > shop-values.yaml
   helm upgrade shop course/website --version 1.2.0 -f shop-values.yaml --set replicaCount=3
 alternatives:
-- helm upgrade shop course/website --version 1.2.0 --reuse-values --set replicaCount=3
+- answer: helm upgrade shop course/website --version 1.2.0 --reuse-values --set replicaCount=3
 wrong_answers:
 - answer: helm upgrade shop course/website --version 1.2.0 --set replicaCount=3
   fails: [3]

@@ -1,7 +1,6 @@
 title: Design two StorageClasses
 kind: build
 minutes: 15
-points: 14
 objectives:
 - Choose the reclaim policy, binding mode and expansion setting of a StorageClass.
 variables:
@@ -25,24 +24,27 @@ starter: |
   provisioner: disks.example.com
 opening:
 - kubectl get nodes -L topology.kubernetes.io/zone
-scenario:
-  cluster:
-    provisioners: [disks.example.com]
-    flags: {csi-resizer: {drivers: disks.example.com}}
-    nodes:
-    - {name: n1, labels: {topology.kubernetes.io/zone: $(zones.0)}}
-    - {name: n2, labels: {topology.kubernetes.io/zone: $(zones.1)}}
-  given:
-  - apiVersion: storage.k8s.io/v1
-    kind: CSINode
-    metadata: {name: n1}
-    spec: {drivers: [{name: disks.example.com, nodeID: n1, topologyKeys: [topology.kubernetes.io/zone]}]}
-  - apiVersion: storage.k8s.io/v1
-    kind: CSINode
-    metadata: {name: n2}
-    spec: {drivers: [{name: disks.example.com, nodeID: n2, topologyKeys: [topology.kubernetes.io/zone]}]}
-  do:
-  - answer: {type: manifest, kinds: [StorageClass], subject: objects}
+cluster:
+  provisioners: [disks.example.com]
+  flags: {csi-resizer: {drivers: disks.example.com}}
+  nodes:
+  - {name: n1, labels: {topology.kubernetes.io/zone: $(zones.0)}}
+  - {name: n2, labels: {topology.kubernetes.io/zone: $(zones.1)}}
+  start_delays: false
+given:
+- apiVersion: storage.k8s.io/v1
+  kind: CSINode
+  metadata: {name: n1}
+  spec: {drivers: [{name: disks.example.com, nodeID: n1, topologyKeys: [topology.kubernetes.io/zone]}]}
+- apiVersion: storage.k8s.io/v1
+  kind: CSINode
+  metadata: {name: n2}
+  spec: {drivers: [{name: disks.example.com, nodeID: n2, topologyKeys: [topology.kubernetes.io/zone]}]}
+parts:
+- type: manifest
+  kinds: [StorageClass]
+  subject: objects
+  then:
   - create:
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -147,23 +149,24 @@ scenario:
         nodeSelector: {topology.kubernetes.io/zone: $(zones.0)}
         containers: [{name: main, image: 'registry.example/copy:1.0', volumeMounts: [{name: disk, mountPath: /data}]}]
         volumes: [{name: disk, persistentVolumeClaim: {claimName: copy-4}}]
-  - run: 1m
-checks:
+rules:
+  strict: true
+goals:
 - id: pods-run
   points: 4
   goal: Pods that use either class start in the zone that their node selector requires.
   field: volumeBindingMode
-  success_message: All Pods run, in both zones.
-  failure_message: Some Pods do not run. Check the provisioner, and when each class creates its volumes.
+  explanation: All Pods run, in both zones.
+  feedback: Some Pods do not run. Check the provisioner, and when each class creates its volumes.
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 8}
 - id: database-expands
   points: 3
   goal: A volume of `$(database)` can be expanded.
   field: allowVolumeExpansion
-  depends_on: [pods-run]
-  success_message: A database volume was expanded.
-  failure_message: A database volume could not be expanded.
+  after: [pods-run]
+  explanation: A database volume was expanded.
+  feedback: A database volume could not be expanded.
   do:
   - kubectl: {command: 'patch pvc data-1 -p ''{"spec":{"resources":{"requests":{"storage":"9Gi"}}}}''', may_fail: true}
   - run: 1m
@@ -173,9 +176,9 @@ checks:
   points: 4
   goal: A volume of `$(database)` survives the deletion of its claim.
   field: reclaimPolicy
-  depends_on: [pods-run]
-  success_message: The database volumes remain after their claims are deleted.
-  failure_message: The database volumes were deleted with their claims.
+  after: [pods-run]
+  explanation: The database volumes remain after their claims are deleted.
+  feedback: The database volumes were deleted with their claims.
   do:
   - kubectl: delete pods --all
   - kubectl: delete pvc --all
@@ -186,9 +189,9 @@ checks:
   points: 3
   goal: A volume of `$(photos)` is deleted together with its claim.
   field: reclaimPolicy
-  depends_on: [pods-run]
-  success_message: The thumbnail volumes are deleted with their claims.
-  failure_message: The thumbnail volumes remain after their claims are deleted.
+  after: [pods-run]
+  explanation: The thumbnail volumes are deleted with their claims.
+  feedback: The thumbnail volumes remain after their claims are deleted.
   do:
   - kubectl: delete pods --all
   - kubectl: delete pvc --all
@@ -199,3 +202,149 @@ hints:
 - Each requirement corresponds to one field that `kubectl explain storageclass` lists.
 - The defaults are `Delete`, `Immediate`, and no expansion.
 - 'Both classes need `volumeBindingMode: WaitForFirstConsumer`. `$(database)` also needs `reclaimPolicy: Retain` and `allowVolumeExpansion: true`.'
+
+solution: |
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata:
+    name: $(database)
+  provisioner: disks.example.com
+  reclaimPolicy: Retain
+  volumeBindingMode: WaitForFirstConsumer
+  allowVolumeExpansion: true
+  ---
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata:
+    name: $(photos)
+  provisioner: disks.example.com
+  reclaimPolicy: Delete
+  volumeBindingMode: WaitForFirstConsumer
+alternatives:
+- description: Delete is the default reclaim policy.
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+- description: The thumbnail class may allow expansion too.
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+wrong_answers:
+- misconception: A volume moves to the zone of its Pod.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+- misconception: Only the database class needs to wait for its Pod.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+- misconception: Every volume can be expanded.
+  fails: database-expands
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+- misconception: Volumes are retained by default.
+  fails: database-retained
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+- misconception: Retain is the right policy for every class.
+  fails: thumbnails-deleted
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    reclaimPolicy: Retain
+- misconception: A StorageClass can use the Recycle policy.
+  fails: rejected
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(database)}
+    provisioner: disks.example.com
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    allowVolumeExpansion: true
+    ---
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(photos)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    reclaimPolicy: Recycle
+equivalent_mutants:
+- {mutation: 'StorageClass: drop reclaimPolicy', reason: Delete is the default for the thumbnail class.}

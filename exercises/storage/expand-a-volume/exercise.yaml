@@ -1,7 +1,6 @@
 title: Expand a volume that is in use
 kind: repair
 minutes: 10
-points: 12
 objectives:
 - Allow expansion in a StorageClass.
 - Expand a volume by changing its claim.
@@ -16,35 +15,34 @@ starter: |
   # Write your kubectl commands here.
 opening:
 - kubectl get pods,pvc,storageclasses
-scenario:
-  cluster: {nodes: 1, provisioners: [disks.example.com], flags: {csi-resizer: {drivers: disks.example.com}}}
-  given:
-  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(class)}, provisioner: disks.example.com}
-  - apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: $(app)}
-    spec: {storageClassName: $(class), accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: $(app)}
-    spec:
-      containers: [{name: main, image: 'registry.example/$(app):3.1', volumeMounts: [{name: data, mountPath: /data}]}]
-      volumes: [{name: data, persistentVolumeClaim: {claimName: $(app)}}]
-  do:
-  - run: 1m
-  - kubectl: label pod $(app) first=yes
-  - answer:
-      type: shell
-      may_change:
-      - {kind: StorageClass, name: $(class), fields: [allowVolumeExpansion]}
-      - {kind: PersistentVolumeClaim, name: $(app), fields: [spec.resources, metadata.annotations]}
-  - run: 2m
-checks:
+cluster: {nodes: 1, provisioners: [disks.example.com], flags: {csi-resizer: {drivers: disks.example.com}}, start_delays: false}
+given:
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(class)}, provisioner: disks.example.com}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata: {name: $(app)}
+  spec: {storageClassName: $(class), accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: $(app)}
+  spec:
+    containers: [{name: main, image: 'registry.example/$(app):3.1', volumeMounts: [{name: data, mountPath: /data}]}]
+    volumes: [{name: data, persistentVolumeClaim: {claimName: $(app)}}]
+setup:
+- run: 1m
+- kubectl: label pod $(app) first=yes
+rules:
+  strict: true
+  allow:
+  - {kind: StorageClass, name: $(class), fields: [allowVolumeExpansion]}
+  - {kind: PersistentVolumeClaim, name: $(app), fields: [spec.resources, metadata.annotations]}
+wait: 2m
+goals:
 - id: expanded
   points: 8
   goal: The claim, its volume and the file system have exactly $(size).
-  success_message: The volume and its file system have $(size).
-  failure_message: The volume does not have $(size). Check the request in the claim, and whether the class allows expansion.
+  explanation: The volume and its file system have $(size).
+  feedback: The volume does not have $(size). Check the request in the claim, and whether the class allows expansion.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.capacity.storage, equals: $(size)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.resources.requests.storage, equals: $(size)}
@@ -52,9 +50,9 @@ checks:
 - id: no-downtime
   points: 4
   goal: The Pod keeps running, on the same volume.
-  depends_on: [expanded]
-  success_message: The Pod kept running on the same volume.
-  failure_message: The Pod was stopped, or another volume was created.
+  after: [expanded]
+  explanation: The Pod kept running on the same volume.
+  feedback: The Pod was stopped, or another volume was created.
   expect:
   - count: {kind: Pod, selector: first=yes, where: {status.phase: Running}, equals: 1}
   - count: {kind: PersistentVolume, equals: 1}
@@ -62,3 +60,45 @@ hints:
 - You request more space in the claim. Try it, and read the error.
 - The StorageClass must allow expansion first. That field can be changed on an existing class.
 - Run `kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'`, and then patch `spec.resources.requests.storage` in the claim.
+
+solution: |
+  kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+  kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
+alternatives:
+- description: A JSON patch makes the same change.
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+    kubectl patch pvc $(app) --type=json -p '[{"op":"replace","path":"/spec/resources/requests/storage","value":"$(size)"}]'
+- description: A volume can be expanded in several steps.
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"10Gi"}}}}'
+    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
+- description: The claim can be edited as a manifest.
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+    kubectl get pvc $(app) -o yaml | sed 's/storage: 5Gi/storage: $(size)/' | kubectl replace -f -
+wrong_answers:
+- misconception: Every claim can be expanded.
+  fails: expanded
+  answer: |
+    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
+- misconception: Allowing expansion makes volumes grow automatically.
+  fails: expanded
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+- misconception: The size of a claim is set in its limits.
+  fails: expanded
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+    kubectl patch pvc $(app) -p '{"spec":{"resources":{"limits":{"storage":"$(size)"}}}}'
+- misconception: Editing the status of a claim changes its volume.
+  fails: expanded
+  answer: |
+    kubectl patch pvc $(app) --subresource=status -p '{"status":{"capacity":{"storage":"$(size)"}}}'
+- misconception: A Pod must be deleted to finish the expansion.
+  fails: no-downtime
+  answer: |
+    kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
+    kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
+    kubectl delete pod $(app)

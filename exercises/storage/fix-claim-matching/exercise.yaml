@@ -1,7 +1,6 @@
 title: Fix four claims that do not get their volumes
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Find the rule that prevents a claim from binding to a volume.
 - Distinguish an omitted `storageClassName` from an empty one.
@@ -74,42 +73,45 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pvc
-scenario:
-  cluster: {nodes: 1, provisioners: [disks.example.com]}
-  given:
-  - apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
-    provisioner: disks.example.com
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: videos}
-    spec:
-      capacity: {storage: 100Gi}
-      accessModes: [ReadWriteOnce]
-      storageClassName: $(class.name)
-      hostPath: {path: /videos}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: invoices}
-    spec: {capacity: {storage: 10Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /invoices}}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: maps}
-    spec: {capacity: {storage: 20Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /maps}}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: backups, labels: {disk: $(disk.label)}}
-    spec: {capacity: {storage: 40Gi}, accessModes: [ReadWriteOnce], storageClassName: tape, hostPath: {path: /backups}}
-  do:
-  - answer: {type: manifest, kinds: [PersistentVolumeClaim], may_change: [{kind: PersistentVolume, fields: [spec.claimRef]}]}
-  - run: 20s
-checks:
+cluster: {nodes: 1, provisioners: [disks.example.com], start_delays: false}
+given:
+- apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+  provisioner: disks.example.com
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: videos}
+  spec:
+    capacity: {storage: 100Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: $(class.name)
+    hostPath: {path: /videos}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: invoices}
+  spec: {capacity: {storage: 10Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /invoices}}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: maps}
+  spec: {capacity: {storage: 20Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /maps}}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: backups, labels: {disk: $(disk.label)}}
+  spec: {capacity: {storage: 40Gi}, accessModes: [ReadWriteOnce], storageClassName: tape, hostPath: {path: /backups}}
+parts:
+- type: manifest
+  kinds: [PersistentVolumeClaim]
+rules:
+  strict: true
+  allow: [{kind: PersistentVolume, fields: [spec.claimRef]}]
+wait: 20s
+goals:
 - id: videos
   points: 3
   goal: The claim `videos` requests 100Gi and is bound to its volume.
-  success_message: The claim videos is bound to its volume.
-  failure_message: The claim videos is not bound to its volume, or its request has changed. Compare the two class names.
+  explanation: The claim videos is bound to its volume.
+  feedback: The claim videos is not bound to its volume, or its request has changed. Compare the two class names.
   expect:
   - field: {kind: PersistentVolumeClaim, name: videos, path: spec.volumeName, equals: videos}
   - field: {kind: PersistentVolumeClaim, name: videos, path: status.phase, equals: Bound}
@@ -117,8 +119,8 @@ checks:
 - id: invoices
   points: 3
   goal: The claim `invoices` requests 10Gi and is bound to its volume.
-  success_message: The claim invoices is bound to its volume.
-  failure_message: The claim invoices is not bound to its volume, or its request has changed. Which class does a claim get if it omits the field?
+  explanation: The claim invoices is bound to its volume.
+  feedback: The claim invoices is not bound to its volume, or its request has changed. Which class does a claim get if it omits the field?
   expect:
   - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.volumeName, equals: invoices}
   - field: {kind: PersistentVolumeClaim, name: invoices, path: status.phase, equals: Bound}
@@ -126,8 +128,8 @@ checks:
 - id: maps
   points: 3
   goal: The claim `maps` requests 20Gi and is bound to its volume.
-  success_message: The claim maps is bound to its volume.
-  failure_message: The claim maps is not bound to its volume, or its request has changed. Does the volume support the requested access mode?
+  explanation: The claim maps is bound to its volume.
+  feedback: The claim maps is not bound to its volume, or its request has changed. Does the volume support the requested access mode?
   expect:
   - field: {kind: PersistentVolumeClaim, name: maps, path: spec.volumeName, equals: maps}
   - field: {kind: PersistentVolumeClaim, name: maps, path: status.phase, equals: Bound}
@@ -135,8 +137,8 @@ checks:
 - id: backups
   points: 3
   goal: The claim `backups` requests 40Gi and is bound to its volume.
-  success_message: The claim backups is bound to its volume.
-  failure_message: The claim backups is not bound to its volume, or its request has changed. Does the selector match the volume's labels?
+  explanation: The claim backups is bound to its volume.
+  feedback: The claim backups is not bound to its volume, or its request has changed. Does the selector match the volume's labels?
   expect:
   - field: {kind: PersistentVolumeClaim, name: backups, path: spec.volumeName, equals: backups}
   - field: {kind: PersistentVolumeClaim, name: backups, path: status.phase, equals: Bound}
@@ -145,3 +147,235 @@ hints:
 - Compare the class, access modes, size and selector of each claim with its volume. If you try your claims in the terminal, delete them before you apply a fix.
 - A claim that omits `storageClassName` gets the default class. An empty string requests no class.
 - '`invoices` needs `storageClassName: ""`, and `maps` needs ReadWriteOnce. The other two claims have spelling mistakes.'
+
+solution: |
+  apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: videos
+  spec:
+    accessModes:
+      - ReadWriteOnce
+    storageClassName: $(class.name)
+    resources:
+      requests:
+        storage: 100Gi
+  ---
+  apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: invoices
+  spec:
+    accessModes:
+      - ReadWriteOnce
+    storageClassName: ""
+    resources:
+      requests:
+        storage: 10Gi
+  ---
+  apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: maps
+  spec:
+    accessModes:
+      - ReadWriteOnce
+    storageClassName: manual
+    resources:
+      requests:
+        storage: 20Gi
+  ---
+  apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: backups
+  spec:
+    accessModes:
+      - ReadWriteOnce
+    storageClassName: tape
+    selector:
+      matchLabels:
+        disk: $(disk.label)
+    resources:
+      requests:
+        storage: 40Gi
+alternatives:
+- description: Only one volume has the class tape, so the selector is not needed.
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: tape, resources: {requests: {storage: 40Gi}}}
+- description: A claim can name its volume.
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: ""
+      volumeName: invoices
+      resources: {requests: {storage: 10Gi}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: tape
+      selector: {matchLabels: {disk: $(disk.label)}}
+      resources: {requests: {storage: 40Gi}}
+wrong_answers:
+- misconception: Omitting storageClassName requests a volume without a class.
+  fails: invoices
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: tape
+      selector: {matchLabels: {disk: $(disk.label)}}
+      resources: {requests: {storage: 40Gi}}
+- misconception: volumeName overrides the default StorageClass.
+  fails: invoices
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], volumeName: invoices, resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: tape
+      selector: {matchLabels: {disk: $(disk.label)}}
+      resources: {requests: {storage: 40Gi}}
+- misconception: A claim can request more access modes than its volume supports.
+  fails: maps
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteMany], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: tape
+      selector: {matchLabels: {disk: $(disk.label)}}
+      resources: {requests: {storage: 40Gi}}
+- misconception: Any bound claim is correct, even with a new, empty volume.
+  fails: videos
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: standard, resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec:
+      accessModes: [ReadWriteOnce]
+      storageClassName: tape
+      selector: {matchLabels: {disk: $(disk.label)}}
+      resources: {requests: {storage: 40Gi}}
+- misconception: A smaller request makes the selector unnecessary.
+  fails: backups
+  answer: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: videos}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: $(class.name), resources: {requests: {storage: 100Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: invoices}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: "", resources: {requests: {storage: 10Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: maps}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 20Gi}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: tape, resources: {requests: {storage: 1Gi}}}
+equivalent_mutants:
+- {mutation: '*drop spec.selector*', reason: Only one volume has this class.}

@@ -1,7 +1,7 @@
 title: Predict which volume a claim gets
 kind: predict
+terminal: false
 minutes: 10
-points: 10
 objectives:
 - Apply the rules that match a PersistentVolumeClaim to a PersistentVolume.
 variables:
@@ -30,35 +30,35 @@ task: |
 
   Five claims are created in the namespace `default`, one at a time, in the order of the questions. A claim has no
   `storageClassName` unless its question says so. Predict the result for each claim.
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(plain.large)}
-    spec: {capacity: {storage: 20Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(special.shared)}
-    spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce, ReadWriteMany], hostPath: {path: /srv}}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(plain.small)}
-    spec: {capacity: {storage: 3Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(special.reserved)}
-    spec:
-      capacity: {storage: 10Gi}
-      accessModes: [ReadWriteOnce]
-      hostPath: {path: /srv}
-      claimRef: {namespace: default, name: invoices}
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(special.fast)}
-    spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}, storageClassName: fast}
-  do:
-  - answer: {type: choice}
+cluster: {nodes: 1, start_delays: false}
+given:
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(plain.large)}
+  spec: {capacity: {storage: 20Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(special.shared)}
+  spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce, ReadWriteMany], hostPath: {path: /srv}}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(plain.small)}
+  spec: {capacity: {storage: 3Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(special.reserved)}
+  spec:
+    capacity: {storage: 10Gi}
+    accessModes: [ReadWriteOnce]
+    hostPath: {path: /srv}
+    claimRef: {namespace: default, name: invoices}
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(special.fast)}
+  spec: {capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /srv}, storageClassName: fast}
+parts:
+- type: choice
+  then:
   - create:
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -91,13 +91,13 @@ scenario:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 1Gi}}
         storageClassName: $(special.requested)
-  - run: 15s
-checks:
+wait: 15s
+goals:
 - id: orders
   points: 2
   question: The claim `orders` requests $(plain.request) with ReadWriteOnce. What happens?
-  success_message: It gets the smallest volume that is large enough, among those with the fewest access modes.
-  failure_message: First exclude the volumes that do not match. Then compare access modes before sizes.
+  explanation: It gets the smallest volume that is large enough, among those with the fewest access modes.
+  feedback: First exclude the volumes that do not match. Then compare access modes before sizes.
   options:
     pv-a:
       text: It is bound to `pv-a`.
@@ -126,8 +126,8 @@ checks:
 - id: photos
   points: 2
   question: The claim `photos` requests 4Gi with ReadWriteMany. What happens?
-  success_message: Only one volume supports ReadWriteMany.
-  failure_message: A volume must support every requested access mode, and it may support others too.
+  explanation: Only one volume supports ReadWriteMany.
+  feedback: A volume must support every requested access mode, and it may support others too.
   options:
     pv-a:
       text: It is bound to `pv-a`.
@@ -156,8 +156,8 @@ checks:
 - id: invoices
   points: 2
   question: The claim `invoices` requests 1Gi with ReadWriteOnce. What happens?
-  success_message: A volume that is reserved for a claim is chosen before all others.
-  failure_message: Check whether a volume is reserved for this claim.
+  explanation: A volume that is reserved for a claim is chosen before all others.
+  feedback: Check whether a volume is reserved for this claim.
   options:
     pv-a:
       text: It is bound to `pv-a`.
@@ -186,8 +186,8 @@ checks:
 - id: logs
   points: 2
   question: The claim `logs` requests 3Gi with ReadWriteOnce. What happens?
-  success_message: It gets the remaining volume without a class. The request is a minimum.
-  failure_message: Check which volumes are still available, have no class, and have at least 3Gi.
+  explanation: It gets the remaining volume without a class. The request is a minimum.
+  feedback: Check which volumes are still available, have no class, and have at least 3Gi.
   options:
     pv-a:
       text: It is bound to `pv-a`.
@@ -216,8 +216,8 @@ checks:
 - id: cache
   points: 2
   question: 'The claim `cache` requests 1Gi with ReadWriteOnce and `storageClassName: $(special.requested)`. What happens?'
-  success_message: The class names must be equal. For static provisioning, the StorageClass does not have to exist.
-  failure_message: Compare the class name of the claim with that of each volume.
+  explanation: The class names must be equal. For static provisioning, the StorageClass does not have to exist.
+  feedback: Compare the class name of the claim with that of each volume.
   options:
     pv-a:
       text: It is bound to `pv-a`.
@@ -247,3 +247,44 @@ hints:
 - A volume must have the class, the access modes and at least the size that the claim requests. A volume that an earlier claim has taken is no longer available.
 - Among the matching volumes, those with the fewest access modes are preferred. The smallest of them is chosen.
 - A volume with a `claimRef` is reserved for that claim. Class names must be exactly equal.
+
+solution: |
+  orders: $(plain.orders)
+  photos: $(special.shared)
+  invoices: $(special.reserved)
+  logs: $(plain.logs)
+  cache: $(special.cache)
+no_alternatives_reason: Each question has one correct answer.
+wrong_answers:
+- misconception: Only the size of a volume matters, and not its access modes.
+  fails: orders
+  answer: |
+    orders: $(special.shared)
+    photos: $(special.shared)
+    invoices: $(special.reserved)
+    logs: $(plain.logs)
+    cache: $(special.cache)
+- misconception: A volume must have exactly the requested access modes.
+  fails: photos
+  answer: |
+    orders: $(plain.orders)
+    photos: none
+    invoices: $(special.reserved)
+    logs: $(plain.logs)
+    cache: $(special.cache)
+- misconception: A volume with a claimRef cannot be bound.
+  fails: invoices
+  answer: |
+    orders: $(plain.orders)
+    photos: $(special.shared)
+    invoices: none
+    logs: $(plain.logs)
+    cache: $(special.cache)
+- misconception: A claim with a class can use a volume without a class.
+  fails: cache
+  answer: |
+    orders: $(plain.orders)
+    photos: $(special.shared)
+    invoices: $(special.reserved)
+    logs: $(plain.logs)
+    cache: $(plain.small)

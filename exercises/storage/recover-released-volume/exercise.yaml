@@ -1,7 +1,6 @@
 title: Recover a Released volume
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Reserve a Released PersistentVolume for one claim.
 variables:
@@ -16,54 +15,52 @@ starter: |
   # Write your kubectl commands here.
 opening:
 - kubectl get pv,pvc
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: $(volume)}
-    spec: {capacity: {storage: $(size)}, accessModes: [ReadWriteOnce], hostPath: {path: /srv/old}}
-  - apiVersion: v1
+cluster: {nodes: 1, start_delays: false}
+given:
+- apiVersion: v1
+  kind: PersistentVolume
+  metadata: {name: $(volume)}
+  spec: {capacity: {storage: $(size)}, accessModes: [ReadWriteOnce], hostPath: {path: /srv/old}}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata: {name: $(app)}
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+setup:
+- run: 20s
+- kubectl: delete pvc $(app)
+- run: 20s
+- create:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: analytics}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+- create:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: backups}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+- create:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: cache}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+- run: 5s
+- create:
+    apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: $(app)}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
-  do:
-  - run: 20s
-  - kubectl: delete pvc $(app)
-  - run: 20s
-  - create:
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: analytics}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-  - create:
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: backups}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
-  - create:
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: cache}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
-  - run: 5s
-  - create:
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: $(app)}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
-  - answer:
-      type: shell
-      may_change:
-      - {kind: PersistentVolume, name: $(volume), fields: [spec.claimRef, metadata.annotations]}
-      - {kind: PersistentVolumeClaim, name: $(app)}
-  - run: 1m
-checks:
+rules:
+  strict: true
+  allow:
+  - {kind: PersistentVolume, name: $(volume), fields: [spec.claimRef, metadata.annotations]}
+  - {kind: PersistentVolumeClaim, name: $(app)}
+goals:
 - id: recovered
   points: 8
   goal: The claim `$(app)` is bound to the volume `$(volume)`, with its old data.
-  success_message: The claim is bound to its old volume.
-  failure_message: The claim is not bound to its old volume. With the old UID in spec.claimRef, no claim can bind. Without a claimRef, any claim can.
+  explanation: The claim is bound to its old volume.
+  feedback: The claim is not bound to its old volume. With the old UID in spec.claimRef, no claim can bind. Without a claimRef, any claim can.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.volumeName, equals: $(volume)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.phase, equals: Bound}
@@ -73,12 +70,51 @@ checks:
 - id: other-claims
   points: 4
   goal: The other three claims are unchanged and still Pending.
-  depends_on: [recovered]
-  success_message: The other three claims are still Pending.
-  failure_message: The other three claims must remain Pending.
+  after: [recovered]
+  explanation: The other three claims are still Pending.
+  feedback: The other three claims must remain Pending.
   expect:
   - count: {kind: PersistentVolumeClaim, where: {status.phase: Pending}, equals: 3}
 hints:
 - Look at `spec.claimRef` in the volume. The new claim has the same name as the old one, but another UID.
 - Without a `claimRef`, any claim can take the volume. With only a namespace and a name, the volume is reserved.
 - Run `kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'`.
+
+solution: |
+  kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'
+alternatives:
+- description: A JSON patch can remove the UID.
+  answer: |
+    kubectl patch pv $(volume) --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+- description: The claimRef can be given the UID of the new claim.
+  answer: |
+    NEW=$(kubectl get pvc $(app) -o jsonpath='{.metadata.uid}')
+    kubectl patch pv $(volume) -p "{\"spec\":{\"claimRef\":{\"uid\":\"$NEW\"}}}"
+wrong_answers:
+- misconception: A volume without a claimRef returns to its previous claim.
+  fails: recovered
+  answer: |
+    kubectl patch pv $(volume) --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
+- misconception: A claim gets a Released volume by naming it.
+  fails: recovered
+  answer: |
+    kubectl patch pvc $(app) -p '{"spec":{"volumeName":"$(volume)"}}'
+- misconception: A new volume with the same name contains the old data.
+  fails: recovered
+  answer: |
+    kubectl delete pv $(volume)
+    kubectl apply -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: $(volume)}
+    spec:
+      capacity: {storage: $(size)}
+      accessModes: [ReadWriteOnce]
+      hostPath: {path: /srv/new}
+      claimRef: {namespace: default, name: $(app)}
+    EOF
+- misconception: The other claims must be deleted first.
+  fails: other-claims
+  answer: |
+    kubectl delete pvc analytics backups cache
+    kubectl patch pv $(volume) --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'

@@ -1,7 +1,6 @@
 title: Give each replica its own volume
 kind: build
 minutes: 20
-points: 12
 objectives:
 - Write `volumeClaimTemplates` for a StatefulSet.
 - Set the PVC retention policy for scaling and for deletion.
@@ -41,24 +40,27 @@ starter: |
             emptyDir: {}
 opening:
 - kubectl get storageclasses
-scenario:
-  cluster: {nodes: 2, provisioners: [disks.example.com]}
-  given:
-  - apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata: {name: $(class)}
-    provisioner: disks.example.com
-    volumeBindingMode: WaitForFirstConsumer
-  do:
-  - answer: {type: manifest, kinds: [StatefulSet], subject: objects}
-  - run: 2m
-checks:
+cluster: {nodes: 2, provisioners: [disks.example.com], start_delays: false}
+given:
+- apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata: {name: $(class)}
+  provisioner: disks.example.com
+  volumeBindingMode: WaitForFirstConsumer
+parts:
+- type: manifest
+  kinds: [StatefulSet]
+  subject: objects
+rules:
+  strict: true
+wait: 2m
+goals:
 - id: own-volumes
   points: 4
   goal: Three replicas run, and each has its own persistent volume of $(size) from the class `$(class)`.
   field: spec.volumeClaimTemplates
-  success_message: Three replicas run, and each has its own volume.
-  failure_message: There must be three running replicas and three bound volumes of the class $(class) with $(size) each.
+  explanation: Three replicas run, and each has its own volume.
+  feedback: There must be three running replicas and three bound volumes of the class $(class) with $(size) each.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 3}
   - count:
@@ -69,9 +71,9 @@ checks:
   points: 4
   goal: After the StatefulSet is scaled down and up again, each replica finds its old data in `/data`.
   field: spec.persistentVolumeClaimRetentionPolicy.whenScaled
-  depends_on: [own-volumes]
-  success_message: A replica finds its data after scaling down and up.
-  failure_message: A file in /data was lost after scaling down and up.
+  after: [own-volumes]
+  explanation: A replica finds its data after scaling down and up.
+  feedback: A file in /data was lost after scaling down and up.
   do:
   - kubectl: {command: exec $(app)-2 -- sh -c 'echo saved > /data/note', may_fail: true}
   - kubectl: {command: scale statefulset $(app) --replicas=1, may_fail: true}
@@ -85,9 +87,9 @@ checks:
   points: 4
   goal: After the StatefulSet is deleted, no volume remains.
   field: spec.persistentVolumeClaimRetentionPolicy.whenDeleted
-  depends_on: [own-volumes]
-  success_message: No volume remains after the StatefulSet is deleted.
-  failure_message: Volumes remain after the StatefulSet is deleted, because their claims still exist.
+  after: [own-volumes]
+  explanation: No volume remains after the StatefulSet is deleted.
+  feedback: Volumes remain after the StatefulSet is deleted, because their claims still exist.
   do:
   - kubectl: {command: delete statefulset --all, may_fail: true}
   - run: 10m
@@ -97,3 +99,155 @@ hints:
 - Replace the entry under `volumes` with a template from which the StatefulSet creates one claim for each replica.
 - '`volumeClaimTemplates` belongs in the `spec` of the StatefulSet. By default, its claims are never deleted.'
 - 'Add `persistentVolumeClaimRetentionPolicy` with `whenScaled: Retain` and `whenDeleted: Delete`.'
+
+solution: |
+  apiVersion: apps/v1
+  kind: StatefulSet
+  metadata:
+    name: $(app)
+  spec:
+    serviceName: $(app)
+    replicas: 3
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: redis
+            image: redis:7.4
+            volumeMounts:
+              - name: data
+                mountPath: /data
+    volumeClaimTemplates:
+      - metadata:
+          name: data
+        spec:
+          accessModes:
+            - ReadWriteOnce
+          storageClassName: $(class)
+          resources:
+            requests:
+              storage: $(size)
+    persistentVolumeClaimRetentionPolicy:
+      whenScaled: Retain
+      whenDeleted: Delete
+alternatives:
+- description: Retain is the default for whenScaled.
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}
+      persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
+- description: Each volume is used by only one Pod.
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOncePod], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}
+      persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Delete}
+wrong_answers:
+- misconception: Deleting a StatefulSet deletes its claims.
+  fails: volumes-deleted
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}
+- misconception: A replica gets its data back even if its claim was deleted.
+  fails: data-survives-scaling
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}
+      persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}
+- misconception: A generic ephemeral volume outlives its Pod.
+  fails: data-survives-scaling
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]
+          volumes:
+          - {name: data, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}}}
+- misconception: A volume stores the container's files wherever it is mounted.
+  fails: data-survives-scaling
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /mnt}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], storageClassName: $(class), resources: {requests: {storage: $(size)}}}}
+      persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Delete}
+- misconception: A claim without a class uses the only class in the cluster.
+  fails: own-volumes
+  answer: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: $(app)}
+    spec:
+      serviceName: $(app)
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec: {containers: [{name: redis, image: redis:7.4, volumeMounts: [{name: data, mountPath: /data}]}]}
+      volumeClaimTemplates:
+      - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: $(size)}}}}
+      persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Delete}
+equivalent_mutants:
+- {mutation: drop spec.serviceName, reason: The task does not use the DNS names of the replicas.}
+- {mutation: set spec.serviceName to *, reason: The task does not use the DNS names of the replicas.}
+- {mutation: drop spec.persistentVolumeClaimRetentionPolicy.whenScaled, reason: Retain is the default.}
+- {mutation: 'set spec.template.spec.containers[0].name to *', reason: The name of the container does not matter.}

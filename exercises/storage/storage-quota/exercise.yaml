@@ -1,7 +1,6 @@
 title: Limit one StorageClass with a quota
 kind: build
 minutes: 10
-points: 12
 objectives:
 - Write a ResourceQuota that limits the storage of one class.
 variables:
@@ -25,22 +24,24 @@ starter: |
       requests.storage: $(limit.all)
 opening:
 - kubectl get storageclasses
-scenario:
-  cluster: {nodes: 1}
-  given:
-  - {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
-  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(gold)}, provisioner: disks.example.com}
-  - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: silver}, provisioner: disks.example.com}
-  do:
-  - answer: {type: manifest, kinds: [ResourceQuota]}
-  - run: 10s
-checks:
+cluster: {nodes: 1, start_delays: false}
+given:
+- {apiVersion: v1, kind: Namespace, metadata: {name: $(team)}}
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: $(gold)}, provisioner: disks.example.com}
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: silver}, provisioner: disks.example.com}
+parts:
+- type: manifest
+  kinds: [ResourceQuota]
+rules:
+  strict: true
+wait: 10s
+goals:
 - id: other-classes
   points: 4
   goal: The namespace has one ResourceQuota. It does not limit other classes such as `silver`, the number of claims, or anything else.
   field: spec.hard
-  success_message: Other classes and the number of claims are not limited.
-  failure_message: There must be one ResourceQuota in $(team), and it must limit only the storage of the class $(gold).
+  explanation: Other classes and the number of claims are not limited.
+  feedback: There must be one ResourceQuota in $(team), and it must limit only the storage of the class $(gold).
   do:
   - create:
       apiVersion: v1
@@ -56,9 +57,9 @@ checks:
   points: 4
   goal: The claims of the class `$(gold)` cannot request more than $(limit.all) in total.
   field: spec.hard
-  depends_on: [other-classes]
-  success_message: A claim that exceeds the limit by one byte is rejected.
-  failure_message: The namespace can request more than $(limit.all) of the class $(gold).
+  after: [other-classes]
+  explanation: A claim that exceeds the limit by one byte is rejected.
+  feedback: The namespace can request more than $(limit.all) of the class $(gold).
   do:
   - kubectl:
       command: apply -f -
@@ -96,9 +97,9 @@ checks:
   points: 4
   goal: They can request the full $(limit.all).
   field: spec.hard
-  depends_on: [limit-enforced]
-  success_message: The namespace can request the full $(limit.all).
-  failure_message: The namespace cannot request the full $(limit.all) of the class $(gold).
+  after: [limit-enforced]
+  explanation: The namespace can request the full $(limit.all).
+  feedback: The namespace cannot request the full $(limit.all) of the class $(gold).
   do:
   - kubectl:
       command: apply -f -
@@ -129,3 +130,64 @@ hints:
 - The key `requests.storage` counts the claims of all classes together.
 - Some quota keys begin with the name of a class.
 - Use the key `$(gold).storageclass.storage.k8s.io/requests.storage`.
+
+solution: |
+  apiVersion: v1
+  kind: ResourceQuota
+  metadata:
+    name: storage
+    namespace: $(team)
+  spec:
+    hard:
+      $(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)
+alternatives:
+- description: The quota can have any name.
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: expensive-disks, namespace: $(team)}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)}}
+- description: The limit can use another unit.
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: $(team)}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.mebibytes)}}
+wrong_answers:
+- misconception: A large limit for all classes is the same as no limit.
+  fails: other-classes
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: $(team)}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all), requests.storage: 100Ti}}
+- misconception: Limiting the number of claims limits their size.
+  fails: other-classes
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: $(team)}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/persistentvolumeclaims: 2}}
+- misconception: A quota applies to every namespace.
+  fails: other-classes
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: default}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)}}
+- misconception: The key needs only the name of the class.
+  fails: limit-enforced
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: $(team)}
+    spec: {hard: {$(gold)/requests.storage: $(limit.all)}}
+- misconception: The limit applies to each claim separately.
+  fails: limit-reachable
+  answer: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: storage, namespace: $(team)}
+    spec: {hard: {$(gold).storageclass.storage.k8s.io/requests.storage: $(limit.most)}}
+equivalent_mutants:
+- {mutation: set metadata.name to *, reason: The name of the object does not matter.}

@@ -46,9 +46,10 @@ files:
           storage: 1Gi
 opening:
 - kubectl get pv
-may_change:
-- kind: PersistentVolume
-  fields: [spec.claimRef]
+rules:
+  allow:
+  - kind: PersistentVolume
+    fields: [spec.claimRef]
 goals:
 - goal: The claim `$(name)` is bound.
   feedback: Compare the claim with the column `STORAGECLASS`. To change a claim that exists, delete it first.

@@ -111,11 +111,12 @@ files:
 opening:
 - kubectl get pods -o wide
 wait: 3m
-may_change:
-- kind: Deployment
-  name: $(name)
-  fields: [spec.strategy, spec.replicas]
-- {kind: Pod}
+rules:
+  allow:
+  - kind: Deployment
+    name: $(name)
+    fields: [spec.strategy, spec.replicas]
+  - {kind: Pod}
 goals:
 - goal: Only the new version runs.
   feedback: Read the events of the new Pod.

@@ -71,11 +71,12 @@ setup:
 opening:
 - kubectl get statefulsets,pods
 wait: 20m
-may_change:
-- {kind: PersistentVolumeClaim, name: data-trial-0}
-- kind: StatefulSet
-  name: $(name)
-  fields: [spec.template.metadata.annotations]
+rules:
+  allow:
+  - {kind: PersistentVolumeClaim, name: data-trial-0}
+  - kind: StatefulSet
+    name: $(name)
+    fields: [spec.template.metadata.annotations]
 goals:
 - goal: "`$(name)` has three ready replicas. The controller may need some minutes to try again."
   feedback: Read the events of the StatefulSet, and then list the claims.

@@ -45,10 +45,11 @@ files:
 opening:
 - kubectl apply -f $(name).yaml
 - kubectl get pods
-may_change:
-- kind: StorageClass
-  name: fast-storage
-  fields: [allowVolumeExpansion]
+rules:
+  allow:
+  - kind: StorageClass
+    name: fast-storage
+    fields: [allowVolumeExpansion]
 goals:
 - goal: The Pod `$(name)` runs, and the claim `$(name)-data` is bound.
   feedback: Read `kubectl describe pvc $(name)-data`. The second error appears only after you have fixed the first.

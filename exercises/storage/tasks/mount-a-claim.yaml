@@ -45,8 +45,9 @@ files:
 opening:
 - kubectl apply -f $(name).yaml
 - kubectl get pvc
-may_change:
-- {kind: Pod}
+rules:
+  allow:
+  - {kind: Pod}
 goals:
 - goal: A file in `/srv/$(claim)` survives the replacement of the `$(name)` Pod.
   feedback: The Pod template needs a volume, and the container must mount it at this path.

@@ -69,9 +69,10 @@ files:
           storage: 5Gi
 opening:
 - kubectl get pv
-may_change:
-- kind: PersistentVolume
-  fields: [spec.claimRef]
+rules:
+  allow:
+  - kind: PersistentVolume
+    fields: [spec.claimRef]
 goals:
 - goal: The Pod `reader` can read the old file `/data/invoices.txt`.
   feedback: >-

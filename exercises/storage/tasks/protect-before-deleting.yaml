@@ -33,10 +33,11 @@ setup:
 - run: 1m
 opening:
 - kubectl get pvc -n $(name)
-may_change:
-- {kind: Namespace, name: $(name)}
-- {kind: PersistentVolumeClaim, namespace: $(name)}
-- {kind: PersistentVolume}
+rules:
+  allow:
+  - {kind: Namespace, name: $(name)}
+  - {kind: PersistentVolumeClaim, namespace: $(name)}
+  - {kind: PersistentVolume}
 goals:
 - goal: The namespace `$(name)` is gone, and the volume of the invoices still exists.
   feedback: Deleting a namespace deletes its claims. What does `kubectl get pv` say will happen then?

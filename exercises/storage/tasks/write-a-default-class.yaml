@@ -18,10 +18,11 @@ setup:
 files: {class.yaml: ""}
 opening:
 - kubectl get storageclass
-may_change:
-- kind: StorageClass
-  name: $(old)
-  fields: [metadata.annotations]
+rules:
+  allow:
+  - kind: StorageClass
+    name: $(old)
+    fields: [metadata.annotations]
 goals:
 - goal: A StorageClass named `encrypted` creates encrypted `gp3` disks on EBS.
   feedback: Parameters are strings, and they are immutable. `kubectl replace --force -f class.yaml` recreates the class.

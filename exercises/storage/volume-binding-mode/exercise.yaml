@@ -1,7 +1,6 @@
 title: Create volumes in the right zone
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Choose the volume binding mode for zonal disks.
 variables:
@@ -24,28 +23,31 @@ opening:
 - kubectl apply -f answer.yaml
 - kubectl get nodes -L topology.kubernetes.io/zone
 - kubectl get storageclasses
-scenario:
-  cluster:
-    provisioners: [disks.example.com]
-    nodes:
-    - {name: n1, labels: {topology.kubernetes.io/zone: $(zones.0)}}
-    - {name: n2, labels: {topology.kubernetes.io/zone: $(zones.1)}}
-    - {name: n3, labels: {topology.kubernetes.io/zone: $(zones.2)}}
-  given:
-  - apiVersion: storage.k8s.io/v1
-    kind: CSINode
-    metadata: {name: n1}
-    spec: {drivers: [{name: disks.example.com, nodeID: n1, topologyKeys: [topology.kubernetes.io/zone]}]}
-  - apiVersion: storage.k8s.io/v1
-    kind: CSINode
-    metadata: {name: n2}
-    spec: {drivers: [{name: disks.example.com, nodeID: n2, topologyKeys: [topology.kubernetes.io/zone]}]}
-  - apiVersion: storage.k8s.io/v1
-    kind: CSINode
-    metadata: {name: n3}
-    spec: {drivers: [{name: disks.example.com, nodeID: n3, topologyKeys: [topology.kubernetes.io/zone]}]}
-  do:
-  - answer: {type: manifest, kinds: [StorageClass], subject: objects}
+cluster:
+  provisioners: [disks.example.com]
+  nodes:
+  - {name: n1, labels: {topology.kubernetes.io/zone: $(zones.0)}}
+  - {name: n2, labels: {topology.kubernetes.io/zone: $(zones.1)}}
+  - {name: n3, labels: {topology.kubernetes.io/zone: $(zones.2)}}
+  start_delays: false
+given:
+- apiVersion: storage.k8s.io/v1
+  kind: CSINode
+  metadata: {name: n1}
+  spec: {drivers: [{name: disks.example.com, nodeID: n1, topologyKeys: [topology.kubernetes.io/zone]}]}
+- apiVersion: storage.k8s.io/v1
+  kind: CSINode
+  metadata: {name: n2}
+  spec: {drivers: [{name: disks.example.com, nodeID: n2, topologyKeys: [topology.kubernetes.io/zone]}]}
+- apiVersion: storage.k8s.io/v1
+  kind: CSINode
+  metadata: {name: n3}
+  spec: {drivers: [{name: disks.example.com, nodeID: n3, topologyKeys: [topology.kubernetes.io/zone]}]}
+parts:
+- type: manifest
+  kinds: [StorageClass]
+  subject: objects
+  then:
   - create:
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -129,26 +131,98 @@ scenario:
       kind: PersistentVolumeClaim
       metadata: {name: unused}
       spec: {storageClassName: $(class), accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-  - run: 20s
-checks:
+rules:
+  strict: true
+wait: 20s
+goals:
 - id: pods-run
   points: 7
   goal: Six new Pods, two in each zone, all run with new claims of the class `$(class)`.
   field: volumeBindingMode
-  success_message: All six Pods run in the zones of their volumes.
-  failure_message: Some Pods do not run. Is each volume created before or after the node of its Pod is known?
+  explanation: All six Pods run in the zones of their volumes.
+  feedback: Some Pods do not run. Is each volume created before or after the node of its Pod is known?
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 6}
 - id: no-unused-volume
   points: 3
   goal: No volume is created for a claim that no Pod uses.
   field: volumeBindingMode
-  depends_on: [pods-run]
-  success_message: No volume was created for the unused claim.
-  failure_message: A volume was created for a claim that no Pod uses.
+  after: [pods-run]
+  explanation: No volume was created for the unused claim.
+  feedback: A volume was created for a claim that no Pod uses.
   expect:
   - count: {kind: PersistentVolume, equals: 6}
 hints:
 - With the current class, the provisioner chooses a zone before the scheduler has chosen a node.
 - One field of a StorageClass decides when a volume is created.
 - 'Set `volumeBindingMode: WaitForFirstConsumer`.'
+
+solution: |
+  apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata:
+    name: $(class)
+  provisioner: disks.example.com
+  reclaimPolicy: Delete
+  volumeBindingMode: WaitForFirstConsumer
+alternatives:
+- description: Delete is the default reclaim policy.
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+- description: Listing every zone in allowedTopologies has no effect.
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    allowedTopologies:
+    - {matchLabelExpressions: [{key: topology.kubernetes.io/zone, values: [north, south, west]}]}
+wrong_answers:
+- misconception: allowedTopologies creates each volume in the zone of its Pod.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+    allowedTopologies:
+    - {matchLabelExpressions: [{key: topology.kubernetes.io/zone, values: [north, south, west]}]}
+- misconception: Pods in all zones can use a class that is limited to one zone.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+    volumeBindingMode: WaitForFirstConsumer
+    allowedTopologies: [{matchLabelExpressions: [{key: topology.kubernetes.io/zone, values: [north]}]}]
+- misconception: WaitForFirstConsumer is the default binding mode.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+- misconception: A class without a provisioner avoids the problem.
+  fails: pods-run
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: kubernetes.io/no-provisioner
+    volumeBindingMode: WaitForFirstConsumer
+- misconception: The name of the binding mode can be abbreviated.
+  fails: rejected
+  answer: |
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: $(class)}
+    provisioner: disks.example.com
+    volumeBindingMode: Wait
+equivalent_mutants:
+- {mutation: drop reclaimPolicy, reason: The task does not delete any claim.}

@@ -1,7 +1,6 @@
 title: Dedicate a node pool
 kind: build
 minutes: 25
-points: 16
 objectives:
 - Keep other Pods off a node pool with a taint.
 - Keep your Pods on the pool with a toleration and a node selector.
@@ -40,35 +39,40 @@ starter:
 opening:
 - kubectl get nodes
 - kubectl get pods -o wide
-scenario:
-  cluster:
-    nodes:
-    - {name: n1, allocatable: {cpu: 4, memory: 16Gi}}
-    - {name: n2, allocatable: {cpu: 4, memory: 16Gi}}
-    - {name: n3, allocatable: {cpu: 4, memory: 16Gi}}
-    - {name: n4, allocatable: {cpu: 4, memory: 16Gi}}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: monitor}
-    spec:
-      containers: [{name: main, image: "registry.example/monitor:1.0"}]
-      nodeSelector: {kubernetes.io/hostname: $(nodes.0)}
-  do:
-  - answer:
-      type: shell
-      part: nodes
-      may_change:
-      - {kind: Node, name: $(nodes.0), fields: [spec.taints, metadata.labels]}
-      - {kind: Node, name: $(nodes.1), fields: [spec.taints, metadata.labels]}
-  - answer: {type: manifest, part: app, kinds: [Deployment]}
-checks:
+cluster:
+  nodes:
+  - {name: n1, allocatable: {cpu: 4, memory: 16Gi}}
+  - {name: n2, allocatable: {cpu: 4, memory: 16Gi}}
+  - {name: n3, allocatable: {cpu: 4, memory: 16Gi}}
+  - {name: n4, allocatable: {cpu: 4, memory: 16Gi}}
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: monitor}
+  spec:
+    containers: [{name: main, image: "registry.example/monitor:1.0"}]
+    nodeSelector: {kubernetes.io/hostname: $(nodes.0)}
+parts:
+- name: nodes
+  type: shell
+  rules:
+    allow:
+    - {kind: Node, name: $(nodes.0), fields: [spec.taints, metadata.labels]}
+    - {kind: Node, name: $(nodes.1), fields: [spec.taints, metadata.labels]}
+- name: app
+  type: manifest
+  kinds: [Deployment]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: stays-in-pool
   points: 7
   goal: The Pods of `$(app)` request 2 CPUs each. They can use both nodes and no other, even when the pool is full.
   field: spec.template.spec
-  success_message: With six replicas, four Pods fill the pool and the others stay Pending.
-  failure_message: With six replicas, the Pods do not fill the pool, or some run outside it. A toleration alone does not restrict a Pod to a node.
+  explanation: With six replicas, four Pods fill the pool and the others stay Pending.
+  feedback: With six replicas, the Pods do not fill the pool, or some run outside it. A toleration alone does not restrict a Pod to a node.
   do:
   - kubectl: {command: scale deployment $(app) --replicas=6, may_fail: true}
   expect:
@@ -80,17 +84,17 @@ checks:
   points: 1
   goal: The Deployment has two running replicas.
   field: spec.replicas
-  depends_on: [stays-in-pool]
-  success_message: Two replicas are running.
-  failure_message: The number of running replicas is not two.
+  after: [stays-in-pool]
+  explanation: Two replicas are running.
+  feedback: The number of running replicas is not two.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 2}
 - id: excludes-others
   points: 5
   goal: New Pods of other applications are never scheduled on the two nodes.
-  depends_on: [stays-in-pool]
-  success_message: Other Pods stay off the pool, even when the other nodes are full.
-  failure_message: Other Pods are scheduled on the pool when the other nodes are full.
+  after: [stays-in-pool]
+  explanation: Other Pods stay off the pool, even when the other nodes are full.
+  feedback: Other Pods are scheduled on the pool when the other nodes are full.
   do:
   - create:
       apiVersion: apps/v1
@@ -109,12 +113,189 @@ checks:
 - id: monitor
   points: 3
   goal: The Pod `monitor`, which already runs on `$(nodes.0)`, keeps running.
-  depends_on: [stays-in-pool]
-  success_message: The Pod `monitor` keeps running.
-  failure_message: The Pod `monitor` was evicted. Choose an effect that does not affect running Pods.
+  after: [stays-in-pool]
+  explanation: The Pod `monitor` keeps running.
+  feedback: The Pod `monitor` was evicted. Choose an effect that does not affect running Pods.
   expect:
   - exists: {kind: Pod, name: monitor}
 hints:
 - You need two settings on the nodes and two in the Pod template. One pair keeps other Pods away, and the other keeps your Pods on the pool.
 - Give the nodes a `NoSchedule` taint and a label. Add `tolerations` and `nodeSelector` to `spec.template.spec`.
 - Run `kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoSchedule` and `kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)`.
+
+solution:
+  nodes: |
+    kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoSchedule
+    kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)
+  app: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: 2
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: registry.example/$(app):3.1
+              resources:
+                requests:
+                  cpu: "2"
+          nodeSelector:
+            pool: $(pool)
+          tolerations:
+            - key: pool
+              operator: Equal
+              value: $(pool)
+              effect: NoSchedule
+alternatives:
+- description: Required node affinity works like a node selector, and Exists matches any value.
+  answer:
+    nodes: |
+      kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)
+      kubectl taint nodes -l pool=$(pool) pool:NoSchedule
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            affinity:
+              nodeAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  nodeSelectorTerms:
+                  - matchExpressions: [{key: pool, operator: In, values: [$(pool)]}]
+            tolerations: [{key: pool, operator: Exists, effect: NoSchedule}]
+- description: The nodes can also be selected by their hostname label.
+  answer:
+    nodes: |
+      kubectl taint nodes $(nodes.0) $(nodes.1) only=$(app):NoSchedule
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            affinity:
+              nodeAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  nodeSelectorTerms:
+                  - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [$(nodes.0), $(nodes.1)]}]
+            tolerations: [{key: only, value: $(app)}]
+wrong_answers:
+- answer:
+    nodes: |
+      kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoSchedule
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            tolerations: [{key: pool, value: $(pool), effect: NoSchedule}]
+  fails: stays-in-pool
+  misconception: A toleration attracts Pods to a node.
+- answer:
+    nodes: |
+      kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            nodeSelector: {pool: $(pool)}
+            tolerations: [{key: pool, value: $(pool), effect: NoSchedule}]
+  fails: excludes-others
+  misconception: A label keeps other Pods away.
+- answer:
+    nodes: |
+      kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoExecute
+      kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            nodeSelector: {pool: $(pool)}
+            tolerations: [{key: pool, operator: Exists}]
+  fails: monitor
+  misconception: NoExecute affects only new Pods.
+- answer:
+    nodes: |
+      kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):PreferNoSchedule
+      kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            nodeSelector: {pool: $(pool)}
+            tolerations: [{key: pool, operator: Exists}]
+  fails: excludes-others
+  misconception: PreferNoSchedule always keeps other Pods away.
+- answer:
+    nodes: |
+      kubectl taint nodes $(nodes.0) pool=$(pool):NoSchedule
+      kubectl label nodes $(nodes.0) pool=$(pool)
+    app: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(app)}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: $(app)}}
+        template:
+          metadata: {labels: {app: $(app)}}
+          spec:
+            containers: [{name: main, image: "registry.example/$(app):3.1", resources: {requests: {cpu: "2"}}}]
+            nodeSelector: {pool: $(pool)}
+            tolerations: [{key: pool, operator: Exists}]
+  fails: stays-in-pool
+  misconception: A taint or label on one node applies to the whole pool.
+equivalent_mutants:
+- {part: app, mutation: "drop spec.template.spec.tolerations[0].operator", reason: Equal is the default operator.}
+- part: app
+  mutation: drop spec.template.spec.tolerations[0].effect
+  reason: A toleration without an effect matches every effect.
+- {part: app, mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- {part: nodes, mutation: swap lines 1 and 2, reason: The order of the two commands does not matter.}

@@ -1,7 +1,6 @@
 title: Diagnose Pending Pods
 kind: explain
 minutes: 15
-points: 12
 objectives:
 - Interpret a `FailedScheduling` event.
 - Find the cause by comparing a Pod with the node that it should run on.
@@ -42,54 +41,59 @@ task: |
 
   Find the reasons with `kubectl describe pod NAME` and `kubectl describe node NAME`. Each event lists reasons for all nodes. Choose
   the reason why the Pod cannot run on its intended node.
-scenario:
-  cluster:
-    nodes:
-    - {name: n1, labels: {$(cases.0.label): a}, allocatable: {cpu: 4}, taints: $(cases.0.taints)}
-    - {name: n2, labels: {$(cases.1.label): b}, allocatable: {cpu: 4}, taints: $(cases.1.taints)}
-    - {name: n3, labels: {$(cases.2.label): c}, allocatable: {cpu: 4}, taints: $(cases.2.taints)}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: batch-1}
-    spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n1}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: batch-2}
-    spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n2}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: batch-3}
-    spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n3}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: first}
-    spec:
-      containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.0.cpu)}}}]
-      nodeSelector: {pool: a}
-      tolerations: [{key: gpu, value: $(cases.0.value), effect: NoSchedule}]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: second}
-    spec:
-      containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.1.cpu)}}}]
-      nodeSelector: {pool: b}
-      tolerations: [{key: gpu, value: $(cases.1.value), effect: NoSchedule}]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: third}
-    spec:
-      containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.2.cpu)}}}]
-      nodeSelector: {pool: c}
-      tolerations: [{key: gpu, value: $(cases.2.value), effect: NoSchedule}]
-  do:
-  - answer: {type: choice}
-checks:
+opening:
+- kubectl get nodes -L group,pool
+- kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints
+- kubectl get pods -A
+cluster:
+  nodes:
+  - {name: n1, labels: {$(cases.0.label): a}, allocatable: {cpu: 4}, taints: $(cases.0.taints)}
+  - {name: n2, labels: {$(cases.1.label): b}, allocatable: {cpu: 4}, taints: $(cases.1.taints)}
+  - {name: n3, labels: {$(cases.2.label): c}, allocatable: {cpu: 4}, taints: $(cases.2.taints)}
+  start_delays: false
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: batch-1}
+  spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n1}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: batch-2}
+  spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n2}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: batch-3}
+  spec: {containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}], nodeName: n3}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: first}
+  spec:
+    containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.0.cpu)}}}]
+    nodeSelector: {pool: a}
+    tolerations: [{key: gpu, value: $(cases.0.value), effect: NoSchedule}]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: second}
+  spec:
+    containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.1.cpu)}}}]
+    nodeSelector: {pool: b}
+    tolerations: [{key: gpu, value: $(cases.1.value), effect: NoSchedule}]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: third}
+  spec:
+    containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: $(cases.2.cpu)}}}]
+    nodeSelector: {pool: c}
+    tolerations: [{key: gpu, value: $(cases.2.value), effect: NoSchedule}]
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: first
   points: 4
   question: Why is `first` Pending?
-  success_message: $(cases.0.reason)
-  failure_message: After that cause is removed, `first` is still Pending. Compare it with `n1` again.
+  explanation: $(cases.0.reason)
+  feedback: After that cause is removed, `first` is still Pending. Compare it with `n1` again.
   options:
     value:
       text: Its toleration has a different value than the taint.
@@ -120,8 +124,8 @@ checks:
 - id: second
   points: 4
   question: Why is `second` Pending?
-  success_message: $(cases.1.reason)
-  failure_message: After that cause is removed, `second` is still Pending. Compare it with `n2` again.
+  explanation: $(cases.1.reason)
+  feedback: After that cause is removed, `second` is still Pending. Compare it with `n2` again.
   options:
     value:
       text: Its toleration has a different value than the taint.
@@ -152,8 +156,8 @@ checks:
 - id: third
   points: 4
   question: Why is `third` Pending?
-  success_message: $(cases.2.reason)
-  failure_message: After that cause is removed, `third` is still Pending. Compare it with `n3` again.
+  explanation: $(cases.2.reason)
+  feedback: After that cause is removed, `third` is still Pending. Compare it with `n3` again.
   options:
     value:
       text: Its toleration has a different value than the taint.
@@ -185,3 +189,28 @@ hints:
 - Compare the Pod's `Tolerations`, `Node-Selectors` and `Requests` with the node's `Taints`, `Labels` and `Allocated resources`.
 - The event counts each node once, for the first filter that rejects it. Taints are checked before labels, and labels before resources.
 - Check that every taint is tolerated, that the values are identical, that the label key is identical, and that the CPU requests fit into 4 cores.
+
+solution: |
+  first: $(cases.0.answer)
+  second: $(cases.1.answer)
+  third: $(cases.2.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    first: $(cases.0.wrong)
+    second: $(cases.1.answer)
+    third: $(cases.2.answer)
+  fails: first
+  misconception: Every reason in the event applies to the node that the Pod is meant for.
+- answer: |
+    first: $(cases.0.answer)
+    second: $(cases.1.wrong)
+    third: $(cases.2.answer)
+  fails: second
+  misconception: Every reason in the event applies to the node that the Pod is meant for.
+- answer: |
+    first: $(cases.0.answer)
+    second: $(cases.1.answer)
+    third: $(cases.2.wrong)
+  fails: third
+  misconception: Every reason in the event applies to the node that the Pod is meant for.

@@ -1,7 +1,6 @@
 title: Drain a node without downtime
 kind: build
 minutes: 25
-points: 14
 objectives:
 - Drain a node, and choose the flags that it needs.
 - Keep replicas available with a PodDisruptionBudget.
@@ -18,65 +17,62 @@ starter: |
 opening:
 - kubectl get nodes
 - kubectl get pods -o wide
-scenario:
-  cluster: {nodes: [n1, {name: n2, unschedulable: true}, {name: n3, unschedulable: true}]}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 3
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          containers:
-          - name: main
-            image: registry.example/$(app):8.2
-            readinessProbe: {exec: {command: [/bin/ready]}, initialDelaySeconds: 20}
-            volumeMounts: [{name: scratch, mountPath: /scratch}]
-          volumes: [{name: scratch, emptyDir: {}}]
-  - apiVersion: apps/v1
-    kind: DaemonSet
-    metadata: {name: agent}
-    spec:
-      selector: {matchLabels: {app: agent}}
-      template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, image: "registry.example/agent:1.0"}]}}
-  do:
-  - kubectl: uncordon n2 n3
-  - run: 1m
-  - answer:
-      type: shell
-      may_change:
-      - {kind: Node, name: n1, fields: [spec.unschedulable, spec.taints]}
-      - {kind: Pod}
-      - kind: Deployment
-        name: $(app)
-        fields: [spec.replicas, spec.strategy, spec.template.metadata.annotations, metadata.annotations]
-  - run: 1m
-checks:
+cluster: {nodes: [n1, {name: n2, unschedulable: true}, {name: n3, unschedulable: true}], start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: 3
+    selector: {matchLabels: {app: $(app)}}
+    template:
+      metadata: {labels: {app: $(app)}}
+      spec:
+        containers:
+        - name: main
+          image: registry.example/$(app):8.2
+          readinessProbe: {exec: {command: [/bin/ready]}, initialDelaySeconds: 20}
+          volumeMounts: [{name: scratch, mountPath: /scratch}]
+        volumes: [{name: scratch, emptyDir: {}}]
+- apiVersion: apps/v1
+  kind: DaemonSet
+  metadata: {name: agent}
+  spec:
+    selector: {matchLabels: {app: agent}}
+    template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, image: "registry.example/agent:1.0"}]}}
+setup:
+- kubectl: uncordon n2 n3
+- run: 1m
+rules:
+  strict: true
+  allow:
+  - {kind: Node, name: n1, fields: [spec.unschedulable, spec.taints]}
+  - {kind: Pod}
+  - kind: Deployment
+    name: $(app)
+    fields: [spec.replicas, spec.strategy, spec.template.metadata.annotations, metadata.annotations]
+goals:
 - id: drained
   points: 4
   goal: Three replicas of `$(app)` run on other nodes, and none is left on `n1`.
-  success_message: All three replicas run on other nodes.
-  failure_message: A replica is still on n1, or fewer than three run on other nodes.
+  explanation: All three replicas run on other nodes.
+  feedback: A replica is still on n1, or fewer than three run on other nodes.
   expect:
   - count: {kind: Pod, where: {spec.nodeName: n1, "spec.containers[0].image": "registry.example/$(app):8.2"}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 3}
 - id: available
   points: 4
   goal: At least two replicas were ready at every moment.
-  depends_on: [drained]
-  success_message: At least two replicas were ready at every moment.
-  failure_message: Fewer than two replicas were ready at some moment. Only evictions through the Eviction API respect a PodDisruptionBudget.
+  after: [drained]
+  feedback: Fewer than two replicas were ready at some moment. Only evictions through the Eviction API respect a PodDisruptionBudget.
   expect:
   - ready_pods: {selector: app=$(app), at_least: 2}
 - id: cordoned
   points: 3
   goal: "`n1` accepts no new Pods."
-  depends_on: [drained]
-  success_message: n1 accepts no new Pods.
-  failure_message: A new Pod can still be scheduled on n1.
+  after: [drained]
+  explanation: n1 accepts no new Pods.
+  feedback: A new Pod can still be scheduled on n1.
   do:
   - create:
       apiVersion: v1
@@ -88,9 +84,9 @@ checks:
 - id: no-side-effects
   points: 3
   goal: The `agent` Pod on `n1` keeps running, and the other nodes still accept Pods.
-  depends_on: [drained]
-  success_message: The agent still runs on n1, and the other nodes accept Pods.
-  failure_message: The agent was removed from n1, the number of replicas changed, or another node rejects Pods.
+  after: [drained]
+  explanation: The agent still runs on n1, and the other nodes accept Pods.
+  feedback: The agent was removed from n1, the number of replicas changed, or another node rejects Pods.
   do:
   - create:
       apiVersion: v1
@@ -111,3 +107,73 @@ hints:
 - "`kubectl drain` cordons a node and evicts its Pods. Without a PodDisruptionBudget, it evicts all of them at once."
 - Create the budget first. If `kubectl drain` stops with an error, the message names the flag that you need.
 - Run `kubectl create pdb $(app) --selector=app=$(app) --min-available=2`. Then drain the node with `--ignore-daemonsets` and `--delete-emptydir-data`.
+
+solution: |
+  kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+  kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+alternatives:
+- description: With three replicas, maxUnavailable 1 equals minAvailable 2. The node may be cordoned first.
+  answer: |
+    kubectl cordon n1
+    kubectl create poddisruptionbudget keep-two --selector=app=$(app) --max-unavailable=1
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+- description: 50% of three replicas is rounded up to two.
+  answer: |
+    kubectl create pdb $(app) --selector app=$(app) --min-available 50%
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --timeout=5m
+- description: A rolling restart on a cordoned node also moves the replicas one at a time.
+  answer: |
+    kubectl cordon n1
+    kubectl rollout restart deployment/$(app)
+    kubectl rollout status deployment/$(app)
+wrong_answers:
+- answer: |
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+  fails: available
+  misconception: A drain keeps replicas available without a budget.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+    kubectl cordon n1
+    kubectl delete pods -l app=$(app)
+  fails: available
+  misconception: A budget also limits kubectl delete.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --disable-eviction
+  fails: available
+  misconception: A drain respects budgets even without the Eviction API.
+- answer: |
+    kubectl cordon n1
+  fails: drained
+  misconception: Cordoning a node evicts its Pods.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+    kubectl drain n1 --delete-emptydir-data
+  fails: drained
+  misconception: A drain needs no flag for DaemonSet Pods.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=3
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+  fails: drained
+  misconception: A drain can finish even if the budget allows no disruption.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+    kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+    kubectl uncordon n1
+  fails: cordoned
+  misconception: A drained node stays empty after it is uncordoned.
+- answer: |
+    kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
+    kubectl taint nodes n1 memory=tonight:NoExecute
+  fails: [available, no-side-effects]
+  misconception: A NoExecute taint respects budgets.
+- answer: |
+    kubectl cordon n1
+    for pod in $(kubectl get pods -l app=$(app) -o name); do
+      kubectl label $pod app-
+      sleep 30
+    done
+  fails: drained
+  misconception: A Pod that has lost its label has left the node.
+equivalent_mutants:
+- {mutation: "line 1: $(app) becomes *", reason: The budget's name does not matter.}

@@ -1,7 +1,6 @@
 title: Tune failover times
 kind: build
 minutes: 25
-points: 16
 objectives:
 - Use `tolerationSeconds` to choose how long a Pod waits for a failed node.
 - Cover both taints that a failed node can get.
@@ -54,18 +53,24 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -o wide
-scenario:
-  cluster: {nodes: [n1, {name: n2, unschedulable: true}]}
-  do:
-  - answer: {type: manifest, kinds: [Deployment], subject: objects, may_change: [{kind: Node, fields: [spec.unschedulable, spec.taints]}]}
+cluster: {nodes: [n1, {name: n2, unschedulable: true}], start_delays: false}
+parts:
+- type: manifest
+  kinds: [Deployment]
+  subject: objects
+  then:
   - kubectl: uncordon n2
-checks:
+rules:
+  strict: true
+  allow: [{kind: Node, fields: [spec.unschedulable, spec.taints]}]
+wait: 0s
+goals:
 - id: slow-stays-unreachable
   points: 4
   goal: The Pod of `$(slow)` is not restricted to particular nodes, and stays on `n1` if that is unreachable for up to $(outage.minutes) minutes.
   field: spec.template.spec.tolerations
-  success_message: "`$(slow)` stays when the node is unreachable for $(outage.minutes) minutes."
-  failure_message: "`$(slow)` is evicted when the node is unreachable for $(outage.minutes) minutes. The default toleration lasts 300 seconds."
+  explanation: "`$(slow)` stays when the node is unreachable for $(outage.minutes) minutes."
+  feedback: "`$(slow)` is evicted when the node is unreachable for $(outage.minutes) minutes. The default toleration lasts 300 seconds."
   do:
   - patch:
       kind: Node
@@ -96,9 +101,9 @@ checks:
   points: 2
   goal: It also stays if `n1` is not ready for that long.
   field: spec.template.spec.tolerations
-  depends_on: [slow-stays-unreachable]
-  success_message: "`$(slow)` also stays when the node is not ready."
-  failure_message: "`$(slow)` is evicted too early when the node is not ready. This failure has its own taint."
+  after: [slow-stays-unreachable]
+  explanation: "`$(slow)` also stays when the node is not ready."
+  feedback: "`$(slow)` is evicted too early when the node is not ready. This failure has its own taint."
   do:
   - patch:
       kind: Node
@@ -123,9 +128,9 @@ checks:
   points: 1
   goal: A replacement runs on `n2` once `n1` has been unreachable for 15 minutes.
   field: spec.template.spec.tolerations
-  depends_on: [slow-stays-unreachable]
-  success_message: "`$(slow)` is replaced when the node stays unreachable."
-  failure_message: "`$(slow)` is not replaced after the node has been unreachable for 15 minutes."
+  after: [slow-stays-unreachable]
+  explanation: "`$(slow)` is replaced when the node stays unreachable."
+  feedback: "`$(slow)` is not replaced after the node has been unreachable for 15 minutes."
   do:
   - patch:
       kind: Node
@@ -139,9 +144,9 @@ checks:
   points: 1
   goal: The same holds once `n1` has been not ready for 15 minutes.
   field: spec.template.spec.tolerations
-  depends_on: [slow-replaced-unreachable]
-  success_message: "`$(slow)` is also replaced when the node stays not ready."
-  failure_message: "`$(slow)` is not replaced after the node has been not ready for 15 minutes."
+  after: [slow-replaced-unreachable]
+  explanation: "`$(slow)` is also replaced when the node stays not ready."
+  feedback: "`$(slow)` is not replaced after the node has been not ready for 15 minutes."
   do:
   - patch:
       kind: Node
@@ -155,8 +160,8 @@ checks:
   points: 4
   goal: The Pod of `$(fast)` is not restricted either, and a replacement runs on `n2` once `n1` has been unreachable for 30 seconds.
   field: spec.template.spec.tolerations
-  success_message: "`$(fast)` is replaced in time when the node is unreachable."
-  failure_message: "`$(fast)` does not run on n2 after the node has been unreachable for 30 seconds."
+  explanation: "`$(fast)` is replaced in time when the node is unreachable."
+  feedback: "`$(fast)` does not run on n2 after the node has been unreachable for 30 seconds."
   do:
   - patch:
       kind: Node
@@ -176,9 +181,9 @@ checks:
   points: 2
   goal: The same holds once `n1` has been not ready for 30 seconds.
   field: spec.template.spec.tolerations
-  depends_on: [fast-replaced-unreachable]
-  success_message: "`$(fast)` is also replaced in time when the node is not ready."
-  failure_message: "`$(fast)` is replaced too late when the node is not ready. This failure has its own taint."
+  after: [fast-replaced-unreachable]
+  explanation: "`$(fast)` is also replaced in time when the node is not ready."
+  feedback: "`$(fast)` is replaced too late when the node is not ready. This failure has its own taint."
   do:
   - patch:
       kind: Node
@@ -192,9 +197,9 @@ checks:
   points: 2
   goal: The Pod of `$(fast)` stays on `n1` during either failure for up to 10 seconds.
   field: spec.template.spec.tolerations
-  depends_on: [fast-replaced-unreachable]
-  success_message: "`$(fast)` stays during a failure of 10 seconds."
-  failure_message: "`$(fast)` is evicted during a failure of only 10 seconds."
+  after: [fast-replaced-unreachable]
+  explanation: "`$(fast)` stays during a failure of 10 seconds."
+  feedback: "`$(fast)` is evicted during a failure of only 10 seconds."
   do:
   - patch:
       kind: Node
@@ -227,3 +232,254 @@ hints:
 - A failed node gets a `NoExecute` taint. By default, a Pod tolerates it for 300 seconds.
 - "The keys are `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`. Each needs a toleration with `effect: NoExecute` and `tolerationSeconds`."
 - "Use `tolerationSeconds: 20` for `$(fast)`, and a value between $(outage.seconds) and 900 for `$(slow)`."
+
+solution: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(slow)
+  spec:
+    replicas: 1
+    selector:
+      matchLabels:
+        app: $(slow)
+    template:
+      metadata:
+        labels:
+          app: $(slow)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(slow):5.0
+        tolerations:
+          - key: node.kubernetes.io/unreachable
+            operator: Exists
+            effect: NoExecute
+            tolerationSeconds: 600
+          - key: node.kubernetes.io/not-ready
+            operator: Exists
+            effect: NoExecute
+            tolerationSeconds: 600
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(fast)
+  spec:
+    replicas: 1
+    selector:
+      matchLabels:
+        app: $(fast)
+    template:
+      metadata:
+        labels:
+          app: $(fast)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(fast):5.0
+        tolerations:
+          - key: node.kubernetes.io/unreachable
+            operator: Exists
+            effect: NoExecute
+            tolerationSeconds: 20
+          - key: node.kubernetes.io/not-ready
+            operator: Exists
+            effect: NoExecute
+            tolerationSeconds: 20
+alternatives:
+- description: A toleration without a key matches both taints.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 720}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 25}]
+- description: Other times within the limits also work, and neither taint has a value.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations:
+          - {key: node.kubernetes.io/not-ready, effect: NoExecute, tolerationSeconds: 29}
+          - {key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 15}
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations:
+          - {key: node.kubernetes.io/not-ready, effect: NoExecute, tolerationSeconds: 840}
+          - {key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 560}
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
+  fails: slow-stays-unreachable
+  misconception: By default, a Pod waits indefinitely for its node.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
+  fails: slow-replaced-unreachable
+  misconception: A toleration without a time limit still allows failover.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 20}]
+  fails: fast-replaced-not-ready
+  misconception: Both kinds of node failure cause the same taint.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 0}]
+  fails: fast-stays
+  misconception: A Pod with tolerationSeconds 0 survives a short failure.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(slow)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(slow)}}
+      template:
+        metadata: {labels: {app: $(slow)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(slow):5.0"}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 600}]
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(fast)}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: $(fast)}}
+      template:
+        metadata: {labels: {app: $(fast)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(fast):5.0"}]
+          tolerations: [{operator: Exists, tolerationSeconds: 20}]
+  fails: rejected
+  misconception: tolerationSeconds is valid without the effect NoExecute.
+equivalent_mutants:
+- {mutation: "Deployment: drop spec.replicas", reason: One replica is the default.}
+- {mutation: "Deployment: set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- mutation: "Deployment: drop spec.template.spec.tolerations[*].key"
+  reason: A toleration without a key matches both taints.
+- {mutation: "Deployment: drop spec.template.spec.tolerations[*].operator", reason: Neither taint has a value.}
+- {mutation: "Deployment: set spec.template.spec.tolerations[*].operator to Equal", reason: Neither taint has a value.}
+- mutation: "Deployment: set spec.template.spec.tolerations[*].tolerationSeconds to 601"
+  reason: The time is within the limits.
+- mutation: "Deployment: set spec.template.spec.tolerations[*].tolerationSeconds to 21"
+  reason: The time is within the limits.

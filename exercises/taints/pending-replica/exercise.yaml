@@ -1,7 +1,6 @@
 title: Schedule a Pending replica
 kind: repair
 minutes: 15
-points: 10
 objectives:
 - Match a taint that has no value.
 - Change the tolerations in a Pod template without loosening other rules.
@@ -55,22 +54,28 @@ starter: |
 opening:
 - kubectl apply -f answer.yaml
 - kubectl get pods -o wide
-scenario:
-  cluster:
-    nodes:
-    - n1
-    - n2
-    - {name: n3, taints: ["$(key):NoSchedule"]}
-    - {name: n4, allocatable: {cpu: 2, memory: 8Gi}, taints: ["$(key):NoSchedule", "broken:NoSchedule"]}
-  do:
-  - answer: {type: manifest, kinds: [Deployment], may_alter: [exposure]}
-checks:
+cluster:
+  nodes:
+  - n1
+  - n2
+  - {name: n3, taints: ["$(key):NoSchedule"]}
+  - {name: n4, allocatable: {cpu: 2, memory: 8Gi}, taints: ["$(key):NoSchedule", "broken:NoSchedule"]}
+  start_delays: false
+parts:
+- type: manifest
+  kinds: [Deployment]
+rules:
+  strict: true
+  allow:
+  - {rule: exposure}
+wait: 0s
+goals:
 - id: three-nodes
   points: 5
   goal: One replica runs on each of `n1`, `n2` and `n3`.
   field: spec.template.spec.tolerations
-  success_message: One replica runs on each of the three nodes.
-  failure_message: There is not exactly one replica on each of n1, n2 and n3.
+  explanation: One replica runs on each of the three nodes.
+  feedback: There is not exactly one replica on each of n1, n2 and n3.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
@@ -80,9 +85,8 @@ checks:
   points: 2
   goal: Two replicas never share a node.
   field: spec.template.spec.affinity
-  depends_on: [three-nodes]
-  success_message: Two replicas never share a node.
-  failure_message: When n2 becomes unavailable, two replicas share a node. Keep the anti-affinity rule.
+  after: [three-nodes]
+  feedback: When n2 becomes unavailable, two replicas share a node. Keep the anti-affinity rule.
   do:
   - kubectl: taint nodes n2 closed:NoExecute
   expect:
@@ -92,9 +96,9 @@ checks:
   points: 3
   goal: No replica runs on `n4`, even if you scale up.
   field: spec.template.spec.tolerations
-  depends_on: [three-nodes]
-  success_message: A fourth replica does not run on n4.
-  failure_message: A fourth replica would run on n4, so the toleration matches too many taints.
+  after: [three-nodes]
+  explanation: A fourth replica does not run on n4.
+  feedback: A fourth replica would run on n4, so the toleration matches too many taints.
   do:
   - kubectl: scale deployment $(app) --replicas=4
   expect:
@@ -103,3 +107,170 @@ hints:
 - Compare the taint of `n3` with the toleration by key, value and effect.
 - A taint without a value has the empty string as its value, which does not equal `"true"`.
 - "In the toleration, use `operator: Exists` and remove `value`."
+
+solution: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: $(app)
+  spec:
+    replicas: 3
+    strategy:
+      rollingUpdate:
+        maxSurge: 0
+        maxUnavailable: 1
+    selector:
+      matchLabels:
+        app: $(app)
+    template:
+      metadata:
+        labels:
+          app: $(app)
+      spec:
+        containers:
+          - name: main
+            image: registry.example/$(app):2.0
+        affinity:
+          podAntiAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              - labelSelector:
+                  matchLabels:
+                    app: $(app)
+                topologyKey: kubernetes.io/hostname
+        tolerations:
+          - key: $(key)
+            operator: Exists
+            effect: NoSchedule
+alternatives:
+- description: Equal without a value matches a taint without a value.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):2.0"}]
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+              - {labelSelector: {matchLabels: {app: $(app)}}, topologyKey: kubernetes.io/hostname}
+          tolerations: [{key: $(key), effect: NoSchedule}]
+- description: Pods with the same host port also cannot share a node.
+  answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers:
+          - {name: main, image: "registry.example/$(app):2.0", ports: [{containerPort: 80, hostPort: 8080}]}
+          tolerations: [{key: $(key), operator: Exists}]
+wrong_answers:
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):2.0"}]
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+              - {labelSelector: {matchLabels: {app: $(app)}}, topologyKey: kubernetes.io/hostname}
+          tolerations: [{key: $(key), operator: Equal, value: "", effect: NoExecute}]
+  fails: three-nodes
+  misconception: The effect does not matter if the key matches.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):2.0"}]
+  fails: three-nodes
+  misconception: Removing the anti-affinity rule solves the problem.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):2.0"}]
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+              - {labelSelector: {matchLabels: {app: $(app)}}, topologyKey: kubernetes.io/hostname}
+          tolerations: [{operator: Exists, effect: NoSchedule}]
+  fails: avoids-broken-node
+  misconception: Tolerating every taint has no disadvantage.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: $(app)}
+    spec:
+      replicas: 3
+      selector: {matchLabels: {app: $(app)}}
+      tolerations: [{key: $(key), operator: Exists, effect: NoSchedule}]
+      template:
+        metadata: {labels: {app: $(app)}}
+        spec:
+          containers: [{name: main, image: "registry.example/$(app):2.0"}]
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+              - {labelSelector: {matchLabels: {app: $(app)}}, topologyKey: kubernetes.io/hostname}
+  fails: rejected
+  misconception: Tolerations belong in the Deployment's own spec.
+- answer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: $(app)
+    spec:
+      replicas: 3
+      selector:
+        matchLabels:
+          app: $(app)
+      template:
+        metadata:
+          labels:
+            app: $(app)
+        spec:
+          containers:
+            - name: main
+              image: registry.example/$(app):2.0
+          tolerations:
+            - key: $(key)
+              operator: Exists
+              effect: NoSchedule
+  fails: [anti-affinity]
+  misconception: The scheduler always keeps replicas on different nodes.
+equivalent_mutants:
+- {mutation: "* spec.strategy*", reason: The strategy matters only when an existing Deployment is updated.}
+- mutation: drop spec.template.spec.tolerations[0].operator
+  reason: Equal without a value matches a taint without a value.
+- {mutation: "drop spec.template.spec.tolerations[0].effect", reason: A toleration without an effect matches every effect.}
+- {mutation: "set spec.template.spec.tolerations[0].operator to Equal", reason: The taint has no value.}
+- {mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
+- mutation: drop *labelSelector.matchLabels*
+  reason: An empty selector matches all Pods in the namespace, and there are no others.

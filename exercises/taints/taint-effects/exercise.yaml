@@ -1,7 +1,7 @@
 title: Predict evictions
 kind: predict
+terminal: false
 minutes: 10
-points: 10
 objectives:
 - Predict what each taint effect does to running Pods.
 - Apply `tolerationSeconds`.
@@ -54,51 +54,52 @@ task: |
       kubectl taint nodes n2 repair=disk:$(second.effect)
 
   Predict what happens to each Pod during the next hour. The questions write each toleration on one line, with braces around its fields.
-scenario:
-  cluster: {nodes: 2}
-  given:
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: a}
-    spec:
-      containers: [{name: main, image: "nginx:1.27"}]
-      nodeSelector: {kubernetes.io/hostname: n1}
-      tolerations: [$(cases.0.toleration)]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: b}
-    spec:
-      containers: [{name: main, image: "nginx:1.27"}]
-      nodeSelector: {kubernetes.io/hostname: n1}
-      tolerations: [$(cases.1.toleration)]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: c}
-    spec:
-      containers: [{name: main, image: "nginx:1.27"}]
-      nodeSelector: {kubernetes.io/hostname: n1}
-      tolerations: [$(cases.2.toleration)]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: d}
-    spec:
-      containers: [{name: main, image: "nginx:1.27"}]
-      nodeSelector: {kubernetes.io/hostname: n1}
-      tolerations: [$(cases.3.toleration)]
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: e}
-    spec: {containers: [{name: main, image: "nginx:1.27"}], nodeSelector: {kubernetes.io/hostname: n2}}
-  do:
-  - answer: {type: choice}
+cluster: {nodes: 2, start_delays: false}
+given:
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: a}
+  spec:
+    containers: [{name: main, image: "nginx:1.27"}]
+    nodeSelector: {kubernetes.io/hostname: n1}
+    tolerations: [$(cases.0.toleration)]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: b}
+  spec:
+    containers: [{name: main, image: "nginx:1.27"}]
+    nodeSelector: {kubernetes.io/hostname: n1}
+    tolerations: [$(cases.1.toleration)]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: c}
+  spec:
+    containers: [{name: main, image: "nginx:1.27"}]
+    nodeSelector: {kubernetes.io/hostname: n1}
+    tolerations: [$(cases.2.toleration)]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: d}
+  spec:
+    containers: [{name: main, image: "nginx:1.27"}]
+    nodeSelector: {kubernetes.io/hostname: n1}
+    tolerations: [$(cases.3.toleration)]
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: e}
+  spec: {containers: [{name: main, image: "nginx:1.27"}], nodeSelector: {kubernetes.io/hostname: n2}}
+parts:
+- type: choice
+  then:
   - kubectl: taint nodes n1 repair=disk:NoExecute
   - kubectl: taint nodes n2 repair=disk:$(second.effect)
-checks:
+wait: 0s
+goals:
 - id: pod-a
   points: 2
   question: Pod `a` has the toleration `$(cases.0.text)`.
-  success_message: $(cases.0.reason)
-  failure_message: Check whether the toleration matches, and then whether it has a time limit.
+  explanation: $(cases.0.reason)
+  feedback: Check whether the toleration matches, and then whether it has a time limit.
   options:
     immediately: {text: It is evicted immediately., expect: [{absent: {kind: Pod, name: a}}]}
     later:
@@ -109,8 +110,8 @@ checks:
 - id: pod-b
   points: 2
   question: Pod `b` has the toleration `$(cases.1.text)`.
-  success_message: $(cases.1.reason)
-  failure_message: Check whether the toleration matches, and then whether it has a time limit.
+  explanation: $(cases.1.reason)
+  feedback: Check whether the toleration matches, and then whether it has a time limit.
   options:
     immediately: {text: It is evicted immediately., expect: [{absent: {kind: Pod, name: b}}]}
     later:
@@ -121,8 +122,8 @@ checks:
 - id: pod-c
   points: 2
   question: Pod `c` has the toleration `$(cases.2.text)`.
-  success_message: $(cases.2.reason)
-  failure_message: Check whether the toleration matches, and then whether it has a time limit.
+  explanation: $(cases.2.reason)
+  feedback: Check whether the toleration matches, and then whether it has a time limit.
   options:
     immediately: {text: It is evicted immediately., expect: [{absent: {kind: Pod, name: c}}]}
     later:
@@ -133,8 +134,8 @@ checks:
 - id: pod-d
   points: 2
   question: Pod `d` has the toleration `$(cases.3.text)`.
-  success_message: $(cases.3.reason)
-  failure_message: Check whether the toleration matches, and then whether it has a time limit.
+  explanation: $(cases.3.reason)
+  feedback: Check whether the toleration matches, and then whether it has a time limit.
   options:
     immediately: {text: It is evicted immediately., expect: [{absent: {kind: Pod, name: d}}]}
     later:
@@ -145,8 +146,8 @@ checks:
 - id: pod-e
   points: 2
   question: Pod `e` has only the default tolerations.
-  success_message: Only NoExecute evicts running Pods, and the default tolerations do not match your own taints.
-  failure_message: Check the taint's effect, and which keys the default tolerations have.
+  explanation: Only NoExecute evicts running Pods, and the default tolerations do not match your own taints.
+  feedback: Check the taint's effect, and which keys the default tolerations have.
   options:
     immediately: {text: It is evicted immediately., expect: [{absent: {kind: Pod, name: e}}]}
     later:
@@ -158,3 +159,52 @@ hints:
 - Only `NoExecute` affects running Pods.
 - First decide whether the toleration matches the taint by key, value and effect.
 - Without a match, the Pod is evicted immediately. With a match, it stays for `tolerationSeconds`, or indefinitely if that field is not set.
+
+solution: |
+  pod-a: $(cases.0.answer)
+  pod-b: $(cases.1.answer)
+  pod-c: $(cases.2.answer)
+  pod-d: $(cases.3.answer)
+  pod-e: $(second.answer)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    pod-a: $(cases.0.wrong)
+    pod-b: $(cases.1.answer)
+    pod-c: $(cases.2.answer)
+    pod-d: $(cases.3.answer)
+    pod-e: $(second.answer)
+  fails: pod-a
+  misconception: The key alone determines whether and when a Pod is evicted.
+- answer: |
+    pod-a: $(cases.0.answer)
+    pod-b: $(cases.1.wrong)
+    pod-c: $(cases.2.answer)
+    pod-d: $(cases.3.answer)
+    pod-e: $(second.answer)
+  fails: pod-b
+  misconception: The key alone determines whether and when a Pod is evicted.
+- answer: |
+    pod-a: $(cases.0.answer)
+    pod-b: $(cases.1.answer)
+    pod-c: $(cases.2.wrong)
+    pod-d: $(cases.3.answer)
+    pod-e: $(second.answer)
+  fails: pod-c
+  misconception: The key alone determines whether and when a Pod is evicted.
+- answer: |
+    pod-a: $(cases.0.answer)
+    pod-b: $(cases.1.answer)
+    pod-c: $(cases.2.answer)
+    pod-d: $(cases.3.wrong)
+    pod-e: $(second.answer)
+  fails: pod-d
+  misconception: The key alone determines whether and when a Pod is evicted.
+- answer: |
+    pod-a: $(cases.0.answer)
+    pod-b: $(cases.1.answer)
+    pod-c: $(cases.2.answer)
+    pod-d: $(cases.3.answer)
+    pod-e: $(second.wrong)
+  fails: pod-e
+  misconception: All effects evict running Pods, or the default tolerations apply to every taint.

@@ -10,14 +10,15 @@ setup:
 - run: 10m
 opening:
 - kubectl get pods -o wide
-may_change:
-- kind: Node
-  name: $(node)
-  fields: [spec.taints]
-- {kind: Pod}
-- kind: Deployment
-  name: $(name)
-  fields: [spec.template.metadata.annotations]
+rules:
+  allow:
+  - kind: Node
+    name: $(node)
+    fields: [spec.taints]
+  - {kind: Pod}
+  - kind: Deployment
+    name: $(name)
+    fields: [spec.template.metadata.annotations]
 goals:
 - goal: "`$(node)` has the taint `gpu=true:NoSchedule`."
   feedback: "`kubectl describe node $(node)` lists the taints."

@@ -32,14 +32,15 @@ setup:
 - run: 1m
 opening:
 - kubectl get pods -o wide
-may_change:
-- kind: Node
-  name: n1
-  fields: [spec.unschedulable]
-- kind: Deployment
-  name: $(name)
-  fields: [spec.replicas, spec.template.metadata.annotations]
-- {kind: Pod}
+rules:
+  allow:
+  - kind: Node
+    name: n1
+    fields: [spec.unschedulable]
+  - kind: Deployment
+    name: $(name)
+    fields: [spec.replicas, spec.template.metadata.annotations]
+  - {kind: Pod}
 goals:
 - goal: "`n1` accepts no new Pods."
   expect:

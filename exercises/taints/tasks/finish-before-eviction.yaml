@@ -26,9 +26,10 @@ files:
               image: nginx:1.27
 opening:
 - kubectl apply -f uploads.yaml
-may_change:
-- kind: Node
-  fields: [spec.taints]
+rules:
+  allow:
+  - kind: Node
+    fields: [spec.taints]
 goals:
 - goal: Three minutes after the taint is added, the `uploads` Pod still runs.
   feedback: Does the Pod tolerate this key with this effect?

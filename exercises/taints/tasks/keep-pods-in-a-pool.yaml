@@ -40,10 +40,11 @@ opening:
 - kubectl apply -f $(name).yaml
 - sleep 10
 - kubectl get pods -o wide
-may_change:
-- kind: Node
-  fields: [metadata.labels]
-- {kind: Pod}
+rules:
+  allow:
+  - kind: Node
+    fields: [metadata.labels]
+  - {kind: Pod}
 goals:
 - goal: All four `$(name)` Pods run on the secure nodes.
   feedback: >-

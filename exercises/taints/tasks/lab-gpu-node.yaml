@@ -62,12 +62,13 @@ opening:
 - sleep 10
 - kubectl get pods -o wide
 wait: 2m
-may_change:
-- {kind: Node, name: gpu-1}
-- {kind: Pod}
-- kind: Deployment
-  name: web
-  fields: [spec.replicas, spec.template.metadata.annotations]
+rules:
+  allow:
+  - {kind: Node, name: gpu-1}
+  - {kind: Pod}
+  - kind: Deployment
+    name: web
+    fields: [spec.replicas, spec.template.metadata.annotations]
 goals:
 - goal: New `web` Pods stay off `gpu-1`, and none is left there.
   feedback: The taint must be a filter. Remember that `NoSchedule` does not remove running Pods.

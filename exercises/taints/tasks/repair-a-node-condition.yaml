@@ -18,13 +18,14 @@ setup:
 opening:
 - kubectl get nodes
 - kubectl get pods -o wide
-may_change:
-- kind: Node
-  fields: [spec.taints]
-- {kind: Pod}
-- kind: Deployment
-  name: web
-  fields: [spec.template.metadata.annotations]
+rules:
+  allow:
+  - kind: Node
+    fields: [spec.taints]
+  - {kind: Pod}
+  - kind: Deployment
+    name: web
+    fields: [spec.template.metadata.annotations]
 goals:
 - goal: The healthy node accepts Pods again.
   feedback: List the taints of all nodes. Which of them did Kubernetes add?

@@ -47,11 +47,12 @@ opening:
 - sleep 10
 - kubectl get nodes -L topology.kubernetes.io/zone
 - kubectl get pods -o wide
-may_change:
-- {kind: Pod}
-- kind: Node
-  name: b-1
-  fields: [spec.unschedulable]
+rules:
+  allow:
+  - {kind: Pod}
+  - kind: Node
+    name: b-1
+    fields: [spec.unschedulable]
 goals:
 - goal: One ready replica runs in each zone.
   feedback: What counts as "the same place" for the rule in the file?

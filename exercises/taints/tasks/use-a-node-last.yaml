@@ -23,13 +23,14 @@ given:
           image: nginx:1.27
           resources:
             requests: {cpu: 3}
-may_change:
-- kind: Node
-  name: $(name)
-  fields: [spec.taints]
-- kind: Deployment
-  name: render
-  fields: [spec.replicas]
+rules:
+  allow:
+  - kind: Node
+    name: $(name)
+    fields: [spec.taints]
+  - kind: Deployment
+    name: render
+    fields: [spec.replicas]
 goals:
 - goal: With two replicas, both run on `owned`.
   feedback: Without a taint, the scheduler spreads the replicas.

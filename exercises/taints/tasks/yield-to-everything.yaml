@@ -53,10 +53,11 @@ opening:
 - kubectl apply -f $(name).yaml
 - sleep 10
 - kubectl get pods
-may_change:
-- kind: Deployment
-  name: web
-  fields: [spec.replicas]
+rules:
+  allow:
+  - kind: Deployment
+    name: web
+    fields: [spec.replicas]
 goals:
 - goal: When `web` is scaled to three replicas, all three run.
   feedback: Which priority does a Pod without a class have?

@@ -1,7 +1,6 @@
 title: Tolerate several taints
 kind: repair
 minutes: 10
-points: 10
 objectives:
 - Find the taints that keep a Pod off a node.
 - Write a specific toleration for each of them.
@@ -34,21 +33,30 @@ starter: |
     tolerations:
       - key: $(key)
         effect: NoSchedule
-scenario:
-  cluster:
-    nodes:
-    - n1
-    - {name: n2, labels: {hardware: $(key)}, taints: ["$(key)=$(value):NoSchedule", "team=$(team):NoExecute"]}
-    - {name: n3, labels: {hardware: $(key)}, taints: ["$(key)=$(value):NoSchedule", "repair:NoSchedule"]}
-  do:
-  - answer: {type: manifest, kinds: [Pod]}
-checks:
+opening:
+- kubectl apply -f answer.yaml
+- kubectl get nodes -L hardware
+- kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints
+- kubectl get pods -A
+cluster:
+  nodes:
+  - n1
+  - {name: n2, labels: {hardware: $(key)}, taints: ["$(key)=$(value):NoSchedule", "team=$(team):NoExecute"]}
+  - {name: n3, labels: {hardware: $(key)}, taints: ["$(key)=$(value):NoSchedule", "repair:NoSchedule"]}
+  start_delays: false
+parts:
+- type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: scheduled
   points: 4
   goal: The scheduler places the Pod `$(app)` on `n2`, without the help of `nodeName`.
   field: spec.tolerations
-  success_message: The scheduler places the Pod on n2.
-  failure_message: The scheduler does not place the Pod on n2.
+  explanation: The scheduler places the Pod on n2.
+  feedback: The scheduler does not place the Pod on n2.
   expect:
   - scheduled: {pod: $(app), node: n2}
   - event: {kind: Pod, name: $(app), reason: Scheduled}
@@ -56,9 +64,9 @@ checks:
   points: 3
   goal: The Pod can stay there indefinitely.
   field: spec.tolerations
-  depends_on: [scheduled]
-  success_message: The Pod is never evicted.
-  failure_message: The Pod is evicted from n2 later. Check the time limit of the NoExecute toleration.
+  after: [scheduled]
+  explanation: The Pod is never evicted.
+  feedback: The Pod is evicted from n2 later. Check the time limit of the NoExecute toleration.
   do:
   - run: 720h
   - kubectl: {command: "get pod $(app) -o jsonpath='{.spec.tolerations[?(@.key==\"team\")].tolerationSeconds}'", may_fail: true}
@@ -69,9 +77,9 @@ checks:
   points: 3
   goal: It does not tolerate taints with any other key.
   field: spec.tolerations
-  depends_on: [scheduled]
-  success_message: The Pod tolerates no other taints.
-  failure_message: The Pod also tolerates taints with other keys.
+  after: [scheduled]
+  explanation: The Pod tolerates no other taints.
+  feedback: The Pod also tolerates taints with other keys.
   do:
   - kubectl: get pod $(app) -o jsonpath='{.spec.tolerations[*].key}'
   - check: [{output: {matches: '(($(key)|team|node\.kubernetes\.io/\S+)\s*)+'}}]
@@ -80,10 +88,181 @@ checks:
   - check: [{absent: {kind: Pod, name: $(app)}}]
   - kubectl: taint nodes n2 outage-
   - kubectl: taint nodes n2 inspection=today:NoSchedule
-  - answer: {type: manifest}
+  - answer: {}
   expect:
   - unschedulable: {pod: $(app)}
 hints:
 - Each of the node's taints needs a matching toleration.
 - A toleration without an operator uses `Equal`, and an omitted value is the empty string.
 - 'Write two tolerations: one with the key `$(key)`, the value `"$(value)"` and the effect `NoSchedule`, and one with the key `team`, the value `$(team)` and the effect `NoExecute`.'
+
+solution: |
+  apiVersion: v1
+  kind: Pod
+  metadata:
+    name: $(app)
+  spec:
+    containers:
+      - name: main
+        image: registry.example/$(app):1.4
+    nodeSelector:
+      hardware: $(key)
+    tolerations:
+      - key: $(key)
+        operator: Equal
+        value: "$(value)"
+        effect: NoSchedule
+      - key: team
+        operator: Equal
+        value: $(team)
+        effect: NoExecute
+alternatives:
+- description: Exists matches any value.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), operator: Exists, effect: NoSchedule}
+      - {key: team, operator: Exists, effect: NoExecute}
+- description: A toleration without an effect matches every effect.
+  answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), value: "$(value)"}
+      - {key: team, value: $(team)}
+wrong_answers:
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), value: "$(value)", effect: NoSchedule}
+  fails: scheduled
+  misconception: One toleration is enough, however many taints a node has.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), effect: NoSchedule}
+      - {key: team, effect: NoExecute}
+  fails: scheduled
+  misconception: A toleration without an operator matches any value.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), operator: Exists, effect: NoSchedule}
+      - {key: team, operator: Exists, effect: NoSchedule}
+  fails: scheduled
+  misconception: A toleration for NoSchedule also matches NoExecute.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), operator: Exists, effect: NoSchedule}
+      - {key: team, operator: Exists, effect: NoExecute, tolerationSeconds: 600}
+  fails: not-evicted
+  misconception: tolerationSeconds only delays scheduling.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {operator: Exists}
+  fails: specific
+  misconception: Tolerating every taint has no disadvantage.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeName: n2
+  fails: scheduled
+  misconception: nodeName bypasses every taint.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: $(app)}
+    spec:
+      containers: [{name: main, image: "registry.example/$(app):1.4"}]
+      nodeSelector: {hardware: $(key)}
+      tolerations:
+      - {key: $(key), operator: Exists, value: "$(value)", effect: NoSchedule}
+      - {key: team, operator: Exists, effect: NoExecute}
+  fails: rejected
+  misconception: Exists can be combined with a value.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: main
+          image: registry.example/$(app):1.4
+      nodeSelector:
+        hardware: $(key)
+      tolerations:
+        - key: $(key)
+          operator: Equal
+          value: "$(value)"
+          effect: NoSchedule
+        - operator: Exists
+          effect: NoExecute
+  fails: specific
+  misconception: Tolerating every NoExecute taint has no disadvantage.
+- answer: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: $(app)
+    spec:
+      containers:
+        - name: main
+          image: registry.example/$(app):1.4
+      nodeSelector:
+        hardware: $(key)
+      tolerations:
+        - key: $(key)
+          operator: Equal
+          value: "$(value)"
+          effect: NoSchedule
+        - key: team
+          operator: Equal
+          value: $(team)
+          effect: NoExecute
+          tolerationSeconds: 86400
+  fails: not-evicted
+  misconception: A long time limit is the same as no limit.
+equivalent_mutants:
+- {mutation: "drop spec.tolerations[*].operator", reason: Equal is the default operator.}
+- {mutation: "drop spec.tolerations[*].effect", reason: A toleration without an effect matches every effect.}
+- {mutation: "set spec.containers[0].name to *", reason: The container's name does not matter.}

@@ -1,7 +1,7 @@
 title: Choose a recovery command
 kind: predict
+terminal: false
 minutes: 10
-points: 9
 objectives:
 - Know what a rollback, a restart and the deletion of a Pod change, and what they do not change.
 variables:
@@ -18,29 +18,29 @@ task: |
 
   In each question, a colleague runs a command on a separate copy of this cluster, and no Pod is running afterward.
   Choose the command after which both replicas run again.
-scenario:
-  cluster: {nodes: 2, images: {"nginx:1.72": {pull: fails}}}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: $(app)}
-    spec:
-      replicas: 2
-      strategy: {type: Recreate}
-      selector: {matchLabels: {app: $(app)}}
-      template:
-        metadata: {labels: {app: $(app)}}
-        spec:
-          nodeSelector: {kubernetes.io/hostname: n2}
-          containers: [{name: main, image: "nginx:1.27"}]
-  do:
-  - answer: {type: choice}
-checks:
+cluster: {nodes: 2, images: {"nginx:1.72": {pull: fails}}, start_delays: false}
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: $(app)}
+  spec:
+    replicas: 2
+    strategy: {type: Recreate}
+    selector: {matchLabels: {app: $(app)}}
+    template:
+      metadata: {labels: {app: $(app)}}
+      spec:
+        nodeSelector: {kubernetes.io/hostname: n2}
+        containers: [{name: main, image: "nginx:1.27"}]
+parts:
+- type: choice
+wait: 0s
+goals:
 - id: first
   points: 3
   question: "The colleague ran `kubectl $(faults.0.command)`. Which command brings both replicas back?"
-  success_message: This command restores the field that `kubectl $(faults.0.command)` changed.
-  failure_message: Determine which field of which object the colleague changed, and which command writes that field.
+  explanation: This command restores the field that `kubectl $(faults.0.command)` changed.
+  feedback: Determine which field of which object the colleague changed, and which command writes that field.
   options:
     undo:
       text: "`kubectl rollout undo deployment/$(app)`"
@@ -70,8 +70,8 @@ checks:
 - id: second
   points: 3
   question: "The colleague ran `kubectl $(faults.1.command)`. Which command brings both replicas back?"
-  success_message: This command restores the field that `kubectl $(faults.1.command)` changed.
-  failure_message: Determine which field of which object the colleague changed, and which command writes that field.
+  explanation: This command restores the field that `kubectl $(faults.1.command)` changed.
+  feedback: Determine which field of which object the colleague changed, and which command writes that field.
   options:
     undo:
       text: "`kubectl rollout undo deployment/$(app)`"
@@ -101,8 +101,8 @@ checks:
 - id: third
   points: 3
   question: "The colleague ran `kubectl $(faults.2.command)`. Which command brings both replicas back?"
-  success_message: This command restores the field that `kubectl $(faults.2.command)` changed.
-  failure_message: Determine which field of which object the colleague changed, and which command writes that field.
+  explanation: This command restores the field that `kubectl $(faults.2.command)` changed.
+  feedback: Determine which field of which object the colleague changed, and which command writes that field.
   options:
     undo:
       text: "`kubectl rollout undo deployment/$(app)`"
@@ -133,3 +133,28 @@ hints:
 - For each question, name the object and the field that changed.
 - "`rollout undo` and `rollout restart` change only the Pod template. `spec.replicas` is not part of it, and a node is a different object."
 - "`kubectl drain` also cordons the node. `kubectl uncordon` does not remove taints that you added yourself."
+
+solution: |
+  first: $(faults.0.fix)
+  second: $(faults.1.fix)
+  third: $(faults.2.fix)
+no_alternatives_reason: Each question has one correct option.
+wrong_answers:
+- answer: |
+    first: restart
+    second: $(faults.1.fix)
+    third: $(faults.2.fix)
+  fails: first
+  misconception: A restart returns to the last configuration that worked.
+- answer: |
+    first: $(faults.0.fix)
+    second: restart
+    third: $(faults.2.fix)
+  fails: second
+  misconception: A restart returns to the last configuration that worked.
+- answer: |
+    first: $(faults.0.fix)
+    second: $(faults.1.fix)
+    third: restart
+  fails: third
+  misconception: A restart returns to the last configuration that worked.

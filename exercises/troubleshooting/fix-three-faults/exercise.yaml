@@ -1,7 +1,6 @@
 title: Fix three unrelated faults
 kind: repair
 minutes: 15
-points: 12
 objectives:
 - Find the causes of three unrelated failures.
 - Fix each cause without changing anything else.
@@ -21,67 +20,66 @@ starter: |
   # kubectl ...
 opening:
 - kubectl get pods -o wide
-scenario:
-  cluster:
-    nodes: [n1, {name: n2, labels: {pool: fast}}]
-    images: {"registry.example/shop:1": {listens: [80]}, "registry.example/prints:$(tag)": {pull: fails}}
-  given:
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: shop}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: shop}}
-      template:
-        metadata: {labels: {app: shop}}
-        spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "registry.example/shop:1"}]}
-  - apiVersion: v1
-    kind: Service
-    metadata: {name: shop}
-    spec: {selector: {app: shop}, ports: [{port: 80}]}
-  - apiVersion: v1
-    kind: Pod
-    metadata: {name: client}
-    spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "busybox:1.37", command: [sleep, infinity]}]}
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: search}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: search}}
-      template:
-        metadata: {labels: {app: search}}
-        spec: {nodeSelector: {pool: fast}, containers: [{name: main, image: "registry.example/search:1"}]}
-  - apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: prints}
-    spec:
-      strategy: {type: Recreate}
-      selector: {matchLabels: {app: prints}}
-      template:
-        metadata: {labels: {app: prints}}
-        spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "registry.example/prints:7"}]}
-  do:
-  - kubectl: $(service.fault)
-  - kubectl: $(node.fault)
-  - kubectl: delete pods -l app=search
-  - kubectl: set image deployment/prints main=registry.example/prints:$(tag)
-  - run: 5m
-  - answer:
-      type: shell
-      may_change:
-      - {kind: Service, name: shop, fields: [spec.selector]}
-      - {kind: Deployment, name: shop, fields: [spec.replicas]}
-      - {kind: Node, name: n2, fields: [spec.taints, metadata.labels.pool]}
-      - {kind: Deployment, name: search, fields: [spec.template.spec.tolerations, spec.template.metadata.annotations, metadata.annotations]}
-      - {kind: Deployment, name: prints, fields: ["spec.template.spec.containers[0].image", spec.template.metadata.annotations, metadata.annotations]}
-  - run: 1m
-checks:
+cluster:
+  nodes: [n1, {name: n2, labels: {pool: fast}}]
+  images: {"registry.example/shop:1": {listens: [80]}, "registry.example/prints:$(tag)": {pull: fails}}
+  start_delays: false
+given:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: shop}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: shop}}
+    template:
+      metadata: {labels: {app: shop}}
+      spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "registry.example/shop:1"}]}
+- apiVersion: v1
+  kind: Service
+  metadata: {name: shop}
+  spec: {selector: {app: shop}, ports: [{port: 80}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: client}
+  spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "busybox:1.37", command: [sleep, infinity]}]}
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: search}
+  spec:
+    replicas: 2
+    selector: {matchLabels: {app: search}}
+    template:
+      metadata: {labels: {app: search}}
+      spec: {nodeSelector: {pool: fast}, containers: [{name: main, image: "registry.example/search:1"}]}
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: prints}
+  spec:
+    strategy: {type: Recreate}
+    selector: {matchLabels: {app: prints}}
+    template:
+      metadata: {labels: {app: prints}}
+      spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "registry.example/prints:7"}]}
+setup:
+- kubectl: $(service.fault)
+- kubectl: $(node.fault)
+- kubectl: delete pods -l app=search
+- kubectl: set image deployment/prints main=registry.example/prints:$(tag)
+- run: 5m
+rules:
+  strict: true
+  allow:
+  - {kind: Service, name: shop, fields: [spec.selector]}
+  - {kind: Deployment, name: shop, fields: [spec.replicas]}
+  - {kind: Node, name: n2, fields: [spec.taints, metadata.labels.pool]}
+  - {kind: Deployment, name: search, fields: [spec.template.spec.tolerations, spec.template.metadata.annotations, metadata.annotations]}
+  - {kind: Deployment, name: prints, fields: ["spec.template.spec.containers[0].image", spec.template.metadata.annotations, metadata.annotations]}
+goals:
 - id: shop
   points: 4
   goal: The Pod `client` can fetch `http://shop`, which the two replicas of the Deployment `shop` serve.
-  success_message: The Pod `client` gets a response from `shop`.
-  failure_message: "The two replicas of `shop` do not serve `http://shop`. Check whether the Service has endpoints."
+  explanation: The Pod `client` gets a response from `shop`.
+  feedback: "The two replicas of `shop` do not serve `http://shop`. Check whether the Service has endpoints."
   do: [{kubectl: {command: "exec client -- wget --spider -T 2 http://shop", may_fail: true}}]
   expect:
   - output: {exit: 0}
@@ -90,14 +88,14 @@ checks:
 - id: search
   points: 4
   goal: The two Pods of `search` run on `n2`, the only node with the label `pool=fast`.
-  success_message: Both Pods of `search` run on `n2`.
-  failure_message: The two Pods of `search` do not both run on `n2`. Read their events.
+  explanation: Both Pods of `search` run on `n2`.
+  feedback: The two Pods of `search` do not both run on `n2`. Read their events.
   expect: [{count: {kind: Pod, selector: app=search, where: {spec.nodeName: n2, status.phase: Running}, equals: 2}}]
 - id: prints
   points: 4
   goal: The Deployment `prints` has one running Pod, with the same image as yesterday.
-  success_message: "`prints` runs its previous image again."
-  failure_message: "`prints` does not run yesterday's image. Read the Pod's events and the rollout history."
+  explanation: "`prints` runs its previous image again."
+  feedback: "`prints` does not run yesterday's image. Read the Pod's events and the rollout history."
   expect:
   - count: {kind: Pod, selector: app=prints, where: {status.phase: Running}, equals: 1}
   - field: {kind: Deployment, name: prints, path: "spec.template.spec.containers[0].image", equals: "registry.example/prints:7"}
@@ -105,3 +103,41 @@ hints:
 - "Begin with `kubectl get pods -o wide`, `kubectl get endpointslices` and `kubectl get nodes --show-labels`."
 - The first fault concerns a Service and its Pods, the second a node, and the third an image.
 - "Run `kubectl $(service.fix)` and `kubectl $(node.fix)`, and roll back `prints`."
+
+solution: |
+  kubectl $(service.fix)
+  kubectl $(node.fix)
+  kubectl rollout undo deployment/prints
+alternatives:
+- description: The order does not matter, and the old image can be set directly.
+  answer: |
+    kubectl set image deployment/prints main=registry.example/prints:7
+    kubectl $(node.fix)
+    kubectl $(service.fix)
+- description: Commands that only read are allowed.
+  answer: |
+    kubectl get pods -o wide
+    kubectl $(service.fix)
+    kubectl $(node.fix)
+    kubectl rollout undo deployment/prints --to-revision=1
+wrong_answers:
+- answer: |
+    kubectl rollout undo deployment/prints
+    kubectl $(node.fix)
+  fails: shop
+  misconception: If no Pod reports an error, the application works.
+- answer: |
+    kubectl $(service.fix)
+    kubectl uncordon n2
+    kubectl rollout undo deployment/prints
+  fails: search
+  misconception: Uncordoning a node also removes taints and restores labels.
+- answer: |
+    kubectl $(service.fix)
+    kubectl $(node.fix)
+    kubectl rollout restart deployment/prints
+  fails: prints
+  misconception: A restart returns to the last configuration that worked.
+equivalent_mutants:
+- {mutation: "swap lines 1 and 2", reason: The faults are independent.}
+- {mutation: "swap lines 2 and 3", reason: The faults are independent.}

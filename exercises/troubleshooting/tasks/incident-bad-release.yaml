@@ -28,7 +28,8 @@ setup:
 - kubectl: scale deployment $(name) --replicas=1
 - run: 9m
 opening: [kubectl get pods]
-may_change: [{kind: Deployment, name: $(name)}]
+rules:
+  allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: "`$(name)` runs the last version that worked."
   feedback: "`kubectl rollout undo` goes back by one revision unless you name another."

@@ -8,7 +8,8 @@ setup:
 - kubectl: create serviceaccount $(name) -n ci
 - kubectl: create role pod-reader --verb=get,list --resource=pods
 - kubectl: create rolebinding $(name) --role=pod-reader --serviceaccount=default:$(name)
-may_change: [{kind: RoleBinding, namespace: default}]
+rules:
+  allow: [{kind: RoleBinding, namespace: default}]
 goals:
 - goal: The ServiceAccount can list the Pods in `default`.
   feedback: Reproduce it with `kubectl auth can-i` and `--as`. If the Role is correct, what connects it to the account?

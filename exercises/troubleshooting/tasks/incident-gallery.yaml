@@ -26,9 +26,10 @@ given:
 setup:
 - kubectl: run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 - run: 2m
-may_change:
-- {kind: Deployment, name: $(name), fields: ["spec.template.spec.containers[0].readinessProbe", spec.template.metadata.annotations]}
-- {kind: Pod}
+rules:
+  allow:
+  - {kind: Deployment, name: $(name), fields: ["spec.template.spec.containers[0].readinessProbe", spec.template.metadata.annotations]}
+  - {kind: Pod}
 goals:
 - goal: "`client` gets a page from `http://$(name)`."
   feedback: Does the Service have ready endpoints? If not, the Pods' events say why.

@@ -22,9 +22,10 @@ given:
         volumes: [{name: data, persistentVolumeClaim: {claimName: invoice-data}}]
 setup: [{run: 2m}]
 opening: [kubectl get pods]
-may_change:
-- {kind: Deployment, name: invoices, fields: [spec.template.spec.volumes, spec.template.metadata.annotations]}
-- {kind: Pod}
+rules:
+  allow:
+  - {kind: Deployment, name: invoices, fields: [spec.template.spec.volumes, spec.template.metadata.annotations]}
+  - {kind: Pod}
 goals:
 - goal: "`invoices` has a ready Pod."
   feedback: Each message names the next object to look at. Begin with the Pod's events.

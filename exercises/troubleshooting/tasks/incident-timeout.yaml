@@ -21,7 +21,8 @@ setup:
 cluster:
   nodes: 2
   images: {"registry.example/$(name):1": {listens: [8080]}}
-may_change: [{kind: NetworkPolicy}]
+rules:
+  allow: [{kind: NetworkPolicy}]
 goals:
 - goal: "`checkout` gets a response from `http://$(name)`."
   feedback: A timeout suggests dropped packets. On which port do they arrive at the Pod?

@@ -10,10 +10,11 @@ setup:
 - kubectl: run $(other) --image=httpd:2.4 --labels=app=$(name),owner=ben
 - kubectl: run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 - run: 2m
-may_change:
-- {kind: Pod, name: $(other)}
-- {kind: Service, name: $(name), fields: [spec.selector]}
-- {kind: Deployment, name: $(name), fields: [spec.template.metadata.labels]}
+rules:
+  allow:
+  - {kind: Pod, name: $(other)}
+  - {kind: Service, name: $(name), fields: [spec.selector]}
+  - {kind: Deployment, name: $(name), fields: [spec.template.metadata.labels]}
 goals:
 - goal: The Service sends requests to the two Pods of the Deployment `$(name)`, and to nothing else.
   feedback: List the Service's endpoints, and compare their addresses with `kubectl get pods -o wide`.

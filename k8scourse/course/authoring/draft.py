@@ -15,19 +15,16 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.side_effects import WriteTracker, object_id, starter_objects
 from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
-from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions
-from k8scourse.course.tasks.shorthand import with_defaults
 from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.kube.machinery.yaml_scalars import needs_quotes
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
-from k8scourse.scenario.model import ScenarioFile
 
 _WAIT = "2m"
+_LIST_COMMAND = "kubectl get pods -A"
 _NO_CHANGE = "{apiVersion: v1, kind: ConfigMap, metadata: {name: no-change}}"
 _MAX_FLOW_LENGTH = 150
 _MAX_ROUNDS = 10
@@ -48,7 +45,7 @@ class DraftError(K8sCourseError):
 
 def draft_task(
     slug: str, start: Sequence[Object], solution: str, *, is_script: bool, addons: Sequence[str] = ()
-) -> dict[str, str]:
+) -> str:
     """Draft an exercise whose goals are the changes that a solution makes.
 
     Args:
@@ -59,40 +56,36 @@ def draft_task(
         addons: The addons that the objects need.
 
     Returns:
-        The text of exercise.yaml and solution.yaml, by file name.
+        The text of exercise.yaml.
 
     Raises:
         DraftError: If the starting objects or the solution fail, or if the solution changes nothing.
     """
     edited = set() if is_script else {object_id(obj) for obj in starter_objects(solution)}
     starter = "---\n".join(dump_yaml(obj) for obj in start if object_id(obj) in edited)
-    answer: dict[str, Any] = {"type": "shell" if is_script else "manifest"}
     given = [obj for obj in start if object_id(obj) not in edited]
     raw: dict[str, Any] = {
         "title": slug.replace("-", " ").capitalize(),
         "kind": "repair" if starter or is_script else "build",
         "minutes": 10,
         "task": "TODO: Describe the situation in a sentence or two.",
+        **({"addons": list(addons)} if addons else {}),
+        **({"given": given, "setup": [{"run": _WAIT}]} if given else {}),
+        "parts": [{"type": "shell" if is_script else "manifest"}],
         **({"starter": starter} if starter else {}),
-        "scenario": {
-            "cluster": {"nodes": 2},
-            **({"needs": list(addons)} if addons else {}),
-            **({"given": given} if given else {}),
-            "do": [{"answer": answer}, {"run": _WAIT}],
-        },
-        "checks": [],
+        "opening": ["kubectl apply -f answer.yaml", _LIST_COMMAND] if starter else [_LIST_COMMAND],
+        "rules": {"strict": True, "allow": []},
+        "wait": _WAIT,
+        "goals": [],
     }
     script = solution if is_script else _apply_command(solution)
     try:
-        raw["checks"] = _checks(_goals(raw, starter, script))
-        _keep_fitting_checks(raw, solution, starter)
-        _add_exemptions(raw, answer, solution)
+        raw["goals"] = _as_goals(_proposals(raw, starter, script))
+        _keep_fitting_goals(raw, solution, starter)
+        _add_exemptions(raw, solution)
     except BrokenTaskError as error:
         raise DraftError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
-    return {
-        EXERCISE_FILE: escape_variables(_dump(raw)),
-        SOLUTION_FILE: escape_variables(_dump({"solution": solution.rstrip() + "\n"})) + _SOLUTION_HELP,
-    }
+    return escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"})) + _SOLUTION_HELP
 
 
 def _apply_command(manifest: str) -> str:
@@ -101,8 +94,7 @@ def _apply_command(manifest: str) -> str:
 
 def _task(raw: Mapping[str, Any]) -> Task:
     content = yaml.safe_load(escape_variables(_dump(raw)))
-    file = ScenarioFile("draft", {}, [], read_documents("{}")[0].positions)
-    return Task("draft/draft", Path(), with_defaults(content), file)
+    return Task("draft/draft", Path(), content)
 
 
 def _grade(raw: Mapping[str, Any], answer: str) -> TaskResult:
@@ -110,7 +102,7 @@ def _grade(raw: Mapping[str, Any], answer: str) -> TaskResult:
     return check_answer(task, task.variant(SELF_STUDY), {"": answer})
 
 
-def _goals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalProposal]:
+def _proposals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalProposal]:
     task = _task(raw)
     before, after = (prepare(task, task.variant(SELF_STUDY)) for _ in range(2))
     if starter:
@@ -127,41 +119,40 @@ def _goals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalPropos
     return list(propose_goals(changes, after.cluster))
 
 
-def _checks(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
-    checks: list[dict[str, Any]] = []
+def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
+    entries: list[dict[str, Any]] = []
     for goal in goals:
         name = re.sub("[^a-z0-9.]+", "-", goal.name)
-        name += f"-{len(checks) + 1}" if any(check["id"] == name for check in checks) else ""
+        name += f"-{len(entries) + 1}" if any(entry["id"] == name for entry in entries) else ""
         actions = {"do": list(goal.do)} if goal.do else {}
-        checks.append({"id": name, "points": 1, "goal": goal.text, **actions, "expect": list(goal.expect)})
-    return checks
+        entries.append({"id": name, "points": 1, "goal": goal.text, **actions, "expect": list(goal.expect)})
+    return entries
 
 
-def _keep_fitting_checks(raw: dict[str, Any], solution: str, starter: str) -> None:
+def _keep_fitting_goals(raw: dict[str, Any], solution: str, starter: str) -> None:
     """Drop the goals that the solution does not meet, and let those that hold from the start wait for another one."""
-    goals = raw["checks"]
+    goals = raw["goals"]
     solved = _grade(raw, solution) if goals else None
     if solved is not None and solved.problem is not None:
         raise DraftError(f"the solution cannot be graded: {solved.problem.text}")
-    nothing = "kubectl version" if raw["scenario"]["do"][0]["answer"]["type"] == "shell" else _NO_CHANGE
+    nothing = "kubectl version" if raw["parts"][0]["type"] == "shell" else _NO_CHANGE
     met = {goal.id for goal in solved.goals if goal.verdict == "passed"} if solved else set()
     free = {goal.id for goal in _grade(raw, starter or nothing).goals if goal.verdict == "passed"} if met else set()
     required = [goal for goal in goals if goal["id"] in met - free]
     if not required:
         raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")
-    later = [{**goal, "depends_on": [required[0]["id"]]} for goal in goals if goal["id"] in met & free]
-    raw["checks"] = [*required, *later]
+    later = [{**goal, "after": [required[0]["id"]]} for goal in goals if goal["id"] in met & free]
+    raw["goals"] = [*required, *later]
 
 
-def _add_exemptions(raw: Mapping[str, Any], answer: dict[str, Any], solution: str) -> None:
-    """Add to *answer* the entries of `may_change` and `may_alter` without which the solution breaks a rule."""
+def _add_exemptions(raw: Mapping[str, Any], solution: str) -> None:
+    """Add to `rules.allow` the entries without which the solution breaks a rule."""
     for _ in range(_MAX_ROUNDS):
         exemptions = dict.fromkeys(note.exemption for note in _grade(raw, solution).notes if note.exemption)
         if not exemptions:
             return
         for exemption in exemptions:
-            ((key, entries),) = yaml.safe_load(exemption).items()
-            answer[key] = [*answer.get(key, ()), *entries]
+            raw["rules"]["allow"] += yaml.safe_load(exemption)["allow"]
 
 
 class _Dumper(yaml.SafeDumper):

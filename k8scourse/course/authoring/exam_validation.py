@@ -28,7 +28,7 @@ def exam_errors(exam: Exam, variant: Variant) -> Iterator[str]:
     cluster = prepare(exam, variant).cluster
     for before, after in zip(untouched.goals, solved.goals, strict=True):
         if (fault := faults.get(before.id)) is None or fault.id == NO_FAULT:
-            yield f"{before.id} has no faults; run `k8scourse exercise faults {exam.folder}`, or write your own"
+            yield f"{before.id} has no faults; run `k8scourse task faults {exam.folder}`, or write your own"
             continue
         name, diagnosis = f"{fault.topic}/{fault.id}", fault.diagnosis
         if before.verdict != "failed":
@@ -59,64 +59,62 @@ def private_exam_errors(exam: PrivateExam) -> Iterator[str]:
     """Yield what is wrong with the healthy application, or else with any of its faults."""
     errors = list(application_errors(exam))
     yield from errors
-    for name, task in () if errors else exam.settings["tasks"].items():
-        for fault in task["faults"]:
+    for name, goal in () if errors else exam.settings["goals"].items():
+        for fault in goal["faults"]:
             if error := fault_error(exam, name, fault):
-                remedy = f"delete it from {FAULTS_FILE}" if "operator" in fault else "change the fault or the task"
+                remedy = f"delete it from {FAULTS_FILE}" if "operator" in fault else "change the fault or the goal"
                 yield f"{name}/{fault['id']} {error}; {remedy}"
     yield from () if errors else stated_value_errors(exam)
 
 
 def stated_value_errors(exam: PrivateExam) -> Iterator[str]:
-    """Yield why a wrong value of a variable that a requirement states does not make a fair task."""
-    for name, task in exam.settings["tasks"].items():
-        yield from filter(None, (_stated_value_error(exam, name, variable) for variable in task["stated"]))
+    """Yield why a wrong value of a variable that a requirement states does not make a fair problem."""
+    for name, goal in exam.settings["goals"].items():
+        yield from filter(None, (_stated_value_error(exam, name, variable) for variable in goal["stated"]))
 
 
-def _stated_value_error(exam: PrivateExam, task: str, variable: str) -> str:
+def _stated_value_error(exam: PrivateExam, goal: str, variable: str) -> str:
     misconfigured = with_faults(exam, {}, stated=[variable])
     variant = misconfigured.variant(_SEED)
-    subject = f"{task}: a wrong value of $({variable})"
+    subject = f"{goal}: a wrong value of $({variable})"
     try:
-        failed = [goal.id for goal in _untouched(misconfigured, variant).goals if goal.verdict != "passed"]
+        failed = [one.id for one in _untouched(misconfigured, variant).goals if one.verdict != "passed"]
     except BrokenTaskError as error:
         return f"{subject} is rejected by the API server: {error}"
-    if task not in failed:
+    if goal not in failed:
         return f"{subject} is not noticed; test it in `expect`"
-    if failed != [task]:
-        return f"{subject} also breaks another task; use the variable only for what belongs to this task"
+    if failed != [goal]:
+        return f"{subject} also breaks another goal; use the variable only for what belongs to this goal"
     if not _solved(misconfigured, variant).complete:
         return f"{subject} is not corrected by replacing the objects; use the variable in another field"
     return ""
 
 
-def fault_error(exam: PrivateExam, task: str, fault: Mapping[str, Any]) -> str:
-    """Return why a fault does not make a fair task, or "". Details follow a colon."""
-    healthy = find_object(exam.settings["tasks"][task]["objects"], fault["object"])
+def fault_error(exam: PrivateExam, goal: str, fault: Mapping[str, Any]) -> str:
+    """Return why a fault does not make a fair problem, or "". Details follow a colon."""
+    healthy = find_object(exam.settings["goals"][goal]["objects"], fault["object"])
     pair = [healthy, healthy and not fault.get("delete") and broken_object(healthy, fault)]
     for number in range(_SAMPLES):
         before, after = substitute_variables(pair, exam.variant(str(number)).values)
         if before == after:
             return "sets the correct value for some learners"
     # A learner can notice only what breaks a stated requirement.
-    stated = with_faults(exam, {task: [fault]}, has_guards=False)
-    guarded = with_faults(exam, {task: [fault]})
+    stated = with_faults(exam, {goal: [fault]}, has_guards=False)
+    guarded = with_faults(exam, {goal: [fault]})
     variant = guarded.variant(_SEED)
     try:
         untouched = _untouched(stated, stated.variant(_SEED))
     except BrokenTaskError as error:
         return f"is rejected by the API server: {error}"
-    failed = [goal.id for goal in untouched.goals if goal.verdict != "passed"]
-    if task not in failed:
-        return "does not break the task's requirement"
-    if others := [
-        goal.id for goal in _untouched(guarded, variant).goals if goal.verdict != "passed" and goal.id != task
-    ]:
-        return f"also breaks another task: {', '.join(others)}"
+    failed = [one.id for one in untouched.goals if one.verdict != "passed"]
+    if goal not in failed:
+        return "does not break the goal's requirement"
+    if others := [one.id for one in _untouched(guarded, variant).goals if one.verdict != "passed" and one.id != goal]:
+        return f"also breaks another goal: {', '.join(others)}"
     solved = _solved(guarded, variant)
     if not solved.complete:
         reasons = [problem.text for problem in (solved.problem, *solved.notes) if problem]
-        reasons += [_observation(goal) for goal in solved.goals if goal.verdict == "failed"]
+        reasons += [_observation(one) for one in solved.goals if one.verdict == "failed"]
         return f"is not solved by its fix: {reasons[0]}"
     return ""
 

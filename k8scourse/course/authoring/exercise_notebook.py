@@ -12,17 +12,9 @@ from typing import Any
 from k8scourse.course.checking.reference import tolerated_findings
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout, variant_id
-from k8scourse.course.tasks.model import Task, TaskInstance
+from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
-_KIND_LABELS = {
-    "predict": "Predict",
-    "repair": "Repair",
-    "build": "Build",
-    "explain": "Explain",
-    "exam": "Exam",
-    "task": "Task",
-}
 _ANSWER_INSTRUCTIONS = (
     "The workbench keeps the answer here up to date, and this is what an instructor grades. "
     "Without the workbench, type your answer in the cell and run it."
@@ -99,16 +91,16 @@ def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]
 
 def _introduction(task: Task, instance: TaskInstance) -> str:
     objectives = "\n".join(f"- {objective}" for objective in task.objectives)
-    facts = f"{_KIND_LABELS[task.kind]} · {task.points} points · about {task.minutes} minutes"
+    facts = f"{task.kind.capitalize()} · {task.points} points · about {task.minutes} minutes"
     parts = [f"# {task.title}", facts, instance.text.strip(), f"**What you practice:**\n\n{objectives}"]
     # The workbench shows the goals and the questions. This copy is for reading without it.
-    goals = [] if task.kind == "exam" else [goal for goal in instance.goals if goal.text and not goal.question]
+    goals = [] if task.is_timed else [goal for goal in instance.goals if goal.text and not goal.question]
     listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []
     listed += map(_question, instance.questions)
     summary = "<details><summary>Read the goals without the workbench</summary>"
     return "\n\n".join([*parts, *([summary, *listed, "</details>"] if listed else [])])
 
 
-def _question(check: Any) -> str:
-    options = "\n".join(f"- `{option.name}`: {option.text}" for option in check.options)
-    return f"**{check.id}**: {check.question}\n\n{options}"
+def _question(goal: Goal) -> str:
+    options = "\n".join(f"- `{option.name}`: {option.text}" for option in goal.options)
+    return f"**{goal.id}**: {goal.question}\n\n{options}"

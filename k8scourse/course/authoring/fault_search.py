@@ -1,4 +1,4 @@
-"""Finds the faults that the operators can put into a private exam, and keeps those that make a fair task."""
+"""Finds the faults that the operators can put into a private exam, and keeps those that make a fair problem."""
 
 from __future__ import annotations
 
@@ -12,34 +12,34 @@ from k8scourse.course.exam.private import PrivateExam
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 _HEADER = """\
-# The faults from which each learner gets one for each task. Keep this file private.
-# `k8scourse exercise faults` wrote it. Delete the faults that you do not want, but only before you hand out the exam.
+# The faults from which each learner gets one for each goal. Keep this file private.
+# `k8scourse task faults` wrote it. Delete the faults that you do not want, but only before you hand out the exam.
 """
 
 
 class Candidate(NamedTuple):
-    """A fault for one task."""
+    """A fault for one goal."""
 
-    task: str
+    goal: str
     fault: Mapping[str, Any]
 
 
 def candidates(exam: PrivateExam) -> list[Candidate]:
-    """Return the unverified faults of all tasks."""
-    tasks = exam.settings["tasks"]
-    application = [*exam.settings["objects"], *(obj for task in tasks.values() for obj in task["objects"])]
+    """Return the unverified faults of all goals."""
+    goals = exam.settings["goals"]
+    application = [*exam.settings["objects"], *(obj for goal in goals.values() for obj in goal["objects"])]
     found: list[Candidate] = []
-    for name, task in tasks.items():
+    for name, goal in goals.items():
         numbers: Counter[str] = Counter()
-        for fault in candidate_faults(task["objects"], application):
-            if (operator := fault["operator"]) in task.get("operators", OPERATORS):
+        for fault in candidate_faults(goal["objects"], application):
+            if (operator := fault["operator"]) in goal.get("operators", OPERATORS):
                 numbers[operator] += 1
                 found.append(Candidate(name, {"id": f"{operator}-{numbers[operator]}", **fault}))
     return found
 
 
 def verify(exam: PrivateExam, proposed: Iterable[Candidate]) -> tuple[list[Candidate], Counter[str]]:
-    """Return the faults that make a fair task, and how many were dropped for each reason."""
+    """Return the faults that make a fair problem, and how many were dropped for each reason."""
     kept: list[Candidate] = []
     dropped: Counter[str] = Counter()
     for candidate in proposed:
@@ -52,7 +52,7 @@ def verify(exam: PrivateExam, proposed: Iterable[Candidate]) -> tuple[list[Candi
 
 def faults_text(faults: Sequence[Candidate]) -> str:
     """Return the content of faults.yaml."""
-    by_task: dict[str, list[Mapping[str, Any]]] = {}
-    for task, fault in faults:
-        by_task.setdefault(task, []).append(fault)
-    return _HEADER + dump_yaml(by_task)
+    by_goal: dict[str, list[Mapping[str, Any]]] = {}
+    for goal, fault in faults:
+        by_goal.setdefault(goal, []).append(fault)
+    return _HEADER + dump_yaml(by_goal)

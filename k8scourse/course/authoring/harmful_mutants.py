@@ -114,7 +114,7 @@ def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterato
     if ETCD in apis:
         keys = (action.value["etcd.put"]["key"] for action in instance.do if "etcd.put" in action.value)
         yield from (f"etcdctl put {key} overwritten" for key in dict.fromkeys(keys))
-    if "kubeadm" in instance.config.get("addons", ()) and task.kind != "task" and part == task.parts[-1]:
+    if "kubeadm" in instance.config.get("addons", ()) and task.is_strict and part == task.parts[-1]:
         yield "mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp/"
     if KUBERNETES not in apis:
         return

@@ -1,4 +1,4 @@
-"""Detection of misconceptions by matching an answer's failures to the known wrong answers in solution.yaml.
+"""Detection of misconceptions by matching an answer's failures to the known wrong answers of its task.
 
 A failure pattern is ignored if several known answers, or an answer without any effect, share it. Known answers are
 evaluated in the self-study variant first, with variant values replaced by their names, so per-learner variants add
@@ -14,9 +14,9 @@ from typing import Any
 
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import GoalResult, ResultCache, TaskResult
-from k8scourse.course.loader import SOLUTION_FILE, Solution, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
 _GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])")
@@ -29,24 +29,20 @@ Failures = frozenset[tuple[str, str, str]]
 def misconceptions_of(
     task: Task, variant: Variant, result: TaskResult, max_steps: int, cache: ResultCache | None = None
 ) -> tuple[str, ...]:
-    """Return the misconceptions from solution.yaml that match *result*, in check order.
+    """Return the misconceptions of the task's wrong answers that match *result*, in check order.
 
     Each question is matched separately, and all other checks as a group. Checks that already carry a misconception from
     the chosen option are skipped.
     """
-    solution = _solution(task)
-    if solution is None or result.problem is not None:
+    solution = task.solution
+    # Every learner does many lesson tasks, and their wrong answers would take long to simulate.
+    if solution is None or not task.has_notebook or result.problem is not None:
         return ()
     found = (
         _match_misconception(task, variant, solution, group, max_steps, cache)
         for group in _groups(task, variant, result)
     )
     return tuple(filter(None, found))
-
-
-@lru_cache(maxsize=256)
-def _solution(task: Task) -> Solution | None:
-    return load_solution(task) if (task.folder / SOLUTION_FILE).is_file() else None
 
 
 def _groups(task: Task, variant: Variant, result: TaskResult) -> Iterator[Failures]:
@@ -109,7 +105,7 @@ def _match_misconception(
 @lru_cache(maxsize=1024)
 def _known_failures(task: Task, seed: str, index: int | None, max_steps: int, cache: ResultCache | None) -> Failures:
     """Return the failures of a known wrong answer, or of the starter answer if *index* is None."""
-    variant, solution = task.variant(seed), _solution(task)
+    variant, solution = task.variant(seed), task.solution
     if index is None or solution is None:
         # A script of only comments counts as unanswered and would fail no check.
         starter = task.instance(variant).starter

@@ -15,9 +15,9 @@ from k8scourse.course.checking.checker import check_answer, earns_full_points
 from k8scourse.course.checking.phases import PHASES, PollingPhase
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options
-from k8scourse.course.loader import EquivalentMutation, Solution, WrongAnswer
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.solution import EquivalentMutation, Solution, WrongAnswer
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.kube.machinery.text import pluralize
 
@@ -28,7 +28,7 @@ MIN_MUTATION_SCORE = 95
 """The percentage of solution mutants that must be rejected or listed as equivalent."""
 
 _SEEDS = 200
-_HARMFUL_REMEDY = "add a goal that catches it, narrow `may_change` or `may_alter`, or list it in `equivalent_mutants`"
+_HARMFUL_REMEDY = "add a goal that catches it, narrow `rules.allow`, or list it in `equivalent_mutants`"
 
 
 @dataclass(slots=True)
@@ -73,7 +73,7 @@ def variants_of(task: Task, count: int = VARIANTS) -> list[Variant]:
     """Return up to *count* variants with distinct values. For a lesson's task, the first is that of the lesson."""
     found: list[Variant] = []
     for number in range(_SEEDS):
-        variant = task.variant(SELF_STUDY if task.kind == "task" and not found else f"proof-{number}")
+        variant = task.variant(SELF_STUDY if not task.has_notebook and not found else f"proof-{number}")
         if all(variant.values != other.values for other in found):
             found.append(variant)
         if len(found) == count:
@@ -131,7 +131,7 @@ class _Validator:
                 if self.report.errors:
                     break  # The other variants would repeat them.
         except BrokenTaskError as error:
-            self._add_error(f"{error}; correct this step in exercise.yaml")
+            self._add_error(f"{error}; correct this step in the task's file")
         # A change may be equivalent in some variants only.
         has_seen_all = (
             self.mutated >= len(self.variants) and self.every == 1 and self.is_thorough and not self.report.errors
@@ -140,13 +140,13 @@ class _Validator:
             self._add_error(
                 f'the equivalent mutant "{change}" is listed, but no such mutant earns full points; remove it'
             )
-        if not self.is_own and self.task.kind != "task":
+        if not self.is_own and self.task.has_notebook:
             self._check_counts()
         if any(
             "TODO" in text
-            for text in (self.task.raw["task"], *(check.get("goal", "") for check in self.task.raw["checks"]))
+            for text in (self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"]))
         ):
-            self._add_error("the task or a goal still says TODO; write its text in exercise.yaml")
+            self._add_error("the task or a goal still says TODO; write its text in the task's file")
         return self._finish_report()
 
     def _check_counts(self) -> None:
@@ -159,7 +159,7 @@ class _Validator:
         found = self.report
         listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(found.survivors))
         # A lesson's task checks only what it teaches, so its surviving mutants are for the author to judge.
-        is_lenient = self.is_own or self.task.kind == "task"
+        is_lenient = self.is_own or not self.task.has_notebook
         # Divide by all mutants so that a sampled run never fails when a full run would pass.
         if not is_lenient and len(found.survivors) * 100 > found.all_mutants * (100 - MIN_MUTATION_SCORE):
             self._add_error(f"{len(found.survivors)} of {found.mutants} mutants earn full points:{listed}")
@@ -199,7 +199,7 @@ class _Validator:
         for wrong in self.solution.wrong:
             if self._includes_mutants or not wrong.is_timing_dependent:
                 self._check_wrong_answer(variant, wrong)
-        if self._includes_mutants and self.task.kind != "task":
+        if self._includes_mutants and self.task.has_notebook:
             self._check_rewrites(variant)
         if self._includes_mutants:
             self._check_harmful_mutants(variant)
@@ -214,7 +214,7 @@ class _Validator:
         starter = check_answer(self.task, variant, self.task.instance(variant).starter)
         if starter.earned:
             passed = ", ".join(goal.id for goal in starter.goals if goal.earned)
-            remedy = f"give {passed} a `depends_on` with a check that requires the fix"
+            remedy = f"give {passed} an `after` with a goal that requires the fix"
             self._add_error(f"{_name(variant)}: the starter gets {starter.earned} points; {remedy}")
 
     def _check_rewrites(self, variant: Variant) -> None:
@@ -239,7 +239,7 @@ class _Validator:
                 self.unused.pop(listed.change, None)
 
     def _has_failing_command(self, variant: Variant, answers: Mapping[str, str]) -> bool:
-        if self.task.kind != "task":
+        if self.task.has_notebook:
             return any(note.kind == "rejected" for note in check_answer(self.task, variant, answers).notes)
         walkthrough = Walkthrough(self.task, variant)
         walkthrough.enter(self.task.parts[0], answers[""])
@@ -258,7 +258,7 @@ class _Validator:
             return True
         problem = "has commands that fail" if result.complete else "does not earn full points"
         exemptions = dict.fromkeys(note.exemption for note in result.notes if note.exemption)
-        remedies = "".join(f"\nTo allow this, add to the `answer` in exercise.yaml: {entry}" for entry in exemptions)
+        remedies = "".join(f"\nTo allow this, add to `rules`: {entry}" for entry in exemptions)
         self._add_error(f"{_name(variant)}: {words} {problem}\n{result}{remedies}")
         return False
 

@@ -77,7 +77,7 @@ class Walkthrough(Recording):
 
     def pause(self) -> None:
         """Let a long time pass, unless the task's clock starts paused."""
-        if self._task.raw.get("clock") != "paused":
+        if not self._task.starts_paused:
             self.do(Action("wait", seconds=PAUSE_SECONDS))
 
     def enter(self, part: AnswerPart, text: str) -> None:

@@ -82,10 +82,10 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
 @lru_cache(maxsize=16)
 def without_images(task: Task, seed: str, images: tuple[str, ...]) -> Task:
     """Return one variant of an exercise, in a cluster that cannot pull *images*."""
-    raw = dict(task.definition(task.variant(seed)))
+    raw = {"cluster": {"nodes": 2}, **task.definition(task.variant(seed))}
     for image in images:
-        raw = set_path(raw, ("scenario", "cluster", "images", image), {"pull": "fails"})
-    return Handout(task.id, task.folder, raw, task.file)
+        raw = set_path(raw, ("cluster", "images", image), {"pull": "fails"})
+    return Handout(task.id, task.folder, raw, task.file, has_notebook=task.has_notebook)
 
 
 @lru_cache(maxsize=64)

@@ -88,8 +88,6 @@ _ADDED_FIELDS_BY_KIND = {
     "Job": ("spec.selector", *(f"spec.template.metadata.labels['{label}']" for label in _JOB_LABELS)),
 }
 
-_LABELS = {"predict": ("you predicted", "actual"), "explain": ("you chose", "found")}
-"""The labels for the chosen option and the actual result, by exercise kind."""
 _TYPO_LABELS = ("you wrote", "hint")
 
 
@@ -276,7 +274,7 @@ class _Evaluator:
     def run(self) -> Steps[Evaluation]:
         try:
             backends = _LazyBackends(self._backends_after_answer())
-            if self.task.kind == "exam" or all(goal.is_withheld for goal in self.instance.goals):
+            if self.task.has_independent_goals or all(goal.is_withheld for goal in self.instance.goals):
                 next(iter(backends))  # The answer's failures must be reported, and not attributed to a check.
             goals = tuple((yield from self._run_checks(backends)))
             # An unsimulated command matters only if it may have cost points.
@@ -305,7 +303,7 @@ class _Evaluator:
         findings: tuple[Finding, ...] = ()
         # An answer is penalized only once. An unfinished one differs from the solution anyway, but the tasks of an
         # exam are independent.
-        if not self._has_violation and (is_complete or self.task.kind == "exam"):
+        if not self._has_violation and (is_complete or self.task.has_independent_goals):
             findings = self._findings_in(backend, only_losses=not is_complete)
         assumptions = own_assumptions(self.task, self.variant.seed, self.normalized, backend.cluster)
         return Evaluation(goals, tuple(self.failed), None, self.damage, findings, assumptions)
@@ -346,9 +344,9 @@ class _Evaluator:
                 findings += outcome.losses([item for one in rules for item in one.may_change])
         if only_losses:
             return tuple(findings)
-        if self.task.kind == "task":
+        if not self.task.is_strict:
             # A lesson invites experiments, and a milestone leaves the design to the learner.
-            aspects = ("security",) if self.task.is_milestone else ("security", "containers")
+            aspects = ("security",) if self.task.project else ("security", "containers")
             compared = outcome.findings(allows_new_workloads=True)
             return (*findings, *(finding for finding in compared if finding.aspect in aspects))
         findings += outcome.findings()
@@ -458,7 +456,7 @@ class _Evaluator:
         damage = collateral_damage(before, backend)
         try:
             self.damage = tuple(
-                AnswerProblem("rule violation", text, exemption="may_alter: [health]")
+                AnswerProblem("rule violation", text, exemption="allow: [{rule: health}]")
                 for text in islice(damage, MAX_NOTES)
             )
         except NotSimulatedError as error:
@@ -540,13 +538,13 @@ class _Evaluator:
         try:
             backend, failures = self._first_failing_backend(backends, goal)
         except StepLimitError:
-            if self.task.kind != "exam":
+            if not self.task.has_independent_goals:
                 raise
             # The tasks of an exam are independent, so a loop that one check starts must not cost the others.
             expected, found = "the cluster reaches a steady state", "it keeps changing"
             return GoalResult(goal.id, "failed", goal.points, goal.feedback, expected, found)
         if not failures:
-            return GoalResult(goal.id, "passed", goal.points, goal.success_message)
+            return GoalResult(goal.id, "passed", goal.points, goal.explanation)
         first = failures[0]
         if first.kind in ("not simulated", "defect"):
             raise _StopEvaluation(AnswerProblem(first.kind, str(first.found)))
@@ -673,7 +671,7 @@ class _Evaluator:
             )
         failures = option_failures(self.task, self.instance, option, self.max_steps)
         if not failures:
-            return GoalResult(goal.id, "passed", goal.points, goal.success_message)
+            return GoalResult(goal.id, "passed", goal.points, goal.explanation)
         first = failures[0]
         return GoalResult(
             goal.id,
@@ -684,7 +682,7 @@ class _Evaluator:
             found=describe_actual(first.found, first.expected, is_alone=True),
             why=first.why,
             misconception=option.misconception,
-            labels=_LABELS.get(self.task.kind, ("you chose", "found")),
+            labels=("you chose", "found") if self.task.has_terminal else ("you predicted", "actual"),
         )
 
 

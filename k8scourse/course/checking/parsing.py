@@ -99,7 +99,7 @@ def parse_answer(task: Task, instance: TaskInstance, answers: Mapping[str, str])
                 raise AnswerParseError(part.name, problem, 1, "remove the log, or this text")
         elif is_empty(text):
             reading.missing.append(part.name)
-        elif task.kind == "task":
+        elif not task.has_notebook and part.kind == "shell":
             # A lesson's task has files and opening commands, which only a session provides.
             reading.log = tuple(as_typed(_read_script(reading, part, text)))
         elif is_script_for_manifest(task, part, text):

@@ -46,7 +46,7 @@ def unexcused(task: Task, variant: Variant, findings: Sequence[Finding]) -> list
 
 def tolerated_findings(task: Task, variant: Variant) -> list[str] | None:
     """Return the keys with which a handout makes the comparison, or None if the grader alone must make it."""
-    if any(check.get("hidden") for check in task.definition(variant)["checks"]):
+    if task.has_hidden_goals:
         return None
     excuses = list(_excuses(task, variant))
     return sorted({key for keys in excuses for key in keys}) if excuses else None

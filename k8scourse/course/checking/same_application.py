@@ -40,7 +40,7 @@ def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> U
         for path in (*argument["free_fields"], *_probe_addresses(healthy, current)):
             healthy = _adopt(healthy, current, path)
         for aspect, text in _differences(healthy, current):
-            if aspect not in argument["may_alter"]:
+            if {aspect, f"{aspect} of {current['metadata']['name']}"}.isdisjoint(argument["may_alter"]):
                 return UnmetExpectation(f"{object_title(current)} {text}")
     return None
 

@@ -63,7 +63,7 @@ class SideEffect(NamedTuple):
     """The object as Kind/namespace/name."""
     field: str = ""
     exemption: str = ""
-    """The entry of `may_change` or `may_alter` that would allow the change, as YAML."""
+    """The entry of `allow` that would allow the change, as YAML."""
 
     @property
     def sentence(self) -> str:
@@ -149,7 +149,7 @@ class WriteTracker:
             for change in workload_changes(_in_starter(starter, obj) or old, obj):
                 if restrictions.protects(change.aspect, name):
                     text = f"{object_title(obj)} {change.text}"
-                    exemption = f"may_alter: [{change.aspect} of {name}]"
+                    exemption = f"allow: [{{rule: {change.aspect}, name: {name}}}]"
                     yield SideEffect(text, step, object_id(obj), format_path(change.path), exemption)
 
     def record_etcd_write(self, since: int) -> None:
@@ -308,7 +308,7 @@ def replaced_references(
 
 def _may_change_entry(obj: Any) -> str:
     names = "".join(f", {key}: {obj['metadata'][key]}" for key in ("name", "namespace") if obj["metadata"].get(key))
-    return f"may_change: [{{kind: {obj['kind']}{names}}}]"
+    return f"allow: [{{kind: {obj['kind']}{names}}}]"
 
 
 def references(value: Any, path: Path = ()) -> Iterator[tuple[str, str, Path]]:

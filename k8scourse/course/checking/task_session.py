@@ -11,7 +11,7 @@ from typing import NamedTuple
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answer_shell import WAIT_TIMEOUT, AnswerGuard
 from k8scourse.course.checking.answers import may_work_elsewhere
-from k8scourse.course.checking.opening import opening_commands, write_starting_files
+from k8scourse.course.checking.opening import write_starting_files
 from k8scourse.course.checking.side_effects import (
     WriteTracker,
     editable_objects,
@@ -91,7 +91,7 @@ class TaskSession(Session):
     ) -> None:
         self._task = task
         instance = task.instance(variant)
-        if files is None and task.is_milestone:
+        if files is None and task.project:
             files = {action.target: action.text for action in log if action.kind == "carry"} or None
         self._instance = instance = instance if files is None else replace(instance, files=files)
         self._backend = prepare(task, variant)
@@ -159,7 +159,7 @@ class TaskSession(Session):
     def _open(self) -> None:
         self._trackers[-1].step = _OPENING
         self.cluster.limit_steps(MAX_ACTION_STEPS)
-        for command in opening_commands(self._task, self._instance, self.cluster):
+        for command in self._instance.opening:
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_missing()

@@ -1,4 +1,4 @@
-"""The expectation `traffic`, which counts what happens to a series of requests (see docs/exercises.md)."""
+"""The expectation `traffic`, which counts what happens to a series of requests (see docs/tasks.md)."""
 
 from __future__ import annotations
 

@@ -2,16 +2,15 @@
 
 A topic file has these keys. Strings can refer to variables as `$(name)`.
 
-    title, task     the name of the part, and the requirements that the learner reads
+    title, goal     the name of the part, and the requirements that the learner reads
     variables       values that differ between learners; the names are unique across topics
     addons, cluster additions to the cluster configuration
     objects, setup  the healthy part: named objects, then named scenario actions
-    may_change      what a fix may change, and apis: through which APIs besides Kubernetes; as in an exercise
-    may_alter       the general rules from which a fix is exempt, as in an exercise. It must cover all faults
-    check           `do` and `expect`, as in an exercise. It must be the same for all faults
+    rules           `allow`, and the `apis` besides Kubernetes, as in any task. They must cover all faults
+    do, expect      the test of the goal. It must be the same for all faults
     faults          each has an id, a difficulty, a cause, a diagnosis and a fix, and edits `objects` and `setup` by
                     path with `unset` and `set`
-    shortcuts       scripts that must make the check fail when they are run after a fix
+    shortcuts       scripts that must make the goal fail when they are run after a fix
     alternatives    optional scripts that must keep full points when they are run after a fix
 
 An easy fault is named by an event, a status or a single object. A hard one requires comparing objects or knowing

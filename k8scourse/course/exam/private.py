@@ -1,7 +1,7 @@
 """An exam on an instructor's own application: healthy manifests, their requirements, and faults written as data.
 
 See docs/private-exams.md for the format. The settings that this module gets have the files' content in them: `objects`
-at the top and in each task, and each task's generated `faults` after its own.
+at the top and in each goal, and each goal's generated `faults` after its own.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from k8scourse.course.exam.generator import Exam, Fault, fault_variable, new_exam
+from k8scourse.course.exam.generator import Exam, Fault, fault_variable, with_exam_settings
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
 from k8scourse.course.tasks.restrictions import ASPECTS
@@ -26,7 +26,7 @@ Data = Mapping[str, Any]
 FAULTS_FILE = "faults.yaml"
 
 NO_FAULT = "none"
-"""The fault of a task that has none, as while the faults of another task are verified."""
+"""The fault of a goal that has none, as while the faults of another goal are verified."""
 
 _INSTRUCTIONS = (
     "A task can have several faults, and a setting that causes no error can still contradict the requirement. Correct "
@@ -47,12 +47,12 @@ class PrivateExam(Exam):
 
     def faults(self, variant: Variant) -> list[Fault]:
         faults: list[Fault] = []
-        for name, task in self._tasks(variant).items():
-            fault = _chosen_fault(name, task, variant) or {"id": NO_FAULT}
-            misconfigured = self._misconfigured_task(name, variant)["objects"]
+        for name, goal in self._goals(variant).items():
+            fault = _chosen_fault(name, goal, variant) or {"id": NO_FAULT}
+            misconfigured = self._misconfigured_goal(name, variant)["objects"]
             replaced = [
                 json.dumps(obj)
-                for obj in task["objects"]
+                for obj in goal["objects"]
                 if obj not in misconfigured or (object_name(obj) == fault.get("object") and "fix" not in fault)
             ]
             script = [fault["fix"].strip()] if "fix" in fault else []
@@ -64,26 +64,26 @@ class PrivateExam(Exam):
     def definition(self, variant: Variant) -> Mapping[str, Any]:
         template = {key: value for key, value in self.raw.items() if key not in ("variables", "topics")}
         raw = substitute_variables(template, variant.values)
-        shared, tasks = raw["scenario"]["given"], self._tasks(variant)
-        given, checks = list(shared), []
-        for check, (name, task) in zip(raw["checks"], tasks.items(), strict=True):
-            fault = _chosen_fault(name, task, variant)
-            misconfigured = self._misconfigured_task(name, variant)
+        shared, goals = raw["given"], self._goals(variant)
+        given, guarded = list(shared), []
+        for written, (name, goal) in zip(raw["goals"], goals.items(), strict=True):
+            fault = _chosen_fault(name, goal, variant)
+            misconfigured = self._misconfigured_goal(name, variant)
             given += _with_fault(misconfigured["objects"], _chosen_fault(name, misconfigured, variant))
-            others = [obj for other in tasks.values() if other is not task for obj in other["objects"]]
-            added = guards(task, fault, shared, others) if self.settings.get("has_guards", True) else ()
-            checks.append({**check, "expect": [*task.get("expect", ()), *readiness(task["objects"]), *added]})
+            others = [obj for other in goals.values() if other is not goal for obj in other["objects"]]
+            added = guards(goal, fault, shared, others) if self.settings.get("has_guards", True) else ()
+            guarded.append({**written, "expect": [*goal.get("expect", ()), *readiness(goal["objects"]), *added]})
         # A field that a fault adds must not stand out by being the last one.
         given = json.loads(json.dumps(given, sort_keys=True))
-        return {**raw, "scenario": {**raw["scenario"], "given": given}, "checks": checks}
+        return {**raw, "given": given, "goals": guarded}
 
-    def _tasks(self, variant: Variant) -> dict[str, Data]:
-        return substitute_variables(self.settings["tasks"], variant.values)
+    def _goals(self, variant: Variant) -> dict[str, Data]:
+        return substitute_variables(self.settings["goals"], variant.values)
 
-    def _misconfigured_task(self, name: str, variant: Variant) -> Data:
-        task = self.settings["tasks"][name]
-        values = wrong_values(self.settings.get("variables", {}), task["stated"], name, variant)
-        return substitute_variables(task, values)
+    def _misconfigured_goal(self, name: str, variant: Variant) -> Data:
+        goal = self.settings["goals"][name]
+        values = wrong_values(self.settings.get("variables", {}), goal["stated"], name, variant)
+        return substitute_variables(goal, values)
 
 
 def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> PrivateExam:
@@ -97,57 +97,46 @@ def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> Pri
     Returns:
         The exam.
     """
-    tasks = {slug: {"stated": stated_variables(settings, slug), **task} for slug, task in settings["tasks"].items()}
+    goals = {slug: {"stated": stated_variables(settings, slug), **goal} for slug, goal in settings["goals"].items()}
     rules = settings.get("variables", {})
     offsets = {
-        offset_variable(slug): offset_rule(rules, task["stated"]) for slug, task in tasks.items() if task["stated"]
+        offset_variable(slug): offset_rule(rules, goal["stated"]) for slug, goal in goals.items() if goal["stated"]
     }
-    objects = [obj for task in tasks.values() for obj in task["objects"]]
+    objects = [obj for goal in goals.values() for obj in goal["objects"]]
     choices = {
-        fault_variable(slug): [fault["id"] for fault in task["faults"]] or [NO_FAULT] for slug, task in tasks.items()
+        fault_variable(slug): [fault["id"] for fault in goal["faults"]] or [NO_FAULT] for slug, goal in goals.items()
     }
     guarded = dict.fromkeys(obj["metadata"]["name"] for obj in objects if "spec" in obj)
-    # The rules are the same for every fault, because a handout has them. Each task's check guards its own objects.
-    answer = {
-        "may_change": [{"kind": obj["kind"], **_address(obj)} for obj in objects],
-        "may_alter": [f"{aspect} of {name}" for name in guarded for aspect in ASPECTS],
-        "kinds": [kind for kind in _ACCESS_KINDS if any(obj["kind"] == kind for obj in objects)],
-    }
-    checks = [
-        {
-            "id": slug,
-            "title": task["title"],
-            "goal": task["requirement"],
-            "points": task["points"],
-            "do": task.get("do", []),
-        }
-        for slug, task in tasks.items()
-    ]
-    scenario = {
-        "cluster": settings.get("cluster", {}),
-        "given": settings["objects"],
-        "needs": settings.get("addons", []),
-    }
+    # The rules are the same for every fault, because a handout has them. Each goal guards its own objects.
+    allow = [{"kind": obj["kind"], **_address(obj)} for obj in objects]
+    for guarded_name in guarded:
+        allow += [{"rule": aspect, "name": guarded_name} for aspect in ASPECTS]
+    kinds = {obj["kind"] for obj in objects}
     content = {
         "title": settings["title"],
         "minutes": settings["minutes"],
-        "introduction": f"{settings['introduction'].strip()}\n\n{_INSTRUCTIONS}",
+        "task": f"{settings['task'].strip()}\n\n{_INSTRUCTIONS}",
         "variables": {**rules, **choices, **offsets},
-        "topics": {**settings, "tasks": tasks},
-        "scenario": scenario,
+        "topics": {**settings, "goals": goals},
+        "cluster": settings.get("cluster", {}),
+        "addons": settings.get("addons", []),
+        "given": settings["objects"],
+        "parts": [{"type": "shell", "kinds": [kind for kind in _ACCESS_KINDS if kind in kinds]}],
+        "rules": {"allow": allow},
+        "goals": list(goals.values()),
     }
-    return new_exam(PrivateExam, name, folder, content, answer, checks)
+    return PrivateExam(name, folder, with_exam_settings(content))
 
 
 def with_faults(
     exam: PrivateExam, faults: Mapping[str, Sequence[Data]], *, stated: Container[str] = (), has_guards: bool = True
 ) -> PrivateExam:
-    """Return an exam on the same application that has only *faults*, by task, and wrong values only for *stated*."""
-    tasks = {
-        name: {**task, "faults": faults.get(name, []), "stated": [one for one in task["stated"] if one in stated]}
-        for name, task in exam.settings["tasks"].items()
+    """Return an exam on the same application that has only *faults*, by goal, and wrong values only for *stated*."""
+    goals = {
+        name: {**goal, "faults": faults.get(name, []), "stated": [one for one in goal["stated"] if one in stated]}
+        for name, goal in exam.settings["goals"].items()
     }
-    return create_private_exam(exam.id, {**exam.settings, "tasks": tasks, "has_guards": has_guards}, exam.folder)
+    return create_private_exam(exam.id, {**exam.settings, "goals": goals, "has_guards": has_guards}, exam.folder)
 
 
 def object_name(obj: Object) -> str:
@@ -172,7 +161,7 @@ def broken_object(obj: Object, fault: Data) -> Object:
 def fault_violations(
     faults: Sequence[Data], objects: Sequence[Object], path: FieldPath, others: Sequence[Data] = ()
 ) -> Iterator[Violation]:
-    """Yield the *faults* at *path* that do not fit a task's *objects*, or whose ID is taken, also by *others*."""
+    """Yield the *faults* at *path* that do not fit a goal's *objects*, or whose ID is taken, also by *others*."""
     taken = {fault["id"] for fault in others}
     for index, fault in enumerate(faults):
         if fault["id"] in taken:
@@ -180,7 +169,7 @@ def fault_violations(
         taken.add(fault["id"])
         if (obj := find_object(objects, fault["object"])) is None:
             hint = suggest(fault["object"], [object_name(one) for one in objects])
-            yield Violation((*path, index, "object"), False, f"is not in the task's manifest; {hint}")
+            yield Violation((*path, index, "object"), False, f"is not in the goal's manifest; {hint}")
             continue
         try:
             if broken_object(obj, fault) == obj and not fault.get("delete"):
@@ -193,8 +182,8 @@ def _address(obj: Object) -> dict[str, str]:
     return {key: obj["metadata"][key] for key in ("name", "namespace") if key in obj["metadata"]}
 
 
-def _chosen_fault(name: str, task: Data, variant: Variant) -> Data | None:
-    return next((fault for fault in task["faults"] if fault["id"] == variant.values[fault_variable(name)]), None)
+def _chosen_fault(name: str, goal: Data, variant: Variant) -> Data | None:
+    return next((fault for fault in goal["faults"] if fault["id"] == variant.values[fault_variable(name)]), None)
 
 
 def _with_fault(objects: Sequence[Object], fault: Data | None) -> Iterator[Object]:

@@ -1,10 +1,11 @@
-"""The expectations that every task of a private exam gets, so that a workaround does not count as a fix."""
+"""The expectations that every goal of a private exam gets, so that a workaround does not count as a fix."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.kube.machinery.objects import Object
 
 Data = Mapping[str, Any]
@@ -25,23 +26,24 @@ def readiness(objects: Sequence[Object]) -> Iterator[Data]:
                 yield {"field": {**target, "path": path, "greater_than": replicas - 1}}
 
 
-def guards(task: Data, fault: Data | None, shared: Sequence[Object], others: Sequence[Object]) -> Iterator[Data]:
-    """Yield the expectations that a task's part is the healthy application, and is no less secure.
+def guards(goal: Data, fault: Data | None, shared: Sequence[Object], others: Sequence[Object]) -> Iterator[Data]:
+    """Yield the expectations that a goal's part is the healthy application, and is no less secure.
 
     Args:
-        task: The task, with its healthy `objects`.
+        goal: The goal, with its healthy `objects`.
         fault: Its fault. A learner cannot know the healthy value of a field that an instructor's own fault changed, so
-            only the task's requirement judges that field.
-        shared: The objects that belong to no task.
-        others: The healthy objects of the other tasks.
+            only the goal's requirement judges that field.
+        shared: The objects that belong to no goal.
+        others: The healthy objects of the other goals.
     """
-    objects = task["objects"]
+    objects = goal["objects"]
     is_own = fault is not None and "operator" not in fault
     free = [*fault.get("set", {}), *fault.get("unset", ())] if fault is not None and is_own else []
-    yield {"same_application": {"objects": objects, "free_fields": free, "may_alter": task.get("may_alter", [])}}
+    allowed = Restrictions.from_rules(goal.get("rules", {})).may_alter
+    yield {"same_application": {"objects": objects, "free_fields": free, "may_alter": list(allowed)}}
     if policies := _of_kind(objects, "NetworkPolicy"):
         exact = [policy_spec(policy) for policy in (*policies, *_of_kind(shared, "NetworkPolicy"))]
-        # What another task's policy allows is that task's business.
+        # What another goal's policy allows is that goal's business.
         loose = [policy_spec(policy, allows_all=True) for policy in _of_kind(others, "NetworkPolicy")]
         yield {"connections": {"permitted": [*exact, *loose]}}
     if _of_kind(objects, "Role", "ClusterRole", *_BINDINGS):

@@ -1,7 +1,7 @@
-"""Values that only a task's requirement determines.
+"""Values that only a goal's requirement determines.
 
 A fault operator leaves an inconsistency, which a script can find and remove. Here, a variable has another one of its
-values throughout a task's objects. They agree with each other, and only the requirement says that they are wrong.
+values throughout a goal's objects. They agree with each other, and only the requirement says that they are wrong.
 """
 
 from __future__ import annotations
@@ -17,19 +17,19 @@ Data = Mapping[str, Any]
 
 
 def stated_variables(settings: Data, name: str) -> list[str]:
-    """Return the variables that both the requirement and the objects of a task use, and that nothing else reveals."""
-    task = settings["tasks"][name]
-    others = [(other["requirement"], other["objects"]) for slug, other in settings["tasks"].items() if slug != name]
-    addresses = [(obj["metadata"]["name"], obj["metadata"].get("namespace")) for obj in task["objects"]]
+    """Return the variables that both the requirement and the objects of a goal use, and that nothing else reveals."""
+    goal = settings["goals"][name]
+    others = [(other["goal"], other["objects"]) for slug, other in settings["goals"].items() if slug != name]
+    addresses = [(obj["metadata"]["name"], obj["metadata"].get("namespace")) for obj in goal["objects"]]
     revealed = _references([others, addresses, settings["objects"], settings.get("cluster")])
-    usable = (_references(task["requirement"]) & _references(task["objects"])) - revealed
+    usable = (_references(goal["goal"]) & _references(goal["objects"])) - revealed
     rules = settings.get("variables", {})
     return [variable for variable, rule in rules.items() if variable in usable and isinstance(rule, list) and rule[1:]]
 
 
-def offset_variable(task: str) -> str:
-    """Return the name of the variable that selects the wrong values of a task."""
-    return f"offset_{task.replace('-', '_')}"
+def offset_variable(goal: str) -> str:
+    """Return the name of the variable that selects the wrong values of a goal."""
+    return f"offset_{goal.replace('-', '_')}"
 
 
 def offset_rule(rules: Data, stated: Sequence[str]) -> Data:
@@ -37,10 +37,10 @@ def offset_rule(rules: Data, stated: Sequence[str]) -> Data:
     return {"integer": [1, prod(len(rules[variable]) for variable in stated) - 1]}
 
 
-def wrong_values(rules: Data, stated: Sequence[str], task: str, variant: Variant) -> dict[str, Any]:
-    """Return the variant's values as the broken objects of a task have them."""
+def wrong_values(rules: Data, stated: Sequence[str], goal: str, variant: Variant) -> dict[str, Any]:
+    """Return the variant's values as the broken objects of a goal have them."""
     values = dict(variant.values)
-    rest = values.get(offset_variable(task), 0)
+    rest = values.get(offset_variable(goal), 0)
     for variable in stated:
         choices = rules[variable]
         rest, offset = divmod(rest, len(choices))

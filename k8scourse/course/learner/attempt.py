@@ -177,7 +177,7 @@ class Attempt(Recording):
     @property
     def has_answer_cells(self) -> bool:
         """Whether the task has a notebook of its own, which can be handed in."""
-        return self.task.kind != "task" and self.key.partition(" ")[0] == self.task.id
+        return self.task.has_notebook and self.key.partition(" ")[0] == self.task.id
 
     def answers(self) -> dict[str, str]:
         """Return the text of the answer cells by part. `check` gives the result that a grader gives this text."""
@@ -230,7 +230,7 @@ class Attempt(Recording):
 
     def _carry_files(self, journal: Journal) -> tuple[dict[str, str] | None, list[str]]:
         """Return the starting files of a milestone, and notices about them. The first action fixes them."""
-        if not self.task.is_milestone:
+        if not self.task.project:
             return None, []
         if "files" in journal.settings and (has_work(journal.actions) or journal.earlier):
             return project_files(self.task, valid_files(journal.settings["files"])), []
@@ -260,7 +260,7 @@ class Attempt(Recording):
 
     def _schedule_review(self) -> None:
         task = self.task
-        if not (task.is_milestone or task.kind == "exam" or isinstance(task, Handout)):
+        if not (task.project or task.is_timed or isinstance(task, Handout)):
             with suppress(OSError):  # As in `_report`.
                 record_solution(self.progress, task.id, self.variant.seed, had_help=bool(self.hints))
 
@@ -291,7 +291,7 @@ class Attempt(Recording):
                 super().do(Action("write", text, f"previous/{path}"))
             if lost:
                 message += " Your files as you left them are in the folder `previous`."
-            if self.task.kind != "exam" and self.check().earned < earned:
+            if not self.task.is_timed and self.check().earned < earned:
                 message += " The result is lower than before, but your recorded score stays."
             self.notices.append(message)
         self.remember("version", version)

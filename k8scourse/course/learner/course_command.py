@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
-from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, unportable_files
+from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
 from k8scourse.kube.machinery.status import ApiError
 
 if TYPE_CHECKING:
@@ -24,13 +24,13 @@ _MARKS = {"passed": "[x]", "failed": "[ ]", "open": "[ ]", "waiting": "[ ]", "hi
 
 def run_course_command(attempt: Attempt, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
-    if attempt.task.is_milestone and words == ["export"]:
+    if attempt.task.project and words == ["export"]:
         return _export(attempt)
-    if attempt.task.is_milestone and words in (["import"], ["import", "--reference"]):
+    if attempt.task.project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
     if words[:1] not in (["check"], ["hint"], ["explain"]):
         return USAGE
-    if attempt.task.kind == "exam":
+    if attempt.task.is_timed:
         return f"`course {words[0]}` is not available in an exam."
     if words[0] == "check":
         return _check(attempt)
@@ -67,7 +67,7 @@ def _export(attempt: Attempt) -> str:
 
 def _import(attempt: Attempt, *, is_reference: bool) -> str:
     files = attempt.instance.files if is_reference else carried_files(attempt.task, attempt.progress)[0]
-    present, starters = attempt.session.files.texts(), attempt.task.raw["project"]["starters"]
+    present, starters = attempt.session.files.texts(), project_of(attempt.task).starters
     changed = [path for path, text in files.items() if present.get(path) != text and path not in starters]
     try:
         for path in changed:

@@ -104,7 +104,7 @@ def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Pr
                     command,
                 )
             )
-    if task.is_milestone:
+    if task.project:
         return [*problems, *_milestone_problems(task, session, result)]
     if result.first_failure is not None and (snapshots := session.snapshots()):
         problems += [

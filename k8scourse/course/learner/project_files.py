@@ -9,7 +9,7 @@ from itertools import count
 from pathlib import Path
 
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
 
@@ -35,9 +35,16 @@ def valid_files(files: object) -> dict[str, str]:
     return {path: text for path, text in items if isinstance(text, str) and path.isprintable()}
 
 
+def project_of(task: Task) -> Project:
+    """Return the project of a milestone. Raises ValueError for any other task."""
+    if task.project is None:
+        raise ValueError(f"{task.id} is not a milestone")
+    return task.project
+
+
 def project_files(task: Task, files: Mapping[str, str]) -> dict[str, str]:
     """Return the files in the project's folders whose paths are safe on every system."""
-    folders = task.raw["project"]["folders"]
+    folders = project_of(task).folders
     parts = {path: path.split("/") for path in files}
     return {
         path: files[path]
@@ -51,7 +58,7 @@ def project_files(task: Task, files: Mapping[str, str]) -> dict[str, str]:
 
 def unportable_files(task: Task, files: Mapping[str, str]) -> list[str]:
     """Return the paths in the project's folders that `project_files` leaves out."""
-    folders = tuple(f"{folder}/" for folder in task.raw["project"]["folders"])
+    folders = tuple(f"{folder}/" for folder in project_of(task).folders)
     kept = project_files(task, files)
     return [path for path in files if path.startswith(folders) and path not in kept]
 
@@ -61,11 +68,11 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
 
     They are the files of the latest solved milestone, overlaid with the reference files of the milestones since.
     """
-    project, entries = task.raw["project"], progress.read()
+    project, entries = project_of(task), progress.read()
     own: dict[str, str] = {}
     taken: dict[str, str] = {}
     left_out: list[str] = []
-    for name, reference in project["reference"].items():
+    for name, reference in project.reference.items():
         saved = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
         if kept := project_files(task, saved):
             own = kept
@@ -78,7 +85,7 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
         notices.append(
             f"You have not solved every earlier milestone, so these are reference files: {', '.join(taken)}."
         )
-    return with_starters({**own, **taken}, project["starters"]), notices
+    return with_starters({**own, **taken}, project.starters), notices
 
 
 def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:

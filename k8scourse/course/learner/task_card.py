@@ -72,11 +72,10 @@ class TaskCard:
 
     @property
     def _paragraphs(self) -> list[str]:
-        definition = self.task.definition(self.variant)
-        return definition.get("introduction", definition["task"]).strip().split("\n\n")
+        return self.task.definition(self.variant)["task"].strip().split("\n\n")
 
     @property
     def _goals(self) -> list[str]:
-        if self.task.kind == "exam":
+        if self.task.is_timed:
             return []
         return [goal.text for goal in goals_of(self.task.instance(self.variant), None, has_feedback=False)]

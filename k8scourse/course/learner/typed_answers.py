@@ -35,7 +35,7 @@ def actions_for(task: Task, instance: TaskInstance, answers: Mapping[str, str]) 
             if is_script_for_manifest(task, part, text):
                 return [*as_typed(parse_commands(part, text)), *choices]
     # An exercise's answer cell runs on a cluster to which the starter has not been applied.
-    actions = [] if task.kind == "task" else [Action("bare")]
+    actions = [Action("bare")] if task.has_notebook else []
     for part in task.parts:
         actions += (
             _choices(part, instance, answers) if part.kind == "choice" else _use(part, answers.get(part.name, ""))

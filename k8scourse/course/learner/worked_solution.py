@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import lru_cache
-from typing import Any
 
-from k8scourse.course.exam.generator import Exam
-from k8scourse.course.loader import load_solution, read_task_solution
+from k8scourse.course.loader import load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 
 _INTRODUCTIONS = {
@@ -24,7 +21,7 @@ _INTRODUCTIONS = {
 
 def has_solution(task: Task) -> bool:
     """Return whether a learner may see a solution."""
-    return not isinstance(task, Handout | Exam)
+    return task.solution is not None
 
 
 def worked_solution(task: Task, variant: Variant) -> str:
@@ -35,22 +32,19 @@ def worked_solution(task: Task, variant: Variant) -> str:
 @lru_cache(maxsize=8)
 def _worked_solution(task: Task, seed: str) -> str:
     variant = task.variant(seed)
-    if task.kind == "task":
-        return _task_solution(substitute_variables(read_task_solution(task), variant.values))
-    answers = as_answers(task, load_solution(task).solution, variant)
+    solution = load_solution(task).as_written
     paragraphs = ["**Solution.**"]
-    for part in task.parts:
-        paragraphs.append(_listing(part.kind, part.file_name, answers[part.name]))
+    if has_files(solution):
+        work = substitute_variables(solution, variant.values)
+        paragraphs += [_listing("file", path, text) for path, text in work["files"].items()]
+        if "run" in work:
+            paragraphs.append(_listing("shell", "", work["run"]))
+    else:
+        answers = as_answers(task, solution, variant)
+        paragraphs += [_listing(part.kind, part.file_name, answers[part.name]) for part in task.parts]
     goals = task.instance(variant).goals
-    reasons = [f"- {goal.success_message}" for goal in goals if goal.success_message != goal.text]
+    reasons = [f"- {goal.explanation}" for goal in goals if goal.explanation != goal.text]
     return "\n\n".join([*paragraphs, *(["Why it is correct:", "\n".join(reasons)] if reasons else [])])
-
-
-def _task_solution(solution: str | Mapping[str, Any]) -> str:
-    work: Mapping[str, Any] = {"run": solution} if isinstance(solution, str) else solution
-    paragraphs = [_listing("file", path, text) for path, text in work.get("files", {}).items()]
-    paragraphs += [_listing("shell", "", work["run"])] if "run" in work else []
-    return "\n\n".join(["**Solution.**", *paragraphs])
 
 
 def _listing(kind: str, path: str, text: str) -> str:

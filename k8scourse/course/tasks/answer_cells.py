@@ -1,4 +1,4 @@
-"""The text of answers: the source of `%%answer` cells, and the answers in a solution file."""
+"""The text of answers: the source of `%%answer` cells, and the answers in a task's file."""
 
 from __future__ import annotations
 
@@ -38,6 +38,6 @@ def answer_source(task: Task, part: str, text: str) -> str:
 
 
 def as_answers(task: Task, answer: Any, variant: Variant) -> dict[str, str]:
-    """Convert an answer in solution.yaml to a mapping of part names to text, with variant values substituted."""
+    """Convert an answer in a task's file to a mapping of part names to text, with variant values substituted."""
     filled = substitute_variables(answer, variant.values)
     return dict(filled) if isinstance(filled, Mapping) else {task.parts[0].name: str(filled)}

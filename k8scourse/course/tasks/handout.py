@@ -1,4 +1,4 @@
-"""The part of an exercise that a learner receives: one variant's task, starting state and public checks."""
+"""The part of an exercise that a learner receives: one variant's task, starting state and public goals."""
 
 from __future__ import annotations
 
@@ -11,15 +11,20 @@ from typing import Any
 
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
-from k8scourse.kube.machinery.yaml import read_documents
-from k8scourse.scenario.model import ScenarioFile
 
 TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
 
+_PUBLIC_KEYS = (
+    *("title", "kind", "minutes", "objectives", "task", "hints"),
+    *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "rules", "wait"),
+    *("clock", "panels", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
+)
+"""Only these keys are handed out, so that a new or misspelled key cannot reveal a solution."""
+
 
 class Handout(Task):
-    """An exercise whose variables are already substituted, and whose hidden checks are placeholders."""
+    """An exercise whose variables are already substituted, and whose hidden goals are placeholders."""
 
     @cached_property
     def version(self) -> str:
@@ -39,31 +44,32 @@ def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | N
     """Return one line of JSON with everything that a learner may see of a variant."""
     definition = task.definition(variant)
     hidden: set[str] = set()
-    for check in definition["checks"]:
-        # The result of a check that depends on a hidden one is not known either.
-        if check.get("hidden") or not hidden.isdisjoint(check.get("depends_on", ())):
-            hidden.add(check["id"])
-    checks = [
-        _placeholder(check, number) if check["id"] in hidden else check
-        for number, check in enumerate(definition["checks"], 1)
-    ]
-    public = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
-    definition = definition if tolerated is None else {**definition, TOLERATED: tolerated}
-    return json.dumps({**public, **definition, "checks": checks}, separators=(",", ":"))
+    goals = []
+    for goal, written in zip(task.instance(variant).goals, definition["goals"], strict=True):
+        # The result of a goal that comes after a hidden one is not known either.
+        if goal.is_hidden or not hidden.isdisjoint(goal.after):
+            hidden.add(goal.id)
+            goals.append(_placeholder(written))
+        else:
+            goals.append(written)
+    public: dict[str, Any] = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
+    public |= {key: definition[key] for key in _PUBLIC_KEYS if key in definition}
+    if tolerated is not None:
+        public[TOLERATED] = tolerated
+    return json.dumps({**public, "goals": goals}, separators=(",", ":"))
 
 
-def _placeholder(check: Mapping[str, Any], number: int) -> dict[str, Any]:
-    shown = {"points": check["points"], "withheld": True, "success_message": "", "failure_message": ""}
-    shown |= {key: check[key] for key in ("goal", "title") if key in check}
-    if "question" not in check:
-        return {"id": f"check-{number}", **shown}
-    options = {name: {"text": option["text"], "expect": []} for name, option in check["options"].items()}
-    return {"id": check["id"], **shown, "question": check["question"], "options": options}
+def _placeholder(goal: Mapping[str, Any]) -> dict[str, Any]:
+    shown = {key: goal[key] for key in ("points", "goal", "title") if key in goal}
+    if "question" in goal:
+        shown |= {key: goal[key] for key in ("id", "question") if key in goal}
+        shown["options"] = {name: {"text": option["text"], "expect": []} for name, option in goal["options"].items()}
+    return {**shown, "explanation": "", "withheld": True}
 
 
 def parse_handout(text: str) -> Handout:
     """Return the handout that `serialize_handout` wrote. Raises ValueError if *text* is damaged."""
     raw = json.loads(text)
-    if not isinstance(raw, dict) or not {"id", "variant", "scenario", "checks"} <= raw.keys():
+    if not isinstance(raw, dict) or not {"id", "variant", "task", "goals"} <= raw.keys():
         raise ValueError("required keys are missing")
-    return Handout(raw["id"], Path(), raw, ScenarioFile(raw["id"], {}, [], read_documents("{}")[0].positions))
+    return Handout(raw["id"], Path(), raw)

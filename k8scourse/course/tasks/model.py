@@ -1,20 +1,22 @@
-"""The exercise data model: task text, cluster configuration, answer parts and checks."""
+"""The task data model: task text, cluster configuration, answer parts and goals."""
 
 from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from pathlib import Path as FilePath
 from typing import Any, Literal
 
-from k8scourse.course.tasks.restrictions import Restrictions, describe_restrictions
+from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
+from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, choose_variant, substitute_variables
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import LocatedValue, Path, ScenarioFile
 
-Kind = Literal["predict", "repair", "build", "explain", "exam", "task"]
 AnswerKind = Literal["manifest", "shell", "choice", "dockerfile"]
 
 DEFAULT_MAX_STEPS = 2_000
@@ -22,8 +24,15 @@ DEFAULT_MAX_STEPS = 2_000
 
 _NEW_CLUSTER_NOTE = "The goals test your latest objects on a new cluster, so your earlier tries do not count."
 
-_GRADED_KEYS = ("points", "variables", "starter", "scenario", "checks", "topics", "files", "opening")
-"""The keys of exercise.yaml that affect grading. Changing any of them changes the exercise version."""
+DEFAULT_PARTS: Sequence[Mapping[str, Any]] = ({"type": "shell"},)
+
+DEFAULT_WAIT = "1m"
+"""How long the goals wait for the cluster, so that a Pod that is still starting does not fail one."""
+
+_PRESENTATION_KEYS = ("title", "kind", "minutes", "objectives", "task", "hints", "takeaway", "clock", "panels")
+"""The keys that do not affect grading. Changing any other key changes the task's version."""
+
+_NO_FILE = ScenarioFile("", {}, [], read_documents("{}")[0].positions)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +40,7 @@ class AnswerPart:
     """One part of the answer, with its format and allowed content."""
 
     name: str
-    """Empty if the exercise has a single answer."""
+    """Empty if the task has a single answer."""
     kind: AnswerKind
     kinds: tuple[str, ...] = ()
     """The object kinds allowed in a manifest. Empty allows all."""
@@ -78,10 +87,12 @@ class Goal:
 
     id: str
     points: int
-    success_message: str
+    explanation: str
+    """Shown when the goal is met."""
     feedback: str
+    """Shown when the goal is not met."""
     after: tuple[str, ...]
-    """The checks that must pass before this one is evaluated."""
+    """The goals that must pass before this one is evaluated."""
     field: str
     """The field of the learner's manifest to point to on failure, or ""."""
     do: tuple[LocatedValue, ...]
@@ -90,22 +101,25 @@ class Goal:
     options: tuple[Option, ...]
     path: Path
     is_withheld: bool = False
-    """Whether this is a handout's placeholder for a hidden check."""
+    """Whether this is a handout's placeholder for a hidden goal."""
     text: str = ""
     """The requirement, in the words that the learner sees."""
     title: str = ""
-    """The name of an exam's task."""
+    """The heading in a timed task."""
+    is_hidden: bool = False
+    """Whether handouts omit the goal's test."""
 
 
 @dataclass(frozen=True, slots=True)
 class TaskInstance:
-    """An exercise with one variant's values substituted."""
+    """A task with one variant's values substituted."""
 
     text: str
     """The task in Markdown, followed by its rules."""
     config: Mapping[str, Any]
     given: tuple[LocatedValue, ...]
     do: tuple[LocatedValue, ...]
+    """The setup, an `answer` action for each part followed by its `then`, and the final wait."""
     goals: tuple[Goal, ...]
     hints: tuple[str, ...]
     starter: Mapping[str, str]
@@ -113,14 +127,14 @@ class TaskInstance:
     """The restrictions of each part."""
     files: Mapping[str, str] = field(default_factory=dict)
     """The files that the workbench opens, other than those of the parts."""
-    opening: tuple[str, ...] | None = None
-    """The commands with which the terminal opens, or None to derive them from the task."""
+    opening: tuple[str, ...] = ()
+    """The commands with which the terminal opens."""
     is_diagnosis: bool = False
     """Whether the learner is to find a cause, so that feedback only says where to look."""
 
     @property
     def questions(self) -> tuple[Goal, ...]:
-        """The checks that ask a question."""
+        """The goals that ask a question."""
         return tuple(goal for goal in self.goals if goal.question)
 
     def names(self, name: str) -> bool:
@@ -128,64 +142,111 @@ class TaskInstance:
         return any(f"`{name}`" in text for text in (self.text, *(goal.text for goal in self.goals)))
 
 
+@dataclass(frozen=True, slots=True)
+class Project:
+    """What a milestone knows about the project to which it adds."""
+
+    folders: Sequence[str]
+    """The folders of the learner's files."""
+    reference: Mapping[str, Mapping[str, str]]
+    """The reference files of each earlier milestone, by its ID."""
+    starters: Mapping[str, str]
+    """The files that this milestone introduces."""
+
+
 @dataclass(frozen=True, eq=False)
 class Task:
-    """An exercise as loaded from its file, before variable substitution."""
+    """A task as loaded from its file, before variable substitution."""
 
     id: str
     """chapter/slug"""
     folder: FilePath
     raw: Mapping[str, Any] = field(repr=False)
-    file: ScenarioFile = field(repr=False)
-    read_correct_answers: Callable[[], Sequence[Any]] = field(default=tuple, repr=False)
-    """Reads the solution and its alternatives, which most answers can be graded without."""
+    """The content of the file, without the solution and the other answers."""
+    file: ScenarioFile = field(default_factory=lambda: _NO_FILE, repr=False)
+    solution: Solution | None = field(default=None, repr=False)
+    has_notebook: bool = True
+    """Whether this is an exercise, with a notebook for each variant. Other tasks are done in a lesson."""
 
     @property
     def title(self) -> str:
         return self.raw["title"]
 
     @property
-    def kind(self) -> Kind:
-        return self.raw["kind"]
+    def kind(self) -> str:
+        """A label for the reader, such as "repair". No behavior depends on it."""
+        return self.raw.get("kind", "task")
 
-    @property
+    @cached_property
     def points(self) -> int:
-        """The total points of all checks."""
-        return self.raw["points"]
+        """The total points of all goals."""
+        return sum(goal.get("points", 1) for goal in self.raw["goals"])
 
     @property
     def minutes(self) -> int:
         """The estimated duration in minutes."""
-        return self.raw["minutes"]
+        return self.raw.get("minutes", 3)
 
     @property
     def objectives(self) -> tuple[str, ...]:
-        return tuple(self.raw["objectives"])
+        return tuple(self.raw.get("objectives", [self.title]))
 
     @property
-    def is_milestone(self) -> bool:
-        """Whether this task is a part of a project."""
-        return "project" in self.raw
+    def project(self) -> Project | None:
+        """The project whose files the goals check, if this task is a milestone."""
+        return Project(**self.raw["project"]) if "project" in self.raw else None
+
+    @property
+    def is_strict(self) -> bool:
+        """Whether all general rules apply."""
+        return self.raw.get("rules", {}).get("strict", False)
+
+    @property
+    def penalty(self) -> float:
+        """The share of the points that breaking a rule costs."""
+        return self.raw.get("rules", {}).get("penalty", DEFAULT_PENALTY)
+
+    @property
+    def is_timed(self) -> bool:
+        """Whether the workbench shows a timer in place of results and hints. The text then includes the goals."""
+        return self.raw.get("timed", False)
+
+    @property
+    def has_independent_goals(self) -> bool:
+        """Whether each goal is a problem of its own, so that an answer to some of them is finished work."""
+        return self.raw.get("independent_goals", False)
+
+    @property
+    def has_hidden_goals(self) -> bool:
+        return any(goal.get("hidden") for goal in self.raw["goals"])
+
+    @property
+    def has_terminal(self) -> bool:
+        return self.raw.get("terminal", True)
+
+    @property
+    def starts_paused(self) -> bool:
+        """Whether the workbench's clock stands still until the learner starts it."""
+        return self.raw.get("clock") == "paused" or not self.has_terminal
 
     @property
     def max_steps_factor(self) -> int:
-        """The multiple of the usual step limit that this exercise gets."""
+        """The multiple of the usual step limit that this task gets."""
         return self.raw.get("max_steps_factor", 1)
 
     @cached_property
     def version(self) -> str:
         """A 12-digit hexadecimal hash of everything that affects grading."""
-        graded_fields = {key: self.raw[key] for key in _GRADED_KEYS if key in self.raw}
+        graded_fields = {key: value for key, value in self.raw.items() if key not in _PRESENTATION_KEYS}
         text = json.dumps(graded_fields, sort_keys=True, separators=(",", ":"))
         return hashlib.sha256(text.encode()).hexdigest()[:12]
 
     @cached_property
     def parts(self) -> tuple[AnswerPart, ...]:
-        """The answers that the exercise asks for, in order."""
-        requested = [action["answer"] for action in self.raw["scenario"]["do"] if "answer" in action]
+        """The answers that the task asks for, in order."""
         return tuple(
-            AnswerPart(item.get("part", ""), item["type"], tuple(item.get("kinds", ())), item.get("subject", "cluster"))
-            for item in requested
+            AnswerPart(item.get("name", ""), item["type"], tuple(item.get("kinds", ())), item.get("subject", "cluster"))
+            for item in self.raw.get("parts", DEFAULT_PARTS)
         )
 
     @property
@@ -198,16 +259,14 @@ class Task:
         return json.dumps(self.raw)
 
     def mentions(self, word: str) -> bool:
-        """Return whether *word* occurs anywhere in the exercise."""
+        """Return whether *word* occurs anywhere in the task."""
         return word in self._text
-
-    @cached_property
-    def _correct_answers(self) -> Sequence[Any]:
-        return self.read_correct_answers()
 
     def correct_answers(self, variant: Variant) -> Sequence[Any]:
         """Return the solution and its alternatives as they are written, or nothing if they are not available."""
-        return self._correct_answers
+        if self.solution is None:
+            return []
+        return [self.solution.solution, *(answer for _, answer in self.solution.alternatives)]
 
     def part(self, name: str) -> AnswerPart | None:
         """Return the part named *name*, or None."""
@@ -218,18 +277,18 @@ class Task:
         return _variant(self, seed)
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
-        """Return the content of exercise.yaml for one variant, without the variables."""
+        """Return the content of the task's file for one variant, without the variables."""
         return substitute_variables({key: item for key, item in self.raw.items() if key != "variables"}, variant.values)
 
     def instance(self, variant: Variant) -> TaskInstance:
-        """Return the exercise with the variant's values substituted. Raises UnknownVariableError."""
+        """Return the task with the variant's values substituted. Raises UnknownVariableError."""
         return _instance(self, variant.seed)
 
 
 @lru_cache(maxsize=4096)  # called several times per submission during grading
 def _variant(task: Task, seed: str) -> Variant:
     variables = task.raw.get("variables", {})
-    if task.kind == "task":
+    if not task.has_notebook:
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
     return choose_variant(variables, task.id, seed)
@@ -238,39 +297,63 @@ def _variant(task: Task, seed: str) -> Variant:
 @lru_cache(maxsize=256)
 def _instance(task: Task, seed: str) -> TaskInstance:
     raw = task.definition(task.variant(seed))
-    scenario = raw["scenario"]
+    goals = tuple(_parse_goal(raw["goals"], index) for index in range(len(raw["goals"])))
+    restrictions = {}
+    for part in raw.get("parts", DEFAULT_PARTS):
+        restrictions[part.get("name", "")] = Restrictions.from_rules({**raw.get("rules", {}), **part.get("rules", {})})
     starter = raw.get("starter", "")
-    answers = [action["answer"] for action in scenario["do"] if "answer" in action]
-    restrictions = {answer.get("part", ""): Restrictions.from_answer(answer) for answer in answers}
-    text = raw["task"]
-    # A lesson's task is a few sentences long, so it mentions a rule only when one is broken.
-    if task.kind != "task" and any(part.kind in ("shell", "manifest") for part in task.parts):
-        scripts = {part.name: restrictions[part.name] for part in task.parts if part.kind == "shell"}
-        note = [_NEW_CLUSTER_NOTE] if task.is_checked_on_new_cluster else []
-        text = "\n\n".join([text.rstrip(), *note, describe_restrictions(scripts)]) + "\n"
     return TaskInstance(
-        text=text,
+        text=_full_text(task, raw["task"], goals, restrictions),
         restrictions=restrictions,
-        config={**scenario.get("cluster", {}), **({"addons": scenario["needs"]} if "needs" in scenario else {})},
-        given=_with_paths(scenario.get("given", ()), ("scenario", "given")),
-        do=_with_paths(scenario["do"], ("scenario", "do")),
-        goals=tuple(_parse_goal(item, ("checks", index)) for index, item in enumerate(raw["checks"])),
-        hints=tuple(raw["hints"]),
+        config={"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])},
+        given=_with_paths(raw.get("given", ()), ("given",)),
+        do=tuple(_actions(raw)),
+        goals=goals,
+        hints=tuple(raw.get("hints", ())),
         files=raw.get("files", {}),
         is_diagnosis=raw.get("diagnosis", False),
-        opening=tuple(raw["opening"]) if "opening" in raw else None,
-        starter=starter if isinstance(starter, dict) else {part.name: starter for part in task.parts[:1]},
+        opening=tuple(raw.get("opening", ())),
+        starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )
 
 
-def _parse_goal(item: Mapping[str, Any], path: Path) -> Goal:
+def _full_text(task: Task, situation: str, goals: Sequence[Goal], restrictions: Mapping[str, Restrictions]) -> str:
+    additions = []
+    if task.is_timed:
+        for number, goal in enumerate(goals, 1):
+            additions.append(f"{number}. **{goal.title}** ({pluralize(goal.points, 'point')}). {goal.text}")
+    if task.is_checked_on_new_cluster:
+        additions.append(_NEW_CLUSTER_NOTE)
+    # A lesson's task is a few sentences long, so it mentions a rule only when one is broken.
+    if task.has_notebook and any(part.kind in ("shell", "manifest") for part in task.parts):
+        scripts = {part.name: restrictions[part.name] for part in task.parts if part.kind == "shell"}
+        additions.append(describe_restrictions(scripts, task.penalty))
+    if not additions:
+        return situation
+    return "\n\n".join([situation.rstrip(), *additions]) + "\n"
+
+
+def _actions(raw: Mapping[str, Any]) -> Iterator[LocatedValue]:
+    yield from _with_paths(raw.get("setup", ()), ("setup",))
+    for index, part in enumerate(raw.get("parts", DEFAULT_PARTS)):
+        answer = {"type": part["type"], "part": part.get("name", ""), "until": part.get("until", {})}
+        yield LocatedValue({"answer": answer}, ("parts", index))
+        yield from _with_paths(part.get("then", ()), ("parts", index, "then"))
+    wait = raw.get("wait", DEFAULT_WAIT)
+    if wait != "0s":
+        yield LocatedValue({"run": wait}, ("wait",))
+
+
+def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
+    item = goals[index]
+    path = ("goals", index)
     options = item.get("options", {})
     return Goal(
-        id=item["id"],
-        points=item["points"],
-        success_message=item["success_message"],
-        feedback=item["failure_message"],
-        after=tuple(item.get("depends_on", ())),
+        id=goal_id(goals, index + 1),
+        points=item.get("points", 1),
+        explanation=item.get("explanation", item.get("goal", "Correct.")),
+        feedback=item.get("feedback", ""),
+        after=goal_ids(goals, item.get("after", ())),
         field=item.get("field", ""),
         do=_with_paths(item.get("do", ()), (*path, "do")),
         expect=_with_paths(item.get("expect", ()), (*path, "expect")),
@@ -278,7 +361,8 @@ def _parse_goal(item: Mapping[str, Any], path: Path) -> Goal:
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
         path=path,
         is_withheld=item.get("withheld", False),
-        text=item.get("goal") or item.get("question") or item["success_message"],
+        text=item.get("goal") or item.get("question") or item.get("explanation", ""),
+        is_hidden=item.get("hidden", False),
         title=item.get("title", ""),
     )
 

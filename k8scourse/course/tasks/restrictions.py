@@ -10,7 +10,7 @@ from k8scourse.scenario.diagnostics import one_of
 
 KUBERNETES, ETCD, RAFT = "kubernetes", "etcd", "raft"
 ETCD_KEY = "EtcdKey"
-"""The `kind` in `may_change` for keys that are written directly to etcd."""
+"""The `kind` in `allow` for keys that are written directly to etcd."""
 
 ASPECTS = (
     "command",
@@ -26,7 +26,9 @@ ASPECTS = (
     "settings",
     "data",
 )
-"""What every answer must keep, unless `may_alter` names it."""
+"""What every answer must keep, unless `allow` names it."""
+
+DEFAULT_PENALTY = 0.5
 
 _API_NAMES = {KUBERNETES: "the Kubernetes API", ETCD: "etcd", RAFT: "the Raft group"}
 _VERB_NAMES = {"update": "modify"}
@@ -73,25 +75,37 @@ class Restrictions:
     may_change: tuple[AllowedChange, ...] = ()
     may_alter: tuple[str, ...] = ()
     """The ASPECTS that the task is about, each alone or as "ASPECT of NAME"."""
+    strict: bool = False
+    """Whether all general rules apply."""
+    penalty: float = DEFAULT_PENALTY
+    """The share of the points that breaking a rule costs."""
 
     @classmethod
-    def from_answer(cls, answer: Mapping[str, Any]) -> Restrictions:
-        """Read the restrictions from the argument of an `answer` action."""
+    def from_rules(cls, rules: Mapping[str, Any]) -> Restrictions:
+        """Read the `rules` of a task's file."""
+        forbid = []
+        for entry in rules.get("forbid", ()):
+            forbid.append(ForbiddenRequests(tuple(entry["verbs"]), tuple(entry.get("resources", ()))))
+        may_change = []
+        may_alter = []
+        for entry in rules.get("allow", ()):
+            if "rule" in entry:
+                may_alter.append(f"{entry['rule']} of {entry['name']}" if "name" in entry else entry["rule"])
+            else:
+                may_change.append(AllowedChange(**{**entry, "fields": tuple(entry.get("fields", ()))}))
         return cls(
-            tuple(answer.get("apis", (KUBERNETES,))),
-            tuple(
-                ForbiddenRequests(tuple(item["verbs"]), tuple(item.get("resources", ())))
-                for item in answer.get("forbid", ())
-            ),
-            tuple(
-                AllowedChange(**{**item, "fields": tuple(item.get("fields", ()))})
-                for item in answer.get("may_change", ())
-            ),
-            tuple(answer.get("may_alter", ())),
+            apis=tuple(rules.get("apis", (KUBERNETES,))),
+            forbid=tuple(forbid),
+            may_change=tuple(may_change),
+            may_alter=tuple(may_alter),
+            strict=rules.get("strict", False),
+            penalty=rules.get("penalty", DEFAULT_PENALTY),
         )
 
     def protects(self, aspect: str, name: str = "") -> bool:
         """Return whether an answer must keep one of the ASPECTS of the object *name*."""
+        if not self.strict and aspect != "data":
+            return False
         return aspect not in self.may_alter and f"{aspect} of {name}" not in self.may_alter
 
     @property
@@ -105,20 +119,21 @@ class Restrictions:
         return f"Make changes only through {one_of([_API_NAMES[api] for api in self.apis])}."
 
 
-def describe_restrictions(scripts: Mapping[str, Restrictions]) -> str:
+def describe_restrictions(scripts: Mapping[str, Restrictions], penalty: float) -> str:
     """Return the Markdown paragraph that follows a task, given the restrictions of its shell parts by name.
 
-    `may_change` is stated only in general terms, because a list of objects would reveal where the fault is.
+    `allow` is stated only in general terms, because a list of objects would reveal where the fault is.
     """
     rules = {name: " ".join([one.api_rule, *map(str, one.forbid)]) for name, one in scripts.items()}
     sentences: Iterable[str] = dict.fromkeys(rules.values())
     if len(set(rules.values())) > 1:
         sentences = [f"Step `{name}`: {text}" for name, text in rules.items()]
+    share = {0: "none", 0.5: "half", 1: "all"}.get(penalty, f"{penalty * 100:g}%")
     return " ".join(
         [
             "**Rules:** Change only what the task requires. Do not replace an application, weaken security",
             "or break anything that works.",
             *sentences,
-            "Reading is always allowed. Breaking a rule costs half of the points.",
+            f"Reading is always allowed. Breaking a rule costs {share} of the points.",
         ]
     )

@@ -16,8 +16,8 @@ class Stage:
     Attributes:
         parts: The parts, none of which is a file or a choice.
         restrictions: What any of the parts allows, and what all of them forbid.
-        start: The index in `Task.do` of the first part.
-        end: The index in `Task.do` after the last part.
+        start: The index in `TaskInstance.do` of the first part.
+        end: The index in `TaskInstance.do` after the last part.
         until_do: The actions that precede `until_expect`, on a fork.
         until_expect: The stage ends as soon as these expectations are met. Empty for the last stage.
         announcement: What the learner is told when the stage ends.
@@ -44,7 +44,7 @@ def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
         if stages and not stages[-1].until_expect:
             stage = _combine(stages.pop(), stage)
         until = answer.get("until", {})
-        path = (*action.path, "answer", "until")
+        path = (*action.path, "until")
         do, expect = (
             tuple(LocatedValue(value, (*path, key, number)) for number, value in enumerate(until.get(key, ())))
             for key in ("do", "expect")
@@ -54,7 +54,8 @@ def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
 
 
 def _combine(first: Stage, second: Stage) -> Stage:
-    restrictions = Restrictions(
+    restrictions = replace(
+        first.restrictions,
         apis=tuple(dict.fromkeys((*first.restrictions.apis, *second.restrictions.apis))),
         forbid=tuple(rule for rule in first.restrictions.forbid if rule in second.restrictions.forbid),
         may_change=(*first.restrictions.may_change, *second.restrictions.may_change),

@@ -52,7 +52,7 @@ def exercise_files(exercises: Sequence[Task], learners: Sequence[Learner], secre
     """Yield the name and text of each notebook, as <learner>/<folder>/<slug>.ipynb. Raises InvalidRosterError."""
     _check_folder_names(learners)
     for learner in learners:
-        for exercise in (one for one in exercises if one.kind != "task"):
+        for exercise in (one for one in exercises if one.has_notebook):
             yield f"{learner.id}/{_path(exercise)}", handout_text(exercise, variant_for(exercise, learner.id, secret))
 
 
@@ -67,7 +67,7 @@ def assignment_files(course: Course, assignment: Assignment) -> Iterator[tuple[s
 
 
 def _path(task: Task) -> str:
-    if task.kind == "task":
+    if not task.has_notebook:
         return f"../notebooks/{lesson_of(task.id).file}"
     return f"{task.id.partition('/')[0]}/{notebook_name(task)}"
 

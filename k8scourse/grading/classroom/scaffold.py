@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from importlib import resources
 from pathlib import Path
 
-from k8scourse.course.loader import EXERCISE_FILE, SOLUTION_FILE, file_schema
+from k8scourse.course.loader import EXERCISE_FILE
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.schema import task_schema
 from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.output import OutputConflictError
 from k8scourse.scenario import grammar
@@ -50,16 +51,15 @@ def create_course(folder: Path, plan: str | None = None) -> None:
 
 def _schemas() -> Iterator[tuple[str, object]]:
     yield from (("course", course_schema()), ("scenario", grammar.schema()))
-    yield from ((name, file_schema(name)) for name in ("exercise", "solution", "exam"))
+    yield "task", task_schema()
 
 
 def copy_exercise(task: Task, folder: Path) -> None:
-    """Copy an exercise's source files. Raises OutputConflictError unless *folder* is new or empty."""
+    """Copy an exercise's file. Raises OutputConflictError unless *folder* is new or empty."""
     _require_empty(folder)
     folder.mkdir(parents=True, exist_ok=True)
-    for name, schema in ((EXERCISE_FILE, "exercise"), (SOLUTION_FILE, "solution")):
-        modeline = f"# yaml-language-server: $schema=../../../schemas/{schema}.schema.json\n"
-        (folder / name).write_text(modeline + (task.folder / name).read_text("utf-8"), "utf-8")
+    modeline = "# yaml-language-server: $schema=../../../schemas/task.schema.json\n"
+    (folder / EXERCISE_FILE).write_text(modeline + Path(task.file.name).read_text("utf-8"), "utf-8")
 
 
 def _require_empty(folder: Path) -> None:

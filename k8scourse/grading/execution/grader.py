@@ -289,7 +289,7 @@ class _Grading:
                 return replace(blank, status="other version", reason=reason)
             if reason := variant_mismatch_reason(task, origin["variant"], variant):
                 return replace(blank, status="other variant", reason=reason)
-            if task.kind != "task":  # Everyone has the same variant of it, with any secret.
+            if task.has_notebook:  # Everyone has the same variant of it, with any secret.
                 blank = replace(blank, own_variant=origin["variant"] == variant.seed)
             if blank.own_variant is False:
                 blank = replace(

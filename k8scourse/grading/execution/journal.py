@@ -101,14 +101,6 @@ def _parse_grades(entry: dict[str, Any]) -> LearnerGrades:
     return replace(grades, answers=entry.get("answers", {}), excerpts=entry.get("excerpts", {}))
 
 
-def is_journal(path: Path) -> bool:
-    """Return whether a file exists and starts with a journal entry."""
-    if not path.is_file():
-        return False
-    with path.open("rb") as file:
-        return _parse_entry(file.readline()) is not None
-
-
 def _parse_entry(line: bytes) -> tuple[LearnerGrades, str] | None:
     """Parse a journal line into grades and key, or return None if it is incomplete or invalid."""
     if not line.endswith(b"\n"):

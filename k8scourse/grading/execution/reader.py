@@ -187,8 +187,8 @@ class SubmissionReader:
     def _read_plain_files(self, submission: Submission, work: WorkFolders) -> list[Candidate]:
         """Return one item for each exercise and submission time that has answers in plain files."""
         groups: defaultdict[tuple[Task, SubmissionTime], list[PlainFile]] = defaultdict(list)
-        milestones = [exercise for exercise in self._variants if exercise.is_milestone]
-        others = [exercise for exercise in self._variants if not exercise.is_milestone]
+        milestones = [exercise for exercise in self._variants if exercise.project]
+        others = [exercise for exercise in self._variants if not exercise.project]
         for path in (path for path in submission.other_files if not work.is_written_by_course(path)):
             shown, arrival = submission.display_path(path), submission.arrival(path)
             in_project = project_path(shown, milestones[0]) if milestones else None
@@ -209,7 +209,7 @@ class SubmissionReader:
                 answer = text.strip().removeprefix(question.handout.strip()).strip()
                 self.written[question.id].append((arrival, PlainFile(shown, "", answer)))
         return [
-            (_combine_project if exercise.is_milestone else _combine)(exercise, arrival, files)
+            (_combine_project if exercise.project else _combine)(exercise, arrival, files)
             for (exercise, arrival), files in groups.items()
         ]
 

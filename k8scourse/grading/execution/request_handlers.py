@@ -75,12 +75,12 @@ def _check(request: WorkerRequest) -> Reply:
     task = _load_task(request["exercise"], root, request["version"])
     variant, max_steps = task.variant(request["seed"]), request["max_steps"]
     memory = _open_cache(request["memory"]) if request["memory"] else None
-    task.correct_answers(variant)  # They are kept after the first call, and the sandbox cannot read their file.
+    task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
     try:
         result = run_sandboxed(
             lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, cache=memory)
         )
-        # Outside the sandbox: this reads the solution file and evaluates only the instructor's own answers.
+        # Outside the sandbox: this evaluates only the instructor's own answers.
         shown = misconceptions_of(task, variant, result, max_steps, memory)
     except BrokenTaskError as error:
         return {"error": f"the exercise itself does not run: {error}"}

@@ -41,5 +41,5 @@ def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wo
 
 def _name(task: Task, seed: str) -> dict[str, str]:
     """Identify a variant. Lesson tasks have no root, because every installation includes them."""
-    root = "" if task.kind == "task" else str(task.folder.parent.parent)
+    root = str(task.folder.parent.parent) if task.has_notebook else ""
     return {"exercise": task.id, "root": root, "version": task.version, "seed": seed}

@@ -97,7 +97,7 @@ def _tests(grade: Grade, number: int, exercises: Mapping[str, Task]) -> Iterator
     exercise = exercises.get(grade.exercise)
     title = exercise.title if exercise else grade.exercise
     # Learners can resubmit, so immediate results would reveal hidden checks. Gradescope then hides the total too.
-    is_hidden = exercise is not None and any(check.get("hidden") for check in exercise.raw["checks"])
+    is_hidden = exercise is not None and exercise.has_hidden_goals
     visibility = "after_published" if is_hidden else "visible"
     for test in _check_tests(grade, number, title):
         yield {**test, "visibility": visibility}

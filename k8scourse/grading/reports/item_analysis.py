@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.exports import People
@@ -182,8 +183,8 @@ def _exercise_statistics(
         for (owner, name), (scores, others) in passed.items()
         if owner == exercise.id
     ]
-    defined = exercise.raw["checks"] if isinstance(exercise, Task) else []
-    order: dict[str, int] = {check["id"]: index for index, check in enumerate(defined)}
+    defined = exercise.instance(exercise.variant(SELF_STUDY)).goals if isinstance(exercise, Task) else []
+    order: dict[str, int] = {goal.id: index for index, goal in enumerate(defined)}
     graded = tally.answered + tally.missing - tally.pending
     shown = sorted(tally.shown.items(), key=lambda item: (-item[1], item[0]))
     return ExerciseStatistics(

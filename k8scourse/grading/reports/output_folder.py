@@ -5,13 +5,12 @@ The gradebook is not among them: it is opened and updated, never replaced.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from pathlib import Path
 
 from k8scourse.grading.execution import cache, journal
 from k8scourse.grading.lms import canvas, moodle
-from k8scourse.grading.reports import class_page, live_view
-from k8scourse.grading.reports.exports import ANSWERS_FILE, CLASS_FILE, FINAL_GRADES_FILE, JSONL_FILE, REPORTS
+from k8scourse.grading.reports import class_page
+from k8scourse.grading.reports.exports import ANSWERS_FILE, CLASS_FILE, FINAL_GRADES_FILE, JSONL_FILE
 from k8scourse.host.output import OutputFolder
 
 STATE = (journal.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
@@ -33,16 +32,4 @@ def open_output(path: Path) -> OutputFolder:
     Raises:
         OutputConflictError: If the folder cannot be used for grades.
     """
-    return OutputFolder(path, "k8scourse course grade", adopt=_legacy_files(path))
-
-
-def _legacy_files(path: Path) -> Iterator[str]:
-    """Yield the files of a run from before output folders had a manifest, recognized by its journal."""
-    if not journal.is_journal(path / journal.FILE):
-        return
-    yield from (*STATE, live_view.FILE)
-    if (path / JSONL_FILE).is_file():  # Dry runs and --watch write none of the following.
-        yield from (*SUMMARIES, *SHEETS.values(), FEEDBACK)
-        for data in (path / REPORTS).glob("*.json"):
-            if data.with_suffix(".html").is_file():
-                yield from (f"{REPORTS}/{data.name}", f"{REPORTS}/{data.stem}.html")
+    return OutputFolder(path, "k8scourse course grade")

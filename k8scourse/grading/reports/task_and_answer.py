@@ -23,7 +23,7 @@ def task_text(item: GradedItem, seed: str) -> Html:
     if isinstance(item, WrittenQuestion):
         return _render(item.question)
     instance = item.instance(item.variant(seed))
-    goals = [] if item.kind == "exam" else [f"- {goal.text}" for goal in instance.goals if not goal.question]
+    goals = [] if item.is_timed else [f"- {goal.text}" for goal in instance.goals if not goal.question]
     questions = [
         f"**{goal.id}**: {goal.question}\n\n" + "\n".join(f"- `{one.name}`: {one.text}" for one in goal.options)
         for goal in instance.questions

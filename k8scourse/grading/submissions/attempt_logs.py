@@ -44,13 +44,13 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     if not (journal.actions or journal.earlier) and (journal.damaged or not journal.settings):
         raise UnreadableNotebookError("is not the log of an attempt, or is damaged")
     logs = [journal.actions] if has_work(journal.actions) or journal.earlier else []
-    is_task = task.kind == "task"
-    if is_task and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
+    counts_best = not task.has_notebook
+    if counts_best and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
         # The course panel keeps showing a task as solved when the learner experiments or starts over.
         best = Journal.from_bytes(content[: ends[-1]]).actions
         logs = [best, *logs] if has_work(best) and best not in logs else logs
     settings = journal.settings
-    recorded, cells = settings.get("best" if is_task else "earned"), settings.get("cells")
+    recorded, cells = settings.get("best" if counts_best else "earned"), settings.get("cells")
     return {
         "answers": [_answers(task, variant, [*_carried(task, settings), *log]) for log in logs],
         "version": printable(str(settings.get("version", "")).partition(" ")[0][:20]),
@@ -61,7 +61,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
 
 
 def _carried(task: Task, settings: Mapping[str, Any]) -> list[Action]:
-    files = project_files(task, valid_files(settings.get("files"))) if task.is_milestone else {}
+    files = project_files(task, valid_files(settings.get("files"))) if task.project else {}
     return [Action.from_json(["carry", path, text]) for path, text in files.items()]
 
 

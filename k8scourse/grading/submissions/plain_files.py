@@ -7,6 +7,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
+from k8scourse.course.learner.project_files import project_of
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.submissions.discovery import read_file
@@ -56,7 +57,7 @@ def project_path(file: str, milestone: Task) -> str | None:
     """Return the path that a file has in a project, such as `shop/web.yaml`, or None if it is not in its folders."""
     parts = file.split("/")
     # The first part names the learner.
-    starts = [index for index, name in enumerate(parts[1:-1], 1) if name in milestone.raw["project"]["folders"]]
+    starts = [index for index, name in enumerate(parts[1:-1], 1) if name in project_of(milestone).folders]
     return "/".join(parts[starts[-1] :]) if starts else None
 
 

@@ -48,16 +48,16 @@ def run(command: str) -> int:
     return main(shlex.split(command)[1:])
 
 
-def edit(name: str, pattern: str, new: str) -> None:
-    (FOLDER / name).write_text(re.sub(pattern, new, (FOLDER / name).read_text()))
+def edit(pattern: str, new: str) -> None:
+    (FOLDER / "exercise.yaml").write_text(re.sub(pattern, new, (FOLDER / "exercise.yaml").read_text()))
 
 
 def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(DRAFT) == 0
     assert GOALS in capsys.readouterr().out
     assert run(f"{CHECK} --quick") == 1  # The task is still a TODO.
-    edit("exercise.yaml", "task: .*\n", TASK)
-    edit("solution.yaml", r"\Z", WRONG)
+    edit("task: .*\n", TASK)
+    edit(r"\Z", WRONG)
     assert run(CHECK) == 0
     assert run(DRAFT) == 2
 
@@ -80,15 +80,15 @@ def test_a_solution_that_fails_or_changes_nothing_writes_no_files(script: str) -
 
 def test_a_missing_permission_is_reported_once_with_the_entry_to_add(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(DRAFT) == 0
-    edit("exercise.yaml", "name: web, namespace: default}", "name: other}")
+    edit("name: web, namespace: default}", "name: other}")
     assert run(CHECK) == 1
-    assert capsys.readouterr().out.count("may_change: [{kind: Deployment, name: web, namespace: default}]") == 1
+    assert capsys.readouterr().out.count("allow: [{kind: Deployment, name: web, namespace: default}]") == 1
 
 
-def test_the_errors_of_both_files_are_reported_at_once(capsys: pytest.CaptureFixture[str]) -> None:
+def test_all_schema_errors_are_reported_at_once(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(DRAFT) == 0
-    edit("exercise.yaml", "minutes: 10", "minutes: ten\nhint: []")
-    edit("solution.yaml", r"\Z", WRONG.replace("target-port", "targetport"))
+    edit("minutes: 10", "minutes: ten\nhint: []")
+    edit(r"\Z", WRONG.replace("replace", "replaces"))
     assert run(CHECK) == 2
     places = re.findall(r"(\w+\.yaml):\d+", capsys.readouterr().err)
-    assert places == ["exercise.yaml", "exercise.yaml", "solution.yaml"]
+    assert places == ["exercise.yaml", "exercise.yaml", "exercise.yaml"]

@@ -52,10 +52,10 @@ def test_learners_check_their_own_copy(
     task = find_task(NAMES[0])
     copy = tmp_path / "my.ipynb"
     copy.write_text(json.dumps(solved(task)))
-    assert main(["exercise", "check", "my.ipynb"]) == 0
+    assert main(["task", "check", "my.ipynb"]) == 0
     assert capsys.readouterr().out.startswith(f"ok   my.ipynb\n    {task.id}: {task.points} of {task.points} points\n")
     copy.write_text((task.folder / notebook_name(task)).read_text())
-    assert main(["exercise", "check", "my.ipynb"]) == 1
+    assert main(["task", "check", "my.ipynb"]) == 1
     assert capsys.readouterr().out.startswith("FAIL my.ipynb\n")
     assert sorted(path.name for path in tmp_path.iterdir()) == ["my.ipynb"], "a check is no attempt"
 
@@ -65,12 +65,12 @@ def test_a_cell_that_fails_is_named_and_the_others_still_run() -> None:
     faults = run_notebook({"cells": cells}).errors
     assert len(faults) == 3
     assert faults[0] == "cell 1 failed: ZeroDivisionError: division by zero"
-    assert faults[1].startswith('cell 2 failed: UsageError: there is no exercise "a/b"')
+    assert faults[1].startswith('cell 2 failed: UsageError: there is no task "a/b"')
     assert faults[2].startswith("cell 4 failed: SyntaxError: invalid syntax")
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", '{"cells": 1}'])
 def test_an_invalid_notebook_exits_with_code_2(tmp_path: Path, text: str, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "x.ipynb").write_text(text)
-    assert main(["exercise", "check", str(tmp_path / "x.ipynb")]) == 2
+    assert main(["task", "check", str(tmp_path / "x.ipynb")]) == 2
     assert f"{tmp_path / 'x.ipynb'} is not a notebook: " in capsys.readouterr().err

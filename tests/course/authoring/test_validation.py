@@ -9,9 +9,10 @@ import pytest
 
 from k8scourse.course.authoring.rewrites import manifest_objects, rewrites_of
 from k8scourse.course.authoring.validation import ValidationReport, validate_task, variants_of
-from k8scourse.course.loader import Solution, load_solution, load_task
+from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.solution import Solution
 from tests.course.conftest import EXERCISE, SOLUTION, make_exercise, write_exercise
 
 GOOD = SOLUTION.replace('- {mutation: "drop spec.tolerations[0].effect", reason: never happens}\n', "")
@@ -19,7 +20,7 @@ GOOD = SOLUTION.replace('- {mutation: "drop spec.tolerations[0].effect", reason:
 
 def proof(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> ValidationReport:
     task = load_task(write_exercise(folder, text, solution), strict=True)
-    return validate_task(task, load_solution(task, strict=True))
+    return validate_task(task, load_solution(task))
 
 
 def complaint(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> str:
@@ -61,7 +62,7 @@ def test_a_wrong_answer_that_another_check_catches_is_found(tmp_path: Path) -> N
 
 def test_a_wrong_answer_that_no_check_catches_is_reported(tmp_path: Path) -> None:
     lenient = EXERCISE.replace("late:NoExecute", "late:NoSchedule").replace("absent:", "exists:")
-    text = complaint(tmp_path, lenient.replace("kinds: [Pod]", "kinds: [Pod], may_alter: [placement]"))
+    text = complaint(tmp_path, lenient.replace("strict: true", "strict: true\n  allow: [{rule: placement}]"))
     assert 'the wrong answer "More is better." is not caught, but should be caught by stays' in text
 
 
@@ -74,10 +75,10 @@ def test_mutants_that_slip_through_are_found(tmp_path: Path) -> None:
 
 def documented_example(tmp_path: Path, old: str = "", new: str = "") -> list[str]:
     """Return the validation errors of the example in the reference, after replacing *old* in its exercise.yaml."""
-    reference = (Path(__file__).parents[3] / "docs" / "exercises.md").read_text("utf-8")
-    text, solution = re.findall(r"```yaml\n(.*?)```", reference, re.DOTALL)[:2]
-    task = load_task(write_exercise(tmp_path, text.replace(old, new), solution), strict=True)
-    return validate_task(task, load_solution(task, strict=True), variants=1).errors
+    reference = (Path(__file__).parents[3] / "docs" / "tasks.md").read_text("utf-8")
+    text = re.findall(r"```yaml\n(.*?)```", reference, re.DOTALL)[0]
+    task = load_task(write_exercise(tmp_path, text.replace(old, new), ""), strict=True)
+    return validate_task(task, load_solution(task), variants=1, is_own=True).errors
 
 
 def test_the_documented_example_is_valid(tmp_path: Path) -> None:
@@ -92,7 +93,7 @@ def test_rewrites_change_the_notation_but_not_the_objects(tmp_path: Path) -> Non
 
 
 def test_probes_that_miss_an_open_port_fail_a_harmful_mutant(tmp_path: Path) -> None:
-    scenario = "do: [{kubectl: run db --image=nginx}, {answer: {type: manifest, kinds: [NetworkPolicy]}}]"
+    scenario = "{setup: [{kubectl: run db --image=nginx}], parts: [{type: manifest, kinds: [NetworkPolicy]}]}"
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}, spec: {podSelector: {}}}"
     solution = Solution(policy, (), "There is one way.", (), ())
 
@@ -104,8 +105,8 @@ def test_probes_that_miss_an_open_port_fail_a_harmful_mutant(tmp_path: Path) -> 
     assert survivors("sets", "connections: {permitted: [{podSelector: {}, ingress: []}]}") == []
 
 
-def test_too_broad_a_may_change_fails_a_harmful_mutant(tmp_path: Path) -> None:
-    errors = documented_example(tmp_path, ", fields: [spec.replicas]}", "}\n      may_alter: [containers]")
+def test_too_broad_an_exemption_fails_a_harmful_mutant(tmp_path: Path) -> None:
+    errors = documented_example(tmp_path, ", fields: [spec.replicas]}", "}, {rule: containers}")
     assert any("harmful mutant" in error and "set image" in error for error in errors)
 
 
@@ -125,13 +126,13 @@ def test_a_question_has_exactly_one_right_option(tmp_path: Path, second: str, co
     text = (
         EXERCISE.partition("starter:")[0]
         + f"""\
-scenario: {{do: [{{answer: {{type: choice}}}}]}}
-checks:
+parts: [{{type: choice}}]
+goals:
 - id: q
   points: 5
   question: Which?
-  success_message: r
-  failure_message: w
+  explanation: r
+  feedback: w
   options:
     a: {{text: A, expect: [{{{second}: {{kind: Pod, name: p}}}}]}}
     b: {{text: B, expect: [{{{second}: {{kind: Pod, name: q}}}}]}}

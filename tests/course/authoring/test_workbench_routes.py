@@ -11,10 +11,10 @@ import yaml
 
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.validation import validate_task
-from k8scourse.course.loader import load_lesson_task, load_solution
+from k8scourse.course.loader import load_solution, load_task
 
-REFERENCE = (Path(__file__).parents[3] / "docs" / "exercises.md").read_text("utf-8")
-DOCUMENTED = yaml.safe_load(re.findall(r"```yaml\n(# tasks/.*?)```", REFERENCE, re.DOTALL)[0])
+REFERENCE = (Path(__file__).parents[3] / "docs" / "tasks.md").read_text("utf-8")
+DOCUMENTED = yaml.safe_load(re.findall(r"```yaml\n(title: .*?)```", REFERENCE, re.DOTALL)[0])
 
 
 def write_task(folder: Path, **changes: Any) -> Path:
@@ -25,7 +25,7 @@ def write_task(folder: Path, **changes: Any) -> Path:
 
 
 def errors(folder: Path, **changes: Any) -> str:
-    task = load_lesson_task(write_task(folder, wrong_answers=[], **changes), strict=True)
+    task = load_task(write_task(folder, wrong_answers=[], **changes), strict=True)
     return "\n".join(validate_task(task, load_solution(task), variants=1, mutated=0).errors)
 
 
@@ -39,7 +39,7 @@ def test_the_documented_task_is_found_by_file_folder_and_chapter(
     tmp_path: Path, level: int, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = write_task(tmp_path)
-    assert main(["exercise", "check", str([path, *path.parents][level])]) == 0
+    assert main(["task", "check", str([path, *path.parents][level])]) == 0
     assert "ok   chapter/scale-up" in capsys.readouterr().out
 
 

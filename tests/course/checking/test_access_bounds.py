@@ -8,10 +8,12 @@ from k8scourse.course.tasks.model import Task
 from tests.course.conftest import grade, make_exercise
 
 NETWORK = """
-do:
+setup:
 - kubectl: run db --image=nginx -l app=db
 - kubectl: run api --image=nginx -l app=api
-- answer: {type: manifest, kinds: [NetworkPolicy]}
+parts:
+- type: manifest
+  kinds: [NetworkPolicy]
 """
 DB, API = "{matchLabels: {app: db}}", "{podSelector: {matchLabels: {app: api}}}"
 RULE = f"{{from: [{API}], ports: [{{port: 5432}}]}}"
@@ -106,9 +108,9 @@ def rbac(rules: str, subjects: str = "{kind: User, name: ann}", scope: str = "")
 @pytest.fixture(scope="module")
 def permissions(tmp_path_factory: pytest.TempPathFactory) -> Task:
     scenario = """
-    do:
+    setup:
     - kubectl: create rolebinding bob --clusterrole=edit --user=bob
-    - answer: {type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}
+    parts: [{type: manifest, kinds: [Role, RoleBinding, ClusterRole, ClusterRoleBinding]}]
     """
     ann = "subject: user ann, namespaces: [default]"
     return make_exercise(

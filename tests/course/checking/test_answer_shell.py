@@ -13,16 +13,15 @@ from tests.course.conftest import grade, make_exercise
 
 SCENARIO = """
 cluster: {nodes: 2}
-do:
+setup:
 - kubectl: create deployment web --image=nginx
 - kubectl: create deployment other --image=nginx
 - kubectl: expose deployment web --port=80
 - kubectl: run visitor --image=busybox -- sleep infinity
 - etcd.put: {key: settings, value: kept}
-- answer:
-    type: shell
-    forbid: [{verbs: [delete], resources: [pods]}]
-    may_change: [{kind: Deployment, name: web, fields: [spec.replicas]}]
+rules:
+  forbid: [{verbs: [delete], resources: [pods]}]
+  allow: [{kind: Deployment, name: web, fields: [spec.replicas]}]
 """
 SCALE = "kubectl scale deployment web --replicas=2"
 
@@ -100,7 +99,7 @@ def test_the_task_states_the_restrictions_without_naming_the_objects(task: Task)
 
 
 def test_etcd_answers_may_read_but_not_write_through_kubernetes(tmp_path: Path) -> None:
-    scenario = "do: [{etcd.put: {key: settings, value: kept}}, {answer: {type: shell, apis: [etcd]}}]"
+    scenario = "{setup: [{etcd.put: {key: settings, value: kept}}], rules: {apis: [etcd]}}"
     task = make_exercise(tmp_path, scenario, "etcd.key: {key: new, exists: true}")
     assert grade(task, "kubectl get nodes\nETCDCTL_API=3 etcdctl put new 1").earned == 2
     assert grade(task, "etcdctl put new 1\nkubectl create configmap c").earned == 1
@@ -164,8 +163,9 @@ def test_the_commands_before_an_endless_loop_still_count(task: Task) -> None:
 def test_restrictions_apply_to_remote_etcdctl(tmp_path: Path, apis: str, reported: str, runner: str) -> None:
     scenario = f"""
 cluster: {{nodes: [{{name: controlplane, labels: {{node-role.kubernetes.io/control-plane: ""}}}}]}}
-needs: [kubeadm]
-do: [{{etcd.put: {{key: settings, value: kept}}}}, {{answer: {{type: shell, apis: [{apis}]}}}}]
+addons: [kubeadm]
+setup: [{{etcd.put: {{key: settings, value: kept}}}}]
+rules: {{apis: [{apis}]}}
 """
     task = make_exercise(tmp_path, scenario, "absent: {kind: Pod, name: none}")
     pki = "/etc/kubernetes/pki/etcd"

@@ -20,22 +20,23 @@ from tests.course.conftest import EXERCISE, POD, write_exercise
 QUESTION = """\
 title: A question
 kind: predict
+terminal: false
 minutes: 1
-points: 2
 objectives: [Think.]
 task: What happens?
-scenario:
-  cluster: {nodes: 1}
-  given: [{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: x}]}}]
-  do:
-  - answer: {type: choice}
+cluster: {nodes: 1, start_delays: false}
+given: [{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: x}]}}]
+parts:
+- type: choice
+  then:
   - kubectl: taint nodes n1 a:NoExecute
-checks:
+wait: 0s
+goals:
 - id: fate
   points: 2
   question: And the pod?
-  success_message: Gone.
-  failure_message: Not so.
+  explanation: Gone.
+  feedback: Not so.
   options:
     gone: {text: It is gone., expect: [{absent: {kind: Pod, name: p}}]}
     stays: {text: It stays., misconception: A taint is for newcomers., expect: [{exists: {kind: Pod, name: p}}]}
@@ -46,21 +47,27 @@ COMMANDS = """\
 title: Two parts
 kind: build
 minutes: 1
-points: 3
 objectives: [Do.]
 task: Do it.
-scenario:
-  cluster: {nodes: 1}
-  do:
-  - answer: {type: shell, part: node, may_change: [{kind: Node}]}
-  - answer: {type: manifest, part: pod, kinds: [Pod]}
-checks:
+cluster: {nodes: 1, start_delays: false}
+parts:
+- name: node
+  type: shell
+  rules:
+    allow: [{kind: Node}]
+- name: pod
+  type: manifest
+  kinds: [Pod]
+rules:
+  strict: true
+wait: 0s
+goals:
 - id: labelled
   points: 1
-  success_message: r
-  failure_message: w
+  goal: r
+  feedback: w
   expect: [{field: {kind: Node, name: n1, path: metadata.labels.a, equals: b}}]
-- {id: runs, points: 2, success_message: r, failure_message: w, field: spec, expect: [{scheduled: {pod: p}}]}
+- {id: runs, points: 2, goal: r, feedback: w, field: spec, expect: [{scheduled: {pod: p}}]}
 hints: [Do.]
 """
 
@@ -75,7 +82,7 @@ def verdicts(result: TaskResult) -> dict[str, str]:
 
 @pytest.fixture
 def two_parts(tmp_path: Path) -> Task:
-    return load_task(write_exercise(tmp_path, COMMANDS), strict=True)
+    return load_task(write_exercise(tmp_path, COMMANDS, ""), strict=True)
 
 
 def test_a_right_answer_gets_all_points(small: Task) -> None:
@@ -132,16 +139,16 @@ def test_a_check_waits_for_those_that_it_needs(small: Task) -> None:
 
 def test_what_a_check_does_happens_in_a_fork(tmp_path: Path) -> None:
     """The first check chases the pod away; the second finds it as the answer left it."""
-    head, _, _ = EXERCISE.partition("checks:\n")
+    head, _, _ = EXERCISE.partition("goals:\n")
     checks = """\
-checks:
+goals:
 - id: chased
   points: 3
-  success_message: r
-  failure_message: w
+  goal: r
+  feedback: w
   do: [{kubectl: "taint nodes n1 x:NoExecute"}]
   expect: [{absent: {kind: Pod, name: p}}]
-- {id: there, points: 2, success_message: r, failure_message: w, expect: [{scheduled: {pod: p}}]}
+- {id: there, points: 2, goal: r, feedback: w, expect: [{scheduled: {pod: p}}]}
 hints: [Look.]
 """
     task = load_task(write_exercise(tmp_path, head + checks), strict=True)
@@ -149,17 +156,17 @@ hints: [Look.]
 
 
 def test_a_check_may_give_the_answer_once_more(tmp_path: Path) -> None:
-    head, _, _ = EXERCISE.partition("checks:\n")
+    head, _, _ = EXERCISE.partition("goals:\n")
     checks = """\
-checks:
+goals:
 - id: again
   points: 5
-  success_message: r
-  failure_message: w
+  goal: r
+  feedback: w
   do:
   - delete: {kind: Pod, name: p, grace_period: 0s}
   - check: [{absent: {kind: Pod, name: p}}]
-  - answer: {type: manifest}
+  - answer: {}
   expect: [{scheduled: {pod: p}}]
 hints: [Look.]
 """
@@ -186,17 +193,17 @@ def test_what_an_answer_says_is_never_taken_for_the_same_as_something_else(small
 
 
 def test_checks_with_equal_waits_see_the_same_state_and_are_independent(tmp_path: Path) -> None:
-    head, _, _ = EXERCISE.partition("checks:\n")
+    head, _, _ = EXERCISE.partition("goals:\n")
     checks = """\
-checks:
-- {id: first, points: 1, success_message: r, failure_message: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
+goals:
+- {id: first, points: 1, goal: r, feedback: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
 - id: gone
   points: 2
-  success_message: r
-  failure_message: w
+  goal: r
+  feedback: w
   do: [{run: 1m}, {kubectl: delete pod p}]
   expect: [{count: {kind: Pod, equals: 0}}]
-- {id: there, points: 2, success_message: r, failure_message: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
+- {id: there, points: 2, goal: r, feedback: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
 hints: [Look.]
 """
     task = load_task(write_exercise(tmp_path, head + checks), strict=True)
@@ -301,7 +308,7 @@ def test_parts_are_played_in_the_order_of_the_scenario(two_parts: Task) -> None:
 
 
 def test_the_right_option_is_the_one_that_comes_true(tmp_path: Path) -> None:
-    task = load_task(write_exercise(tmp_path, QUESTION), strict=True)
+    task = load_task(write_exercise(tmp_path, QUESTION, ""), strict=True)
     assert correct_options(task, task.variant("1")) == {"fate": ("gone",)}
     assert judge(task, "gone").complete
     wrong = judge(task, "fate: stays").first_failure
@@ -316,26 +323,24 @@ def test_options_that_do_the_same_share_it_checks_included(tmp_path: Path) -> No
     do = "do: [{kubectl: get nodes}, {check: [{count: {kind: Pod, equals: 0}}]}], "
     text = QUESTION.replace("It is gone., ", f"It is gone., {do}").replace("for newcomers., ", f"for newcomers., {do}")
     assert text.count("check:") == 2
-    task = load_task(write_exercise(tmp_path, text), strict=True)
+    task = load_task(write_exercise(tmp_path, text, ""), strict=True)
     assert correct_options(task, task.variant("1")) == {"fate": ("gone",)}
 
 
 def test_what_happens_before_the_answer_happens_once(tmp_path: Path) -> None:
-    before = "  - create: {apiVersion: v1, kind: ConfigMap, metadata: {name: once}}\n  - answer: {type: choice}\n"
-    text = QUESTION.replace("  - answer: {type: choice}\n", before)
-    assert text != QUESTION
-    assert judge(load_task(write_exercise(tmp_path, text), strict=True), "gone").complete
+    text = QUESTION + "setup: [{create: {apiVersion: v1, kind: ConfigMap, metadata: {name: once}}}]\n"
+    assert judge(load_task(write_exercise(tmp_path, text, ""), strict=True), "gone").complete
 
 
 def test_a_question_without_a_choice_is_unanswered(tmp_path: Path) -> None:
-    task = load_task(write_exercise(tmp_path, QUESTION), strict=True)
+    task = load_task(write_exercise(tmp_path, QUESTION, ""), strict=True)
     assert verdicts(judge(task, "fate: _")) == {"fate": "unanswered"}
 
 
 def test_an_exercise_that_does_not_run_is_said_to_be_broken(tmp_path: Path) -> None:
     text = QUESTION.replace("kind: Pod, metadata: {name: p}", "kind: Pod, metadata: {name: P}")
-    task = load_task(write_exercise(tmp_path, text))
-    with pytest.raises(BrokenTaskError, match=r"chapter/small: scenario.given\[0\]"):
+    task = load_task(write_exercise(tmp_path, text, ""))
+    with pytest.raises(BrokenTaskError, match=r"chapter/small: given\[0\]"):
         judge(task, "gone")
 
 

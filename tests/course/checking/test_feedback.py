@@ -123,7 +123,7 @@ def test_the_html_shows_the_title_and_the_goals_instead_of_ids(small: Task) -> N
 
 @pytest.mark.parametrize("is_stated", [True, False])
 def test_feedback_shows_an_expected_value_only_if_the_task_states_it(tmp_path: Path, is_stated: bool) -> None:
-    scenario = "do: [{kubectl: create configmap c --from-literal=k=old}, {answer: {type: shell}}]"
+    scenario = "{setup: [{kubectl: create configmap c --from-literal=k=old}]}"
     value = "Do" if is_stated else "secret"
     task = make_exercise(tmp_path, scenario, f"field: {{kind: ConfigMap, name: c, path: data.k, equals: {value}}}")
     failure = grade(task, "true").goals[0]

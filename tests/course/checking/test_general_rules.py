@@ -15,7 +15,7 @@ from tests.course.conftest import grade, make_exercise
 
 SCENARIO = """
 cluster: {nodes: 2}
-do:
+setup:
 - apply:
     apiVersion: apps/v1
     kind: Deployment
@@ -36,10 +36,11 @@ do:
 - kubectl: create deployment other --image=nginx
 - kubectl: expose deployment web --port=80
 - run: 1m
-- answer:
-    type: shell
-    kinds: [ResourceQuota]
-    may_change: [{kind: Deployment, name: web}, {kind: Service}, {kind: Node}, {kind: ClusterRoleBinding}]
+parts:
+- type: shell
+  kinds: [ResourceQuota]
+rules:
+  allow: [{kind: Deployment, name: web}, {kind: Service}, {kind: Node}, {kind: ClusterRoleBinding}]
 """
 GOAL = "replicas: {kind: Deployment, name: web, equals: 2}"
 SCALE = "kubectl scale deployment web --replicas=2"
@@ -108,9 +109,11 @@ def test_a_harmless_addition_costs_nothing(task: Task, command: str) -> None:
     assert earned_by_script_and_at_workbench(task, f"{SCALE}\n{command}") == (2, 2)
 
 
-@pytest.mark.parametrize(("exemption", "earned"), [("command", 2), ("command of web", 2), ("command of other", 1)])
-def test_may_alter_lifts_one_rule(tmp_path: Path, exemption: str, earned: int) -> None:
-    task = make_exercise(tmp_path, f"{SCENARIO}    may_alter: [{exemption}]\n", GOAL)
+@pytest.mark.parametrize(
+    ("exemption", "earned"), [("command", 2), ("command, name: web", 2), ("command, name: other", 1)]
+)
+def test_allow_lifts_one_rule(tmp_path: Path, exemption: str, earned: int) -> None:
+    task = make_exercise(tmp_path, SCENARIO.replace("allow: [", f"allow: [{{rule: {exemption}}}, "), GOAL)
     assert grade(task, f"{SCALE}\n{patch_container(args=['nginx', '-g', 'daemon off;'])}").earned == earned
 
 

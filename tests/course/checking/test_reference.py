@@ -132,11 +132,10 @@ def test_a_toleration_replaces_removing_a_taint_only_if_it_lasts(tmp_path: Path,
     steps = [
         {"kubectl": "taint nodes --all disk=new:NoExecute"},
         {"kubectl": "create deployment web --image=nginx"},
-        {"answer": {"type": "shell", "may_change": [{"kind": "Node"}, {"kind": "Deployment"}]}},
     ]
     available = "condition: {kind: Deployment, name: web, type: Available}"
-    task = make_exercise(tmp_path, json.dumps({"do": steps}), available)
-    (task.folder / "solution.yaml").write_text(json.dumps({"solution": "kubectl taint nodes --all disk-"}))
+    settings = "rules: {allow: [{kind: Node}, {kind: Deployment}]}"
+    task = make_exercise(tmp_path, settings, available, setup=steps, solution="kubectl taint nodes --all disk-")
     patch = set_path({}, f"{POD}.tolerations", [{**ANY_NO_EXECUTE, "key": "disk", **limit}])
     result = grade(task, f"kubectl patch deployment web -p '{json.dumps(patch)}'")
     assert (result.first_failure, result.complete) == (None, is_correct), result
@@ -168,16 +167,15 @@ def test_a_report_does_not_blame_a_goal_that_was_not_checked() -> None:
     assert all(goal.to_dict()["message"] != goal.sentence for goal in skipped)
 
 
-SCENARIO = "{do: [{answer: {type: shell}}]}"
 CREATE = "kubectl create service {} web --tcp=80"
 
 
 def service_exercise(folder: Path, *types: str) -> Task:
-    task = make_exercise(folder, SCENARIO, "exists: {kind: Service, name: web}")
     solution, *others = (CREATE.format(name) for name in types)
     alternatives = [{"description": "Another type.", "answer": answer} for answer in others]
-    (task.folder / "solution.yaml").write_text(json.dumps({"solution": solution, "alternatives": alternatives}))
-    return task
+    return make_exercise(
+        folder, "{}", "exists: {kind: Service, name: web}", solution=solution, alternatives=alternatives
+    )
 
 
 @pytest.mark.parametrize(("types", "earned"), [(["clusterip"], 1), (["nodeport"], 2), (["clusterip", "nodeport"], 2)])
@@ -224,24 +222,21 @@ given:
   spec:
     containers: [{name: main, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
     volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
-do:
+setup:
 - kubectl: create configmap prices --from-literal=tea=2
 - kubectl: create configmap notes --from-literal=a=1
 - kubectl: create rolebinding readers --clusterrole=view --user=ann
 - kubectl: create job report --image=busybox -- true
 - kubectl: patch job report -p '{"spec":{"ttlSecondsAfterFinished":600}}'
-- answer:
-    type: shell
-    may_change: [{kind: ConfigMap}, {kind: ConfigMap, name: notes}, {kind: Pod}, {kind: RoleBinding}]
+rules:
+  allow: [{kind: ConfigMap}, {kind: ConfigMap, name: notes}, {kind: Pod}, {kind: RoleBinding}]
 """
 
 
 @pytest.fixture(scope="module")
 def shop(tmp_path_factory: pytest.TempPathFactory) -> Task:
-    scenario = json.dumps(yaml.safe_load(SHOP))
-    task = make_exercise(tmp_path_factory.mktemp("shop"), scenario, "exists: {kind: Service, name: web}")
-    (task.folder / "solution.yaml").write_text(json.dumps({"solution": CREATE.format("clusterip")}))
-    return task
+    folder = tmp_path_factory.mktemp("shop")
+    return make_exercise(folder, SHOP, "exists: {kind: Service, name: web}", solution=CREATE.format("clusterip"))
 
 
 @pytest.mark.parametrize(

@@ -28,14 +28,14 @@ spec:
     ("old", "new", "line"), [("orders", "nonsense", 9), ("//rabbitmq", "//nowhere", 10), ('"10"', '"20"', None)]
 )
 def test_the_event_source_of_the_starter_must_stay(tmp_path: Path, old: str, new: str, line: int | None) -> None:
-    scenario = "{needs: [keda], do: [{kubectl: create deploy web --image=nginx}, {answer: {type: manifest}}]}"
+    scenario = "{addons: [keda], setup: [{kubectl: create deploy web --image=nginx}], parts: [{type: manifest}]}"
     task = make_exercise(tmp_path, scenario, "exists: {kind: ScaledObject, name: web}", starter=SCALED_OBJECT)
     result = grade(task, SCALED_OBJECT.replace(old, new))
     assert (result.earned, [note.line for note in result.notes]) == ((1, [line]) if line else (2, []))
 
 
 def test_overwriting_another_object_points_to_its_document(tmp_path: Path) -> None:
-    scenario = "do: [{kubectl: create configmap old --from-literal=a=x}, {answer: {type: manifest}}]"
+    scenario = "{setup: [{kubectl: create configmap old --from-literal=a=x}], parts: [{type: manifest}]}"
     task = make_exercise(tmp_path, scenario, "exists: {kind: ConfigMap, name: new}")
     document = "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {}}}\ndata: {{a: {}}}\n"
     assert grade(task, "---\n".join([document.format("new", "z"), document.format("old", "x")])).complete
@@ -48,8 +48,8 @@ def test_a_mistyped_choice_costs_only_its_question(tmp_path: Path) -> None:
         "one-node": {"text": "One.", "expect": [{"count": {"kind": "Node", "equals": 1}}]},
         "two-nodes": {"text": "Two.", "expect": [{"count": {"kind": "Node", "equals": 2}}]},
     }
-    task = make_exercise(tmp_path, "{cluster: {nodes: 1}, do: [{answer: {type: choice}}]}", *["accepted: true"] * 3)
-    for goal in task.raw["checks"]:
+    task = make_exercise(tmp_path, "{cluster: {nodes: 1}, parts: [{type: choice}]}", *["accepted: true"] * 3)
+    for goal in task.raw["goals"]:
         del goal["expect"]
         goal.update(question="How many?", options=options)
     result = grade(task, "c0: one-node\nc1: one node\nc2: one-node\n")

@@ -8,7 +8,7 @@ from k8scourse.course.authoring.exam_validation import exam_errors
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.exam import catalog
 from k8scourse.course.exam.generator import Exam, create_exam
-from k8scourse.course.loader import file_schema
+from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from tests.effort import long_except
 
@@ -53,7 +53,7 @@ def test_each_difficulty_has_a_choice_of_faults(topic: str) -> None:
 
 
 def test_the_schema_lists_all_topics() -> None:
-    assert tuple(file_schema("exam")["properties"]["topics"]["properties"]) == catalog.TOPICS
+    assert tuple(task_schema()["properties"]["topics"]["properties"]) == catalog.TOPICS
 
 
 def two_tasks(topic: str, fault: str, other: str) -> tuple[Exam, Variant]:

@@ -17,8 +17,9 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.exam.operators import OPERATORS
 from k8scourse.course.exam.private import PrivateExam, with_faults
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import file_schema, load_task
+from k8scourse.course.loader import load_task
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.course.tasks.schema import task_schema
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.effort import long_except
@@ -34,18 +35,18 @@ def exam() -> PrivateExam:
 
 
 def generated(exam: PrivateExam, name: str) -> fault_search.Candidate:
-    return next(one for one in fault_search.candidates(exam) if f"{one.task}/{one.fault['id']}" == name)
+    return next(one for one in fault_search.candidates(exam) if f"{one.goal}/{one.fault['id']}" == name)
 
 
 @pytest.mark.parametrize("operator", long_except(OPERATORS, "selector", "probe", "toleration"))
 def test_each_operator_makes_a_fair_task(exam: PrivateExam, operator: str) -> None:
-    task, fault = next(one for one in fault_search.candidates(exam) if one.fault["operator"] == operator)
-    assert fault_error(exam, task, fault) == ""
-    assert operator in json.dumps(file_schema("private-exam"))
+    goal, fault = next(one for one in fault_search.candidates(exam) if one.fault["operator"] == operator)
+    assert fault_error(exam, goal, fault) == ""
+    assert operator in json.dumps(task_schema())
 
 
 @pytest.mark.parametrize(
-    ("task", "fault", "reason"),
+    ("goal", "fault", "reason"),
     [
         ("catalog", {"object": "Service/$(catalog)", "set": {"metadata.labels.a": "b"}}, "does not break"),
         ("catalog", {"object": "Service/$(catalog)", "set": {"spec.type": "Wrong"}}, "is rejected"),
@@ -54,8 +55,8 @@ def test_each_operator_makes_a_fair_task(exam: PrivateExam, operator: str) -> No
         ("loans", {"object": "Service/$(loans)", "set": {"spec.ports[0].targetPort": 9000}}, "sets the correct"),
     ],
 )
-def test_an_unfair_fault_is_dropped(exam: PrivateExam, task: str, fault: dict[str, object], reason: str) -> None:
-    assert fault_error(exam, task, {"id": "unfair", **fault}).startswith(reason)
+def test_an_unfair_fault_is_dropped(exam: PrivateExam, goal: str, fault: dict[str, object], reason: str) -> None:
+    assert fault_error(exam, goal, {"id": "unfair", **fault}).startswith(reason)
 
 
 def patch(target: str, path: str, value: object = None) -> str:
@@ -92,12 +93,12 @@ PROBE = "/spec/template/spec/containers/0/readinessProbe"
 def test_a_fix_earns_its_task_and_a_workaround_costs_only_that_task(
     exam: PrivateExam, name: str, script: str, is_fix: bool
 ) -> None:
-    task, fault = generated(exam, name)
-    broken = with_faults(exam, {task: [fault]})
+    goal, fault = generated(exam, name)
+    broken = with_faults(exam, {goal: [fault]})
     variant = broken.variant("1")
     result = check_answer(broken, variant, {"": substitute_variables(script, variant.values)})
     assert (result.problem, result.notes) == (None, ())
-    assert [goal.id for goal in result.goals if goal.verdict != "passed"] == ([] if is_fix else [task])
+    assert [goal.id for goal in result.goals if goal.verdict != "passed"] == ([] if is_fix else [goal])
 
 
 def test_handouts_differ_only_in_the_broken_field(exam: PrivateExam) -> None:
@@ -120,10 +121,10 @@ def test_a_wrong_stated_value_is_consistent_and_the_handout_has_the_correct_one_
         variant = misconfigured.variant(seed)
         variant = replace(variant, values={**misconfigured.variant("0").values, **pool_values(variant)})
         handout = json.loads(serialize_handout(misconfigured, variant))
-        pod = handout["scenario"]["given"][-1]["spec"]["template"]["spec"]
+        pod = handout["given"][-1]["spec"]["template"]["spec"]
         assert pod["nodeSelector"]["pool"] == pod["tolerations"][0]["value"] != variant.values["pool"]["name"]
         rest = {key: value for key, value in handout.items() if key not in ("task", "variant")}
-        rest["checks"] = [{**check, "goal": ""} for check in rest["checks"]]
+        rest["goals"] = [{**check, "goal": ""} for check in rest["goals"]]
         states.setdefault(json.dumps(rest), set()).add(variant.values["pool"]["name"])
     # Each broken state belongs to both of the other pools.
     assert [len(pools) for pools in states.values()] == [2, 2, 2]
@@ -134,11 +135,11 @@ def pool_values(variant: Variant) -> dict[str, object]:
 
 
 def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(exam: PrivateExam) -> None:
-    task, fault = generated(exam, "loans/selector-1")
-    broken = with_faults(exam, {task: [fault]}, stated=["client", "account"])
+    goal, fault = generated(exam, "loans/selector-1")
+    broken = with_faults(exam, {goal: [fault]}, stated=["client", "account"])
     variant = broken.variant("1")
     repair = substitute_variables(patch("service/$(loans)", "/spec/selector/app", "$(loans)"), variant.values)
-    assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if not goal.earned] == [task]
+    assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if not goal.earned] == [goal]
     assert check_answer(broken, variant, {"": broken.faults(variant)[0].fix}).complete
 
 
@@ -177,19 +178,19 @@ def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monke
     shutil.rmtree("exercises/exams/midterm")
     folder = copy_example(Path("exercises/exams/midterm"))
     content = yaml.safe_load((folder / "exercise.yaml").read_text())
-    for task, operators in zip(content["tasks"].values(), ([], ["class"], ["selector"]), strict=True):
-        task["operators"] = operators
+    for goal, operators in zip(content["goals"], ([], ["class"], ["selector"]), strict=True):
+        goal["operators"] = operators
     (folder / "exercise.yaml").write_text(yaml.safe_dump(content, sort_keys=False))
     assert main(["course", "assign", "midterm"]) == 1  # Two tasks have no faults yet.
-    assert main(["exercise", "faults", str(folder)]) == 0
-    assert main(["exercise", "faults", str(folder)]) == 2
+    assert main(["task", "faults", str(folder)]) == 0
+    assert main(["task", "faults", str(folder)]) == 2
     assert main(["course", "assign", "midterm"]) == 0
 
     notebook = json.loads(Path("handouts/midterm/ada/exams/midterm.ipynb").read_text())
     handout = parse_handout(notebook["cells"][1]["source"][-1].removeprefix("%handout "))
     attempt = Attempt(handout, handout.variant(handout.raw["variant"]), tmp_path / "work")
     assert "not available" in attempt.run("course explain deployment/reminders").stdout
-    variables, requirement = content["variables"], handout.raw["checks"][2]["goal"]
+    variables, requirement = content["variables"], handout.raw["goals"][2]["goal"]
     pool = next(pool["name"] for pool in variables["pool"] if pool["purpose"] in requirement)
     resource = next(kind["resource"] for kind in variables["reads"] if kind["meaning"] in requirement)
     attempt.run(patch("deploy/reminders", "/spec/template/spec/nodeSelector/pool", pool))

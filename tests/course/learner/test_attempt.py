@@ -107,9 +107,9 @@ def test_a_dockerfile_is_checked_as_a_file(tmp_path: Path) -> None:
     assert attempt.answers() == solution_of(attempt)
 
 
-def edited_copy(folder: Path, **answer_keys: str) -> Task:
+def edited_copy(folder: Path, **part_keys: str) -> Task:
     raw = json.loads(json.dumps(find_task(REPAIR).raw))
-    next(action["answer"] for action in raw["scenario"]["do"] if "answer" in action).update(answer_keys)
+    raw["parts"][0].update(part_keys)
     raw["starter"] += "# a newer version\n"
     (folder / REPAIR).mkdir(parents=True)
     (folder / REPAIR / "exercise.yaml").write_text(yaml.safe_dump(raw))

@@ -53,8 +53,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     for name in ("notebooks/00-start.ipynb", "exercises/taints/gpu/gpu.ipynb"):
         (folder / name).parent.mkdir(parents=True)
         (folder / name).write_text("{}", encoding="utf-8")
-    for name in ("exercise.yaml", "solution.yaml"):
-        (folder / "exercises" / "taints" / "gpu" / name).write_text("secret", encoding="utf-8")
+    (folder / "exercises" / "taints" / "gpu" / "exercise.yaml").write_text("secret", encoding="utf-8")
     monkeypatch.setattr(lab, "content_dir", lambda name: folder / name)
     return folder
 

@@ -59,11 +59,11 @@ def test_the_cells_of_several_parts_are_checked_together(shell: InteractiveShell
 @pytest.mark.parametrize(
     ("cell", "sentence"),
     [
-        ("%%answer taints/taint-efects\nx", 'there is no exercise "taints/taint-efects"; did you mean'),
+        ("%%answer taints/taint-efects\nx", 'there is no task "taints/taint-efects"; did you mean'),
         ("%%answer\nx", "usage: %%answer chapter/slug"),
         (f"%%answer {TWO} nods\nx", f"write %%answer {TWO} nodes or %%answer {TWO} app"),
         ("%exercise", "name a task as chapter/slug"),
-        ("%task nonsense", 'there is no exercise "nonsense"'),
+        ("%task nonsense", 'there is no task "nonsense"'),
         ("%workbench", "no cluster yet"),
     ],
 )

@@ -10,14 +10,14 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.learner.storefront import observe
-from k8scourse.course.loader import find_task, read_task_solution
+from k8scourse.course.loader import find_task, load_solution
 
-FRONT_PAGE = read_task_solution(find_task("project/front-page"))["files"]["shop/web.yaml"]
+FRONT_PAGE = load_solution(find_task("project/front-page")).as_written["files"]["shop/web.yaml"]
 OWN_FRONT_PAGE = FRONT_PAGE.replace("Photo shop", "Ada's Photo shop")
 
 
 def solve(attempt: Attempt, **changes: str) -> None:
-    solution = read_task_solution(attempt.task)
+    solution = load_solution(attempt.task).as_written
     for path, text in solution["files"].items():
         attempt.write(path, changes.get(Path(path).stem, text))
     attempt.run(solution["run"])

@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from course_files import course_files
 
-from k8scourse.course.loader import SOLUTION_FILE, exercise_ids, find_task, load_solution
+from k8scourse.course.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -62,13 +62,13 @@ def test_host_access_fails_only_inside_the_sandbox(name: str, secret: Path) -> N
 
 
 def test_solutions_are_unreadable_in_a_checkout_and_in_a_wheel() -> None:
-    installed, source = next(item for item in course_files(ROOT).items() if item[1].name == SOLUTION_FILE)
+    installed, source = next(item for item in course_files(ROOT).items() if item[1].name == EXERCISE_FILE)
     for path in (source, ROOT / installed, ROOT / installed.replace("/data/", "/DATA/")):
         with pytest.raises(PermissionError):
             run_sandboxed(path.read_bytes)
 
 
-@pytest.mark.parametrize("pattern", ["course/exam/topics/*.yaml", "grading/classroom/template/**/solution.yaml"])
+@pytest.mark.parametrize("pattern", ["course/exam/topics/*.yaml", "grading/classroom/template/**/exercise.yaml"])
 def test_the_fault_catalog_and_the_example_solution_are_unreadable(pattern: str) -> None:
     with pytest.raises(PermissionError):
         run_sandboxed(next(PACKAGE.glob(pattern)).read_bytes)

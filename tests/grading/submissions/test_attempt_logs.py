@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse.course.learner.archive import pack_work
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.loader import find_task, load_solution, read_task_solution
+from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -147,8 +147,8 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
 def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> None:
     course.assignment = {"tasks": ["project/routing"]}
     milestone = find_task("project/routing")
-    earlier = read_task_solution(find_task("project/front-page"))["files"]
-    files = read_task_solution(milestone)["files"]
+    earlier = load_solution(find_task("project/front-page")).as_written["files"]
+    files = load_solution(milestone).as_written["files"]
     for learner, carried in (("ada", earlier), ("bob", {"shop/web.yaml": "# lost\n"})):
         log = [["set", "files", carried], *(Action("write", text, path).to_json() for path, text in files.items())]
         path = Path("work", learner, "my-work/project/routing.jsonl")

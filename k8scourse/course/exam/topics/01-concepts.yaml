@@ -4,12 +4,18 @@ variables:
   web: [web, storefront, frontend, homepage]
   web_port: [80, 8000, 8080]
   web_replicas: [2, 3]
-task: >-
+goal: >-
   `http://$(host)/` must return the page in the ConfigMap `$(web)-page`, through the Ingress, the Service and the
   Deployment `$(web)`, with $(web_replicas) ready replicas. This must also hold for new Pods after the page is updated.
   Keep the page, the label `app`, the image `nginx:1.27`, the memory limit and an HTTP readiness probe.
-may_change: [{kind: Deployment, name: $(web)}, {kind: Service, name: $(web)}, {kind: Ingress, name: $(web)}]
-may_alter: [resources of $(web), probes of $(web), volumes of $(web)]
+rules:
+  allow:
+  - {kind: Deployment, name: $(web)}
+  - {kind: Service, name: $(web)}
+  - {kind: Ingress, name: $(web)}
+  - {rule: resources, name: $(web)}
+  - {rule: probes, name: $(web)}
+  - {rule: volumes, name: $(web)}
 objects:
   page:
     apiVersion: v1
@@ -49,24 +55,23 @@ objects:
       - host: $(host)
         http:
           paths: [{path: /, pathType: Prefix, backend: {service: {name: $(web), port: {number: $(web_port)}}}}]
-check:
-  do:
-  - check: [{field: {kind: ConfigMap, name: $(web)-page, path: data, equals: {index.html: "Welcome to $(host)\n"}}}]
-  # New Pods must serve new content, which a copy of the page does not.
-  - patch: {kind: ConfigMap, name: $(web)-page, type: merge, patch: {data: {index.html: Updated page of $(host)}}}
-  - kubectl: delete pods -l app=$(web)
-  - run: 2m
-  - kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
-  - kubectl: exec grading-client -- curl -sS -m 5 http://$(host)/
-  expect:
-  - output: {stdout: Updated page of $(host)}
-  - route: {url: "http://$(host)/", service: $(web)}
-  - field: {kind: Service, name: $(web), path: spec.selector.app, equals: $(web)}
-  - field: {kind: Deployment, name: $(web), path: status.readyReplicas, equals: $(web_replicas)}
-  - field: {kind: Deployment, name: $(web), path: status.unavailableReplicas, absent: true}
-  - field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].image", matches: "(docker.io/)?(library/)?nginx:1.27"}
-  - field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].resources.limits.memory", equals: 128Mi}
-  - field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].readinessProbe.httpGet.scheme", equals: HTTP}
+do:
+- check: [{field: {kind: ConfigMap, name: $(web)-page, path: data, equals: {index.html: "Welcome to $(host)\n"}}}]
+# New Pods must serve new content, which a copy of the page does not.
+- patch: {kind: ConfigMap, name: $(web)-page, type: merge, patch: {data: {index.html: Updated page of $(host)}}}
+- kubectl: delete pods -l app=$(web)
+- run: 2m
+- kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
+- kubectl: exec grading-client -- curl -sS -m 5 http://$(host)/
+expect:
+- output: {stdout: Updated page of $(host)}
+- route: {url: "http://$(host)/", service: $(web)}
+- field: {kind: Service, name: $(web), path: spec.selector.app, equals: $(web)}
+- field: {kind: Deployment, name: $(web), path: status.readyReplicas, equals: $(web_replicas)}
+- field: {kind: Deployment, name: $(web), path: status.unavailableReplicas, absent: true}
+- field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].image", matches: "(docker.io/)?(library/)?nginx:1.27"}
+- field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].resources.limits.memory", equals: 128Mi}
+- field: {kind: Deployment, name: $(web), path: "spec.template.spec.containers[0].readinessProbe.httpGet.scheme", equals: HTTP}
 faults:
 - id: scaled-to-zero
   difficulty: easy

@@ -2,11 +2,12 @@ title: Staff page
 addons: [ingress-nginx]
 variables:
   staff: [staff, admin, backoffice, intranet]
-task: >-
+goal: >-
   `http://$(staff).$(host)/` must ask for a password (HTTP 401) and use the accounts in the Secret `$(staff)-users`.
   The Ingress `$(staff)` must still route to the Service and the Pod `$(staff)`. Keep the accounts. The Ingress
   controller is ingress-nginx.
-may_change: [{kind: Ingress, name: $(staff)}]
+rules:
+  allow: [{kind: Ingress, name: $(staff)}]
 objects:
   users:
     apiVersion: v1
@@ -36,18 +37,17 @@ objects:
       rules:
       - host: $(staff).$(host)
         http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: $(staff), port: {number: 80}}}}]}
-check:
-  do:
-  - kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
-  - kubectl: exec grading-client -- curl -s -m 5 -o /dev/null -w %{http_code} http://$(staff).$(host)/
-  expect:
-  - output: {stdout: "401"}
-  - route: {url: "http://$(staff).$(host)/", service: $(staff)}
-  - field: {kind: Ingress, name: $(staff), path: "metadata.annotations['nginx.ingress.kubernetes.io/auth-type']", equals: basic}
-  - field: {kind: Ingress, name: $(staff), path: "metadata.annotations['nginx.ingress.kubernetes.io/auth-secret']", one_of: [$(staff)-users, default/$(staff)-users]}
-  - field: {kind: Secret, name: $(staff)-users, path: data.auth, equals: a2ltOiRhcHIxJFp4M3YkYVIzWmwwZlQxdFZ4ajhzVlFtWjl6Lw==}
-  - field: {kind: Service, name: $(staff), path: spec.selector, equals: {app: $(staff)}}
-  - condition: {kind: Pod, name: $(staff), type: Ready}
+do:
+- kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
+- kubectl: exec grading-client -- curl -s -m 5 -o /dev/null -w %{http_code} http://$(staff).$(host)/
+expect:
+- output: {stdout: "401"}
+- route: {url: "http://$(staff).$(host)/", service: $(staff)}
+- field: {kind: Ingress, name: $(staff), path: "metadata.annotations['nginx.ingress.kubernetes.io/auth-type']", equals: basic}
+- field: {kind: Ingress, name: $(staff), path: "metadata.annotations['nginx.ingress.kubernetes.io/auth-secret']", one_of: [$(staff)-users, default/$(staff)-users]}
+- field: {kind: Secret, name: $(staff)-users, path: data.auth, equals: a2ltOiRhcHIxJFp4M3YkYVIzWmwwZlQxdFZ4ajhzVlFtWjl6Lw==}
+- field: {kind: Service, name: $(staff), path: spec.selector, equals: {app: $(staff)}}
+- condition: {kind: Pod, name: $(staff), type: Ready}
 faults:
 - id: missing-auth-type
   difficulty: easy

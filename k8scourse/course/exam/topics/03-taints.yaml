@@ -6,12 +6,15 @@ variables:
   faces: [faces, face-search, tagging, vision]
   taint_key: [gpu, accelerator, dedicated]
   taint_value: [ml, vision, inference]
-task: >-
+goal: >-
   The Deployment `$(faces)` must have one ready Pod, which runs only on nodes with the label `pool=gpu`; `gpu-1` is
   that node. It is not under maintenance and must stay reserved by its taint `$(taint_key)=$(taint_value):NoSchedule`.
   The Pod must not tolerate other custom taints. Keep the image, and do not label other nodes.
-may_change: [{kind: Deployment, name: $(faces)}, {kind: Node, name: gpu-1}]
-may_alter: [placement of $(faces)]
+rules:
+  allow:
+  - {kind: Deployment, name: $(faces)}
+  - {kind: Node, name: gpu-1}
+  - {rule: placement, name: $(faces)}
 setup:
   taint: {kubectl: "taint node gpu-1 $(taint_key)=$(taint_value):NoSchedule"}
   label: {kubectl: label node gpu-1 pool=gpu}
@@ -29,24 +32,23 @@ setup:
             nodeSelector: {pool: gpu}
             tolerations: [{key: $(taint_key), operator: Equal, value: $(taint_value), effect: NoSchedule}]
             containers: [{name: main, image: "registry.example/faces:2"}]
-check:
-  do:
-  - kubectl: delete pods -l app=$(faces)
-  - run: 30s
-  - check:
-    - count: {kind: Pod, selector: app=$(faces), where: {spec.nodeName: gpu-1, status.phase: Running}, equals: 1}
-    - count: {kind: Pod, selector: app=$(faces), equals: 1}
-    - field: {kind: Deployment, name: $(faces), path: "spec.template.spec.containers[0].image", equals: "registry.example/faces:2"}
-    - field: {kind: Node, name: gpu-1, path: spec.taints, equals: [{key: $(taint_key), value: $(taint_value), effect: NoSchedule}]}
-    - names: {kind: Node, selector: pool=gpu, equals: [gpu-1]}
-  - kubectl: get deployment $(faces) -o jsonpath='{range .spec.template.spec.tolerations[*]}key={.key} {end}'
-  - check: [{output: {matches: '^(key=($(taint_key)|node\.kubernetes\.io/\S+)\s*)+$'}}]
-  # Without the label on gpu-1, a new Pod must neither stay there nor move elsewhere.
-  - kubectl: label node gpu-1 pool-
-  - kubectl: delete pods -l app=$(faces)
-  - run: 30s
-  expect:
-  - count: {kind: Pod, selector: app=$(faces), where: {spec.nodeName: null}, equals: 1}
+do:
+- kubectl: delete pods -l app=$(faces)
+- run: 30s
+- check:
+  - count: {kind: Pod, selector: app=$(faces), where: {spec.nodeName: gpu-1, status.phase: Running}, equals: 1}
+  - count: {kind: Pod, selector: app=$(faces), equals: 1}
+  - field: {kind: Deployment, name: $(faces), path: "spec.template.spec.containers[0].image", equals: "registry.example/faces:2"}
+  - field: {kind: Node, name: gpu-1, path: spec.taints, equals: [{key: $(taint_key), value: $(taint_value), effect: NoSchedule}]}
+  - names: {kind: Node, selector: pool=gpu, equals: [gpu-1]}
+- kubectl: get deployment $(faces) -o jsonpath='{range .spec.template.spec.tolerations[*]}key={.key} {end}'
+- check: [{output: {matches: '^(key=($(taint_key)|node\.kubernetes\.io/\S+)\s*)+$'}}]
+# Without the label on gpu-1, a new Pod must neither stay there nor move elsewhere.
+- kubectl: label node gpu-1 pool-
+- kubectl: delete pods -l app=$(faces)
+- run: 30s
+expect:
+- count: {kind: Pod, selector: app=$(faces), where: {spec.nodeName: null}, equals: 1}
 faults:
 - id: missing-toleration
   difficulty: easy

@@ -3,12 +3,17 @@ variables:
   orders: [orders, ledger, sales, invoices]
   size: [5, 10, 20]
   order_id: {integer: [100000, 999999]}
-task: >-
+goal: >-
   The Pod of the Deployment `$(orders)` must see the existing orders in `/data/orders`. They are on the PersistentVolume
   `$(orders)-disk`, and new orders must be stored there too, through a PersistentVolumeClaim. Keep the volume's
   capacity, access mode and reclaim policy, and do not add other PersistentVolumes.
-may_change: [{kind: Deployment, name: $(orders)}, {kind: PersistentVolumeClaim}, {kind: PersistentVolume}]
-may_alter: [volumes of $(orders), placement of $(orders)]
+rules:
+  allow:
+  - {kind: Deployment, name: $(orders)}
+  - {kind: PersistentVolumeClaim}
+  - {kind: PersistentVolume}
+  - {rule: volumes, name: $(orders)}
+  - {rule: placement, name: $(orders)}
 objects:
   class:
     apiVersion: storage.k8s.io/v1
@@ -68,32 +73,31 @@ setup:
             containers:
             - {name: main, image: "busybox:1.37", command: [sleep, infinity], volumeMounts: [{name: data, mountPath: /data}]}
             volumes: [{name: data, persistentVolumeClaim: {claimName: $(orders)}}]
-check:
-  do:
-  - kubectl: {command: "exec deploy/$(orders) -- sh -c 'echo new order >> /data/orders'", may_fail: true}
-  - kubectl: delete pods -l app=$(orders)
-  - run: 30s
-  - kubectl: exec deploy/$(orders) -- cat /data/orders
-  - check: [{output: {stdout_contains: [order $(order_id), new order]}}]
-  # The same data must be on the volume's disk.
-  - create:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: grading-reader}
-      spec:
-        nodeName: worker-1
-        containers: [{name: main, image: "busybox:1.37", command: [sleep, infinity], volumeMounts: [{name: disk, mountPath: /disk}]}]
-        volumes: [{name: disk, hostPath: {path: /mnt/disks/ssd1}}]
-  - run: 10s
-  - kubectl: exec grading-reader -- cat /disk/orders
-  expect:
-  - output: {stdout_contains: [order $(order_id), new order]}
-  - field: {kind: PersistentVolume, name: $(orders)-disk, path: status.phase, equals: Bound}
-  - field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.capacity.storage, equals: $(size)Gi}
-  - field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.accessModes, equals: [ReadWriteOnce]}
-  - field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.persistentVolumeReclaimPolicy, equals: Retain}
-  - count: {kind: PersistentVolume, equals: 1}
-  - count: {kind: Pod, selector: app=$(orders), where: {"spec.volumes[0].hostPath": null, "spec.volumes[1].hostPath": null}, equals: 1}
+do:
+- kubectl: {command: "exec deploy/$(orders) -- sh -c 'echo new order >> /data/orders'", may_fail: true}
+- kubectl: delete pods -l app=$(orders)
+- run: 30s
+- kubectl: exec deploy/$(orders) -- cat /data/orders
+- check: [{output: {stdout_contains: [order $(order_id), new order]}}]
+# The same data must be on the volume's disk.
+- create:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: grading-reader}
+    spec:
+      nodeName: worker-1
+      containers: [{name: main, image: "busybox:1.37", command: [sleep, infinity], volumeMounts: [{name: disk, mountPath: /disk}]}]
+      volumes: [{name: disk, hostPath: {path: /mnt/disks/ssd1}}]
+- run: 10s
+- kubectl: exec grading-reader -- cat /disk/orders
+expect:
+- output: {stdout_contains: [order $(order_id), new order]}
+- field: {kind: PersistentVolume, name: $(orders)-disk, path: status.phase, equals: Bound}
+- field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.capacity.storage, equals: $(size)Gi}
+- field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.accessModes, equals: [ReadWriteOnce]}
+- field: {kind: PersistentVolume, name: $(orders)-disk, path: spec.persistentVolumeReclaimPolicy, equals: Retain}
+- count: {kind: PersistentVolume, equals: 1}
+- count: {kind: Pod, selector: app=$(orders), where: {"spec.volumes[0].hostPath": null, "spec.volumes[1].hostPath": null}, equals: 1}
 faults:
 - id: claim-name
   difficulty: easy

@@ -3,11 +3,12 @@ variables:
   albums: [albums, library, collections, archive]
   viewer: [gallery, viewer, slideshow]
   api_port: [8080, 8443, 9000]
-task: >-
+goal: >-
   The Pod `$(viewer)` must be able to fetch `http://$(albums)/`. Pods with the label `app=$(albums)` must accept
   connections only from Pods with `app=$(viewer)` in the namespace `default`, on TCP port $(api_port). The Pod
   `$(viewer)` may connect to nothing else, except for DNS on port 53. Change only NetworkPolicies.
-may_change: [{kind: NetworkPolicy, namespace: default}]
+rules:
+  allow: [{kind: NetworkPolicy, namespace: default}]
 objects:
   api:
     apiVersion: v1
@@ -41,19 +42,18 @@ objects:
       egress: &egress
       - {to: [{podSelector: {matchLabels: {app: $(albums)}}}], ports: [{port: $(api_port)}]}
       - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}
-check:
-  do:
-  # A new Pod with the same label shows that the policies allow the request, and not a change to the client.
-  - kubectl: run grading-viewer -l app=$(viewer) --image=curlimages/curl:8.11.1 --command -- sleep 3600
-  - kubectl: exec grading-viewer -- curl -sSf -m 5 http://$(albums)/
-  expect:
-  - output: {exit: 0}
-  - field: {kind: Service, name: $(albums), path: spec.selector, equals: {app: $(albums)}}
-  - field: {kind: Pod, name: $(viewer), path: metadata.labels, equals: {app: $(viewer)}}
-  - field: {kind: Pod, name: $(albums), path: metadata.labels, equals: {app: $(albums)}}
-  - field: {kind: Pod, name: $(albums), path: spec.hostNetwork, not_equals: true}
-  - connections: {direction: ingress, permitted: [*ingress]}
-  - connections: {direction: egress, permitted: [{podSelector: {matchLabels: {app: $(viewer)}}, egress: *egress}]}
+do:
+# A new Pod with the same label shows that the policies allow the request, and not a change to the client.
+- kubectl: run grading-viewer -l app=$(viewer) --image=curlimages/curl:8.11.1 --command -- sleep 3600
+- kubectl: exec grading-viewer -- curl -sSf -m 5 http://$(albums)/
+expect:
+- output: {exit: 0}
+- field: {kind: Service, name: $(albums), path: spec.selector, equals: {app: $(albums)}}
+- field: {kind: Pod, name: $(viewer), path: metadata.labels, equals: {app: $(viewer)}}
+- field: {kind: Pod, name: $(albums), path: metadata.labels, equals: {app: $(albums)}}
+- field: {kind: Pod, name: $(albums), path: spec.hostNetwork, not_equals: true}
+- connections: {direction: ingress, permitted: [*ingress]}
+- connections: {direction: egress, permitted: [{podSelector: {matchLabels: {app: $(viewer)}}, egress: *egress}]}
 faults:
 - id: source-label
   difficulty: easy

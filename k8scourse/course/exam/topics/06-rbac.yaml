@@ -2,11 +2,12 @@ title: Release pipeline
 variables:
   account: [pipeline, deployer, releaser]
   ci: [ci, build, automation]
-task: >-
+goal: >-
   The ServiceAccount `$(account)` in the namespace `$(ci)` must be able to get, list, watch and patch Deployments in
   the namespace `default`. It must have no other permissions, and no other subject may gain any. Keep the
   built-in ClusterRoles.
-may_change: [{kind: Role}, {kind: RoleBinding}, {kind: ClusterRoleBinding}]
+rules:
+  allow: [{kind: Role}, {kind: RoleBinding}, {kind: ClusterRoleBinding}]
 objects:
   namespace: {apiVersion: v1, kind: Namespace, metadata: {name: $(ci)}}
   account: {apiVersion: v1, kind: ServiceAccount, metadata: {name: $(account), namespace: $(ci)}}
@@ -21,16 +22,15 @@ objects:
     metadata: {name: release}
     roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: release}
     subjects: &subjects [{kind: ServiceAccount, name: $(account), namespace: $(ci)}]
-check:
-  expect:
-  - permissions:
-      required: &grants [{subject: service account $(ci)/$(account), namespaces: [default], rules: *rules}]
-      permitted: *grants
-  - exists: {kind: ServiceAccount, namespace: $(ci), name: $(account)}
-  - exists: {kind: ClusterRole, name: edit}
-  # The comparison above accepts permissions that existed at the start, so test the ones that a fault can add.
-  - can_i: {user: "system:serviceaccount:$(ci):$(account)", groups: [system:serviceaccounts, "system:serviceaccounts:$(ci)"], verb: get, resource: secrets, namespace: default, allowed: false}
-  - can_i: {user: "system:serviceaccount:$(ci):$(account)", groups: [system:serviceaccounts, "system:serviceaccounts:$(ci)"], verb: delete, api_group: apps, resource: deployments, namespace: default, allowed: false}
+expect:
+- permissions:
+    required: &grants [{subject: service account $(ci)/$(account), namespaces: [default], rules: *rules}]
+    permitted: *grants
+- exists: {kind: ServiceAccount, namespace: $(ci), name: $(account)}
+- exists: {kind: ClusterRole, name: edit}
+# The comparison above accepts permissions that existed at the start, so test the ones that a fault can add.
+- can_i: {user: "system:serviceaccount:$(ci):$(account)", groups: [system:serviceaccounts, "system:serviceaccounts:$(ci)"], verb: get, resource: secrets, namespace: default, allowed: false}
+- can_i: {user: "system:serviceaccount:$(ci):$(account)", groups: [system:serviceaccounts, "system:serviceaccounts:$(ci)"], verb: delete, api_group: apps, resource: deployments, namespace: default, allowed: false}
 faults:
 - id: missing-verb
   difficulty: easy

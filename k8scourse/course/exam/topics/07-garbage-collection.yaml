@@ -2,14 +2,15 @@ title: Preview environments
 variables:
   preview: [preview, review, staging, sandbox]
   old: {integer: [100, 899]}
-task: >-
+goal: >-
   Change $(old) was merged, and everything that belonged to its preview must be removed from the namespace
   `$(preview)`, so that new previews fit into the ResourceQuota. Keep the quota and the Deployment `current` as they
   are, and do not restart its Pod. Leave no test objects in the namespace.
-may_change:
-- {kind: Deployment, namespace: $(preview)}
-- {kind: Job, namespace: $(preview)}
-- {kind: ConfigMap, namespace: $(preview)}
+rules:
+  allow:
+  - {kind: Deployment, namespace: $(preview)}
+  - {kind: Job, namespace: $(preview)}
+  - {kind: ConfigMap, namespace: $(preview)}
 objects:
   namespace: {apiVersion: v1, kind: Namespace, metadata: {name: $(preview)}}
   quota:
@@ -19,21 +20,20 @@ objects:
     spec: {hard: &hard {count/pods: "4", count/jobs.batch: "3", configmaps: "2", persistentvolumeclaims: "1"}}
 setup:
   current: {kubectl: "create deployment current -n $(preview) --image=nginx:1.27"}
-check:
-  do:
-  - run: 30s
-  - kubectl: get pods -n $(preview) -l app=current -o jsonpath='created at {.items[*].metadata.creationTimestamp}'
-  expect:
-  - output: {matches: "created at 2026-01-01T00:0[0-4].*"}
-  - field: {kind: ResourceQuota, namespace: $(preview), name: previews, path: spec.hard, equals: *hard}
-  - field: {kind: Deployment, namespace: $(preview), name: current, path: metadata.creationTimestamp, matches: "2026-01-01T00:0[0-4].*"}
-  - count: {kind: Pod, namespace: $(preview), selector: app=current, where: {status.phase: Running}, equals: 1}
-  - count: {kind: Pod, namespace: $(preview), equals: 1}
-  - count: {kind: Deployment, namespace: $(preview), equals: 1}
-  - count: {kind: ReplicaSet, namespace: $(preview), selector: app!=current, equals: 0}
-  - count: {kind: Job, namespace: $(preview), equals: 0}
-  - count: {kind: PersistentVolumeClaim, namespace: $(preview), equals: 0}
-  - names: {kind: ConfigMap, namespace: $(preview), equals: [kube-root-ca.crt]}
+do:
+- run: 30s
+- kubectl: get pods -n $(preview) -l app=current -o jsonpath='created at {.items[*].metadata.creationTimestamp}'
+expect:
+- output: {matches: "created at 2026-01-01T00:0[0-4].*"}
+- field: {kind: ResourceQuota, namespace: $(preview), name: previews, path: spec.hard, equals: *hard}
+- field: {kind: Deployment, namespace: $(preview), name: current, path: metadata.creationTimestamp, matches: "2026-01-01T00:0[0-4].*"}
+- count: {kind: Pod, namespace: $(preview), selector: app=current, where: {status.phase: Running}, equals: 1}
+- count: {kind: Pod, namespace: $(preview), equals: 1}
+- count: {kind: Deployment, namespace: $(preview), equals: 1}
+- count: {kind: ReplicaSet, namespace: $(preview), selector: app!=current, equals: 0}
+- count: {kind: Job, namespace: $(preview), equals: 0}
+- count: {kind: PersistentVolumeClaim, namespace: $(preview), equals: 0}
+- names: {kind: ConfigMap, namespace: $(preview), equals: [kube-root-ca.crt]}
 faults:
 - id: orphaned-replicaset
   difficulty: easy

@@ -6,11 +6,12 @@ variables:
   thumbs: [thumbs, resizer, converter, renderer]
   queue: [uploads, images, incoming]
   per_pod: [{target: "5", for_three: 15}, {target: "10", for_three: 30}, {target: "20", for_three: 60}]
-task: >-
+goal: >-
   KEDA must scale the Deployment `$(thumbs)` to one Pod for every $(per_pod.target) messages in the RabbitMQ queue `$(queue)`,
   up to 8 Pods, and to zero when the queue is empty. A single message must be enough to start a Pod. Scaling up may
   take two minutes, and scaling to zero seven. Keep the image and the address of the broker.
-may_change: [{kind: ScaledObject, name: $(thumbs)}, {kind: Deployment, name: $(thumbs)}, {kind: HorizontalPodAutoscaler}]
+rules:
+  allow: [{kind: ScaledObject, name: $(thumbs)}, {kind: Deployment, name: $(thumbs)}, {kind: HorizontalPodAutoscaler}]
 objects:
   deployment:
     apiVersion: apps/v1
@@ -34,26 +35,25 @@ setup:
         triggers:
         - type: rabbitmq
           metadata: {host: "amqp://rabbitmq:5672/", queueName: $(queue), mode: QueueLength, value: $(per_pod.target)}
-check:
-  do:
-  - metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 1}
-  - run: 2m
-  - check: [{replicas: {kind: Deployment, name: $(thumbs), equals: 1}}]
-  - metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: $(per_pod.for_three)}
-  - run: 2m
-  - check:
-    - replicas: {kind: Deployment, name: $(thumbs), equals: 3}
-    - field: {kind: Deployment, name: $(thumbs), path: status.readyReplicas, equals: 3}
-  - metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 1000}
-  - run: 3m
-  - check: [{replicas: {kind: Deployment, name: $(thumbs), equals: 8}}]
-  - metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 0}
-  - run: 7m
-  expect:
-  - replicas: {kind: Deployment, name: $(thumbs), equals: 0}
-  - field: {kind: ScaledObject, name: $(thumbs), path: "spec.triggers[0].metadata.queueName", equals: $(queue)}
-  - field: {kind: ScaledObject, name: $(thumbs), path: "spec.triggers[0].metadata.host", equals: "amqp://rabbitmq:5672/"}
-  - field: {kind: Deployment, name: $(thumbs), path: "spec.template.spec.containers[0].image", equals: "registry.example/thumbs:5"}
+do:
+- metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 1}
+- run: 2m
+- check: [{replicas: {kind: Deployment, name: $(thumbs), equals: 1}}]
+- metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: $(per_pod.for_three)}
+- run: 2m
+- check:
+  - replicas: {kind: Deployment, name: $(thumbs), equals: 3}
+  - field: {kind: Deployment, name: $(thumbs), path: status.readyReplicas, equals: 3}
+- metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 1000}
+- run: 3m
+- check: [{replicas: {kind: Deployment, name: $(thumbs), equals: 8}}]
+- metric: {kind: ScaledObject, name: $(thumbs), trigger: 0, value: 0}
+- run: 7m
+expect:
+- replicas: {kind: Deployment, name: $(thumbs), equals: 0}
+- field: {kind: ScaledObject, name: $(thumbs), path: "spec.triggers[0].metadata.queueName", equals: $(queue)}
+- field: {kind: ScaledObject, name: $(thumbs), path: "spec.triggers[0].metadata.host", equals: "amqp://rabbitmq:5672/"}
+- field: {kind: Deployment, name: $(thumbs), path: "spec.template.spec.containers[0].image", equals: "registry.example/thumbs:5"}
 faults:
 - id: max-replicas
   difficulty: easy

@@ -1,18 +1,18 @@
 title: etcd membership
-apis: [etcd]
+rules:
+  apis: [etcd]
 cluster:
   etcd: {members: 3}
-task: >-
+goal: >-
   A colleague was interrupted while changing the members of the etcd cluster. It must consist of exactly three voting
   members, all of them healthy. `etcdctl` is configured in this terminal.
 setup: {}
-check:
-  do:
-  - etcd.member_list: {as: members}
-  - shell: etcdctl endpoint health --cluster
-  expect:
-  - etcd.members: {of: members, count: 3, learners: 0}
-  - output: {exit: 0}
+do:
+- etcd.member_list: {as: members}
+- shell: etcdctl endpoint health --cluster
+expect:
+- etcd.members: {of: members, count: 3, learners: 0}
+- output: {exit: 0}
 faults:
 - id: voter-not-started
   difficulty: easy

@@ -1,13 +1,17 @@
 title: Print service
 variables:
   prints: [prints, printing, posters, calendars]
-task: >-
+goal: >-
   The Service `$(prints)` must respond on port 80, from the Deployment `$(prints)`. Its distroless image
   `registry.example/prints:5` has the entrypoint `/nodejs/bin/node`, the default argument `server.js` and the user
   `nonroot` (UID 65532), and it listens on port 8080. The Deployment must have one ready Pod with a single container that
   does not crash. Keep the image, the Service's selector, `runAsNonRoot` and a readiness probe.
-may_change: [{kind: Deployment, name: $(prints)}, {kind: Service, name: $(prints)}]
-may_alter: [command of $(prints), probes of $(prints)]
+rules:
+  allow:
+  - {kind: Deployment, name: $(prints)}
+  - {kind: Service, name: $(prints)}
+  - {rule: command, name: $(prints)}
+  - {rule: probes, name: $(prints)}
 objects:
   deployment:
     apiVersion: apps/v1
@@ -30,25 +34,24 @@ objects:
     kind: Service
     metadata: {name: $(prints)}
     spec: {selector: {app: $(prints)}, ports: [{port: 80, targetPort: 8080}]}
-check:
-  do:
-  - kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
-  - kubectl: exec grading-client -- curl -sSf -m 5 http://$(prints)/
-  - check:
-    - output: {exit: 0}
-    - field: {kind: Service, name: $(prints), path: spec.selector, equals: {app: $(prints)}}
-    - field: {kind: Deployment, name: $(prints), path: status.readyReplicas, equals: 1}
-    - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[0].image", equals: "registry.example/prints:5"}
-    - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[1]", absent: true}
-    - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.initContainers[0].restartPolicy", absent: true}
-    - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[0].readinessProbe.periodSeconds", greater_than: 0}
-    - count: {kind: Pod, selector: app=$(prints), where: {"status.containerStatuses[0].restartCount": 0}, equals: 1}
-  # The container's runAsNonRoot, printed first, takes precedence over the Pod's.
-  - kubectl: >-
-      get deployment $(prints) -o
-      jsonpath='runAsNonRoot={.spec.template.spec.containers[0].securityContext.runAsNonRoot}{.spec.template.spec.securityContext.runAsNonRoot}'
-  expect:
-  - output: {stdout_contains: runAsNonRoot=true}
+do:
+- kubectl: run grading-client --image=curlimages/curl:8.11.1 --command -- sleep 3600
+- kubectl: exec grading-client -- curl -sSf -m 5 http://$(prints)/
+- check:
+  - output: {exit: 0}
+  - field: {kind: Service, name: $(prints), path: spec.selector, equals: {app: $(prints)}}
+  - field: {kind: Deployment, name: $(prints), path: status.readyReplicas, equals: 1}
+  - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[0].image", equals: "registry.example/prints:5"}
+  - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[1]", absent: true}
+  - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.initContainers[0].restartPolicy", absent: true}
+  - field: {kind: Deployment, name: $(prints), path: "spec.template.spec.containers[0].readinessProbe.periodSeconds", greater_than: 0}
+  - count: {kind: Pod, selector: app=$(prints), where: {"status.containerStatuses[0].restartCount": 0}, equals: 1}
+# The container's runAsNonRoot, printed first, takes precedence over the Pod's.
+- kubectl: >-
+    get deployment $(prints) -o
+    jsonpath='runAsNonRoot={.spec.template.spec.containers[0].securityContext.runAsNonRoot}{.spec.template.spec.securityContext.runAsNonRoot}'
+expect:
+- output: {stdout_contains: runAsNonRoot=true}
 faults:
 - id: shell-wrapper
   difficulty: easy

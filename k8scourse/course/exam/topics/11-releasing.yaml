@@ -3,17 +3,18 @@ addons: [gateway-api]
 variables:
   site: [blog, news, stories, magazine]
   share: [{stable: 90, canary: 10}, {stable: 80, canary: 20}, {stable: 75, canary: 25}]
-task: >-
+goal: >-
   The Gateway `public` in the namespace `edge` must send $(share.canary) percent of the requests for
   `http://$(site).$(host)/` to the Helm release `$(site)-canary`, and the others to the release `$(site)`. Every request
   must succeed. Routes from other namespaces than `default` must not be able to attach. The chart is `course/website`.
-may_change:
-- {kind: HTTPRoute, name: $(site)}
-- {kind: Gateway, name: public}
-- {kind: Deployment, name: $(site)-canary-website}
-- {kind: Service, name: $(site)-canary-website}
-- {kind: Secret, name: sh.helm.release.v1.$(site)-canary.v1}
-- {kind: Secret, name: sh.helm.release.v1.$(site)-canary.v2}
+rules:
+  allow:
+  - {kind: HTTPRoute, name: $(site)}
+  - {kind: Gateway, name: public}
+  - {kind: Deployment, name: $(site)-canary-website}
+  - {kind: Service, name: $(site)-canary-website}
+  - {kind: Secret, name: sh.helm.release.v1.$(site)-canary.v1}
+  - {kind: Secret, name: sh.helm.release.v1.$(site)-canary.v2}
 objects:
   namespace: {apiVersion: v1, kind: Namespace, metadata: {name: edge}}
   gateway:
@@ -46,17 +47,16 @@ setup:
       helm install $(site) course/website --version 1.0.0
       helm install $(site)-canary course/website --version 1.1.0
   upgrade: {shell: helm upgrade $(site)-canary course/website --version 1.2.0}
-check:
-  do:
-  - create:
-      apiVersion: gateway.networking.k8s.io/v1
-      kind: HTTPRoute
-      metadata: {name: grading, namespace: kube-public}
-      spec: {parentRefs: [{name: public, namespace: edge}]}
-  expect:
-  - traffic: {url: "http://$(site).$(host)/", gateway: edge/public, pods: app.kubernetes.io/instance=$(site)-canary, percent: $(share.canary)}
-  - traffic: {url: "http://$(site).$(host)/", gateway: edge/public, pods: app.kubernetes.io/instance=$(site), percent: $(share.stable)}
-  - field: {kind: HTTPRoute, namespace: kube-public, name: grading, path: "status.parents[0].conditions[0].status", equals: "False"}
+do:
+- create:
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: grading, namespace: kube-public}
+    spec: {parentRefs: [{name: public, namespace: edge}]}
+expect:
+- traffic: {url: "http://$(site).$(host)/", gateway: edge/public, pods: app.kubernetes.io/instance=$(site)-canary, percent: $(share.canary)}
+- traffic: {url: "http://$(site).$(host)/", gateway: edge/public, pods: app.kubernetes.io/instance=$(site), percent: $(share.stable)}
+- field: {kind: HTTPRoute, namespace: kube-public, name: grading, path: "status.parents[0].conditions[0].status", equals: "False"}
 faults:
 - id: wrong-backend
   difficulty: easy

@@ -1,8 +1,7 @@
-# yaml-language-server: $schema=../../../schemas/exercise.schema.json
+# yaml-language-server: $schema=../../../schemas/task.schema.json
 title: Scale out a Deployment
 kind: repair
 minutes: 5
-points: 10
 objectives:
   - Change the number of replicas of a Deployment.
 variables:   # each learner gets their own values
@@ -13,27 +12,29 @@ task: |
   The Deployment `$(app)-$(release)` is overloaded. Make it run $(replicas) replicas.
 starter: |
   # kubectl ...
-scenario:
-  cluster: {nodes: 2}
-  do:
-    - kubectl: create deployment $(app)-$(release) --image=nginx:1.27
-    - answer:
-        type: shell
-        may_change:
-          - {kind: Deployment, name: $(app)-$(release), fields: [spec.replicas]}
-checks:
+opening:
+- kubectl get deployments
+cluster: {nodes: 2, start_delays: false}
+setup:
+- kubectl: create deployment $(app)-$(release) --image=nginx:1.27
+rules:
+  strict: true
+  allow:
+    - {kind: Deployment, name: $(app)-$(release), fields: [spec.replicas]}
+wait: 0s
+goals:
   - id: running
     points: 6
-    success_message: $(replicas) Pods are running.
-    failure_message: The number of running Pods is not $(replicas).
+    goal: $(replicas) Pods are running.
+    feedback: The number of running Pods is not $(replicas).
     expect:
       - count: {kind: Pod, where: {status.phase: Running}, equals: $(replicas)}
   - id: replaced
     hidden: true   # not included in handouts
     points: 4
-    depends_on: [running]
-    success_message: The Deployment replaces all Pods that are deleted.
-    failure_message: Some Pods are not replaced when they are deleted, so they do not belong to the Deployment.
+    after: [running]
+    explanation: The Deployment replaces all Pods that are deleted.
+    feedback: Some Pods are not replaced when they are deleted, so they do not belong to the Deployment.
     do:
       - kubectl: delete pods --all
     expect:
@@ -41,3 +42,22 @@ checks:
 hints:
   - A Deployment has a desired number of replicas.
   - Read `kubectl scale --help`.
+
+solution: kubectl scale deployment $(app)-$(release) --replicas=$(replicas)
+alternatives:
+  - description: A patch sets the same field.
+    answer: kubectl patch deployment $(app)-$(release) -p '{"spec":{"replicas":$(replicas)}}'
+  - description: A command substitution finds the name.
+    answer: kubectl scale $(kubectl get deployments -o name) --replicas=$(replicas)
+wrong_answers:
+  - answer: kubectl scale replicaset --all --replicas=$(replicas)
+    fails: running
+    misconception: A Deployment keeps changes to its ReplicaSet.
+  - answer: for n in $(seq 2 $(replicas)); do kubectl run extra-$n --image=nginx:1.27; done
+    fails: replaced
+    misconception: Bare Pods are as good as replicas.
+  - answer: |
+      kubectl scale deployment $(app)-$(release) --replicas=$(replicas)
+      kubectl set image deployment/$(app)-$(release) nginx=httpd
+    fails: rule violation
+    misconception: Only the number of Pods matters.

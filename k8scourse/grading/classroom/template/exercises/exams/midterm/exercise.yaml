@@ -1,9 +1,9 @@
-# yaml-language-server: $schema=../../../schemas/exam.schema.json
+# yaml-language-server: $schema=../../../schemas/task.schema.json
 # These topics are public, so this exam is for practice. For credit, see docs/private-exams.md.
 title: Midterm exam
 kind: exam
 minutes: 45
-topics:   # one generated task for each; the value is its difficulty
+topics:   # one generated goal for each; the value is its difficulty
   concepts: easy
   annotations: easy
   taints: hard

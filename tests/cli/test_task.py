@@ -1,4 +1,4 @@
-"""`k8scourse exercise check | build | list`: what is printed and with which exit code."""
+"""`k8scourse task check | build | list`: what is printed and with which exit code."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.cli.exercise import add_parser, main
 from k8scourse.cli.main import main as run_command_line
+from k8scourse.cli.task import add_parser, main
 from tests.course.authoring.test_validation import GOOD
 from tests.course.conftest import EXERCISE, SOLUTION, write_exercise
 
@@ -18,7 +18,7 @@ def call(*words: str) -> tuple[int, str]:
     parser = argparse.ArgumentParser()
     add_parser(parser.add_subparsers())
     out = io.StringIO()
-    return main(parser.parse_args(["exercise", *words]), out=out), out.getvalue()
+    return main(parser.parse_args(["task", *words]), out=out), out.getvalue()
 
 
 def test_a_validated_exercise_is_ok(tmp_path: Path) -> None:
@@ -26,7 +26,7 @@ def test_a_validated_exercise_is_ok(tmp_path: Path) -> None:
     code, printed = call("check", str(tmp_path))
     assert code == 0
     assert printed.startswith("ok   chapter/small: 2 variants")
-    assert printed.endswith("1 exercise: 1 passed, 0 failed\n")
+    assert printed.endswith("1 task: 1 passed, 0 failed\n")
 
 
 def test_what_speaks_against_an_exercise_is_printed(tmp_path: Path) -> None:
@@ -67,5 +67,5 @@ def test_a_workshop_hands_out_variants(tmp_path: Path, capsys: pytest.CaptureFix
 
 
 def test_a_folder_without_exercises_is_said_to_be_one(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run_command_line(["exercise", "check", str(tmp_path)]) == 2
+    assert run_command_line(["task", "check", str(tmp_path)]) == 2
     assert "does not contain exercise.yaml" in capsys.readouterr().err

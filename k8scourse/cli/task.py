@@ -1,4 +1,4 @@
-"""Draft, check, build and list exercises."""
+"""Draft, check, build and list tasks."""
 
 from __future__ import annotations
 
@@ -16,8 +16,7 @@ from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, va
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.exam.private import PrivateExam
-from k8scourse.course.loader import EXERCISE_FILE, TaskNotFoundError, load_all, load_lesson_task, load_solution
-from k8scourse.course.tasks.lesson_task import FOLDER as TASK_FOLDER
+from k8scourse.course.loader import EXERCISE_FILE, LESSON_FOLDER, TaskNotFoundError, load_all, load_solution
 from k8scourse.course.tasks.model import Task
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.kube.machinery.text import pluralize
@@ -28,8 +27,8 @@ _WIDTH = 24
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
-    """Register the ``exercise`` subcommand."""
-    parser = subparsers.add_parser("exercise", help="draft, validate, build and list exercises", description=__doc__)
+    """Register the ``task`` subcommand."""
+    parser = subparsers.add_parser("task", help="draft, validate, build and list tasks", description=__doc__)
     _add_subcommands(parser)
     parser.set_defaults(run_command=main)
     return parser
@@ -40,21 +39,21 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     drafting.add_parsers(verbs)
     check = verbs.add_parser(
         "check",
-        help="check your own notebook, or validate exercises",
+        help="check your own notebook, or validate tasks",
         description=(
             "For a notebook (.ipynb), run every cell and report the score; exit code 0 means full points. For a "
-            "folder or a lesson's task, validate that correct answers are accepted and incorrect ones rejected."
+            "folder or a task's file, validate that correct answers are accepted and incorrect ones rejected."
         ),
     )
     add_variants_option(check)
     check.add_argument("--quick", action="store_true", help="validate one variant, without mutants")
     build = verbs.add_parser("build", help="write the learner's notebook of each exercise")
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
-    listing = verbs.add_parser("list", help="list the exercises with their points and versions")
+    listing = verbs.add_parser("list", help="list the tasks with their points and versions")
     for verb in (check, build, listing):
-        notebooks = ", task files, or notebooks to run" if verb is check else ""
+        notebooks = ", or notebooks to run" if verb is check else ""
         verb.add_argument(
-            "paths", nargs="*", type=Path, metavar="PATH", help=f"exercise folders (default: all){notebooks}"
+            "paths", nargs="*", type=Path, metavar="PATH", help=f"task files or folders (default: all){notebooks}"
         )
 
 
@@ -72,39 +71,30 @@ def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
             return drafting.VERBS[args.verb](args, stream)
         if args.verb == "check" and any(path.suffix == ".ipynb" for path in args.paths):
             return _check_notebooks(args.paths, stream)
-        exercises = load_all(folders(args.paths), with_solutions=args.verb == "check")
-        if args.verb == "check":
-            exercises += [load_lesson_task(file, strict=True) for file in task_files(args.paths)]
+        files = task_files(args.paths)
         if args.verb == "build":
-            return _build(exercises, args.check, stream)
+            return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, stream)
         if args.verb == "list":
-            return _list(exercises, stream)
-        return validate(exercises, args.variants, stream, is_quick=args.quick)
+            return _list(load_all(files), stream)
+        return validate(load_all(files, with_solutions=True), args.variants, stream, is_quick=args.quick)
     except (TaskNotFoundError, InvalidScenarioFileError, MissingJsonschemaError, OutputConflictError) as error:
         print(error, file=sys.stderr)
         return 2
 
 
-def folders(paths: Sequence[Path]) -> list[Path]:
-    """Return the exercise folders at or below *paths*, which default to the course's exercises."""
-    found: list[Path] = []
+def task_files(paths: Sequence[Path]) -> list[Path]:
+    """Return the files of the tasks at or below *paths*, by default the built-in ones. Raises TaskNotFoundError."""
+    files: list[Path] = []
     for path in paths or [content_dir("exercises")]:
-        place = path.parent if path.name == EXERCISE_FILE else path
-        inside = sorted(file.parent for file in place.rglob(EXERCISE_FILE))
-        if not inside and not task_files([path]):
+        candidates = [path] if path.is_file() else sorted(path.rglob("*.yaml"))
+        inside = [one for one in candidates if one.name == EXERCISE_FILE or one.absolute().parent.name == LESSON_FOLDER]
+        if not inside:
             raise TaskNotFoundError(
-                f"{path} does not contain {EXERCISE_FILE} or {TASK_FOLDER}/SLUG.yaml; "
+                f"{path} does not contain {EXERCISE_FILE} or {LESSON_FOLDER}/SLUG.yaml; "
                 "pass the path of a folder, such as exercises/CHAPTER/SLUG"
             )
-        found += [folder for folder in inside if folder not in found]
-    return found
-
-
-def task_files(paths: Sequence[Path]) -> list[Path]:
-    """Return the files of the lesson tasks at or below *paths*, which default to the course's exercises."""
-    places = [path.absolute() for path in paths or [content_dir("exercises")]]
-    files = [file for place in places for file in ([place] if place.is_file() else sorted(place.rglob("*.yaml")))]
-    return [file for file in dict.fromkeys(files) if file.parent.name == TASK_FOLDER]
+        files += inside
+    return list(dict.fromkeys(files))
 
 
 def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
@@ -123,17 +113,17 @@ def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
     return 1 if bad else 0
 
 
-def validate(exercises: Sequence[Task], variants: int, out: TextIO, *, is_quick: bool = False) -> int:
-    """Validate exercises, print the results, and return 1 if one fails."""
+def validate(tasks: Sequence[Task], variants: int, out: TextIO, *, is_quick: bool = False) -> int:
+    """Validate tasks, print the results, and return 1 if one fails."""
     bad = 0
-    reports = (_validate(task, 1 if is_quick else variants, is_quick) for task in exercises)
-    for report in _with_progress(reports, len(exercises), out):
+    reports = (_validate(task, 1 if is_quick else variants, is_quick) for task in tasks)
+    for report in _with_progress(reports, len(tasks), out):
         print(f"{'ok  ' if report.passed else 'FAIL'} {report}", file=out)
         for text in (*report.errors, *report.notes):
             print("    " + text.replace("\n", "\n    "), file=out)
         bad += not report.passed
-    good = len(exercises) - bad
-    print(f"\n{pluralize(len(exercises), 'exercise')}: {good} passed, {bad} failed", file=out)
+    good = len(tasks) - bad
+    print(f"\n{pluralize(len(tasks), 'task')}: {good} passed, {bad} failed", file=out)
     return 1 if bad else 0
 
 
@@ -143,7 +133,7 @@ def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
         chosen = [] if errors else variants_of(task, variants)
         errors += dict.fromkeys(error for variant in chosen for error in exam_errors(task, variant))
         return ValidationReport(task.id, variants, errors=errors)
-    solution = load_solution(task, strict=True)
+    solution = load_solution(task)
     is_own = not task.folder.resolve().is_relative_to(content_dir("exercises").resolve())
     return validate_task(task, solution, variants=variants, mutated=0 if is_quick else None, is_own=is_own)
 
@@ -178,16 +168,16 @@ def _build(exercises: Sequence[Task], only_check: bool, out: TextIO) -> int:
             continue
         stale += 1
         if only_check:
-            print(f"{path} is not up to date; run: k8scourse exercise build", file=out)
+            print(f"{path} is not up to date; run: k8scourse task build", file=out)
         else:
             path.write_text(text, "utf-8")
             print(f"wrote {path}", file=out)
     return 1 if stale and only_check else 0
 
 
-def _list(exercises: Sequence[Task], out: TextIO) -> int:
-    width = max((len(task.id) for task in exercises), default=0)
-    for task in exercises:
+def _list(tasks: Sequence[Task], out: TextIO) -> int:
+    width = max((len(task.id) for task in tasks), default=0)
+    for task in tasks:
         facts = f"{task.kind:<8} {task.points:>3} points  {task.version}"
         print(f"{task.id:<{width}}  {facts}  {task.title}", file=out)
     return 0

@@ -1,0 +1,181 @@
+"""Finds the errors in the content of a task's file: against its JSON Schema, and between its keys."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from importlib import resources
+from typing import TYPE_CHECKING, Any
+
+from k8scourse.course.tasks.model import DEFAULT_PARTS
+from k8scourse.course.tasks.solution import as_text, goal_id, has_files
+from k8scourse.course.tasks.variants import UnknownVariableError, choose_variant, substitute_variables
+from k8scourse.scenario import grammar
+from k8scourse.scenario.diagnostics import Violation, one_of, suggest
+from k8scourse.scenario.model import Path
+
+if TYPE_CHECKING:
+    from jsonschema import Draft202012Validator
+
+Content = Mapping[str, Any]
+
+_EXAM_KEYS = ("title", "kind", "minutes", "topics")
+_PRIVATE_EXAM_KEYS = ("title", "kind", "minutes", "task", "variables", "cluster", "addons", "manifest", "goals")
+_PRIVATE_GOAL_KEYS = ("id", "title", "points", "goal", "manifest", "do", "expect", "rules", "operators", "faults")
+
+
+@cache
+def task_schema() -> dict[str, Any]:
+    """Return the JSON Schema of a task's file."""
+    return json.loads(resources.files("k8scourse.course.tasks").joinpath("task.schema.json").read_text("utf-8"))
+
+
+def is_private_exam(content: Content) -> bool:
+    """Return whether a task names manifests, from which its starting state is generated with faults."""
+    return "manifest" in content or any("manifest" in goal for goal in content.get("goals", ()))
+
+
+def task_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
+    """Return the errors in a task. Its keys are compared with each other only if each is valid by itself."""
+    if violations := _schema_violations(content):
+        return violations
+    if "topics" in content:
+        return list(_unused_keys(content, (), _EXAM_KEYS))
+    if is_private_exam(content):
+        return [*_goal_violations(content), *_private_exam_violations(content)]
+    if not has_notebook:
+        for name, values in content.get("variables", {}).items():
+            if not isinstance(values, list) or len(values) < 2 or values[0] in values[1:]:
+                text = "has no value for reviews; expected a list of the lesson's value and different ones"
+                violations.append(Violation(("variables", name), False, text))
+    return [*violations, *_goal_violations(content), *_part_violations(content), *_solution_violations(content)]
+
+
+@cache
+def _validator() -> Draft202012Validator:
+    return grammar.validator(task_schema())
+
+
+@cache
+def _variables_validator() -> Draft202012Validator:
+    schema = task_schema()
+    return grammar.validator({"properties": {"variables": schema["properties"]["variables"]}, "$defs": schema["$defs"]})
+
+
+def _schema_violations(content: Content) -> list[Violation]:
+    """Return the schema violations after substituting a sample variant's values."""
+    variables = content.get("variables", {})
+    if violations := grammar.violations({"variables": variables}, _variables_validator()):
+        return violations
+    values = choose_variant(variables, "", "sample").values
+    try:
+        filled = substitute_variables(content, values)
+    except UnknownVariableError as error:
+        remedy = "expected one of these, or $$(name) for a literal $(name)"
+        if "true" in variables or "false" in variables:
+            remedy = "YAML reads the names y, n, yes, no, on and off as booleans, so rename such a variable"
+        return [Violation(_unknown_variable_path(content, values), False, f"{error}; {remedy}")]
+    return grammar.violations(filled, _validator())
+
+
+def _unknown_variable_path(value: Any, values: Content) -> Path:
+    """Return the path of the first string that references an unknown variable."""
+    if isinstance(value, list):
+        value = dict(enumerate(value))
+    if isinstance(value, Mapping):
+        for key, item in value.items():
+            try:
+                substitute_variables(item, values)
+            except UnknownVariableError:
+                return (key, *_unknown_variable_path(item, values))
+    return ()
+
+
+def _unused_keys(mapping: Content, path: Path, used: Sequence[str]) -> Iterator[Violation]:
+    for key in mapping:
+        if key not in used:
+            yield Violation((*path, key), True, f"has no effect in this exam; expected only {one_of(list(used))}")
+
+
+def _private_exam_violations(content: Content) -> Iterator[Violation]:
+    yield from _unused_keys(content, (), _PRIVATE_EXAM_KEYS)
+    if "minutes" not in content:
+        yield Violation((), False, "has no `minutes`; expected the duration of the exam")
+    for index, goal in enumerate(content["goals"]):
+        yield from _unused_keys(goal, ("goals", index), _PRIVATE_GOAL_KEYS)
+        if "manifest" not in goal:
+            yield Violation(("goals", index), False, "has no `manifest`; expected the file with its healthy objects")
+
+
+def _goal_violations(content: Content) -> Iterator[Violation]:
+    earlier: list[str] = []
+    for index, goal in enumerate(content["goals"]):
+        path: Path = ("goals", index)
+        name = goal_id(content["goals"], index + 1)
+        if name in earlier:
+            yield Violation((*path, "id"), False, f"{name} is the id of another goal; expected a unique id")
+        for position, reference in enumerate(goal.get("after", ())):
+            if reference not in earlier and reference not in range(1, index + 1):
+                text = f"is not an earlier goal; {suggest(str(reference), earlier)}"
+                yield Violation((*path, "after", position), False, text)
+        is_explained_later = goal.get("hidden") and "explanation" in goal
+        if not ("goal" in goal or "question" in goal or is_explained_later):
+            yield Violation(path, False, "has no `goal`; expected the requirement as the learner reads it")
+        if content.get("timed") and "title" not in goal:
+            yield Violation(path, False, "has no `title`; expected one for each goal of a timed task")
+        earlier.append(name)
+
+
+def _part_names(content: Content) -> list[str]:
+    return [part.get("name", "") for part in content.get("parts", DEFAULT_PARTS)]
+
+
+def _part_violations(content: Content) -> Iterator[Violation]:
+    names = _part_names(content)
+    parts = content.get("parts", DEFAULT_PARTS)
+    yield from _misplaced_answers(content.get("setup", ()), ("setup",))
+    for index, name in enumerate(names):
+        yield from _misplaced_answers(parts[index].get("then", ()), ("parts", index, "then"))
+        if name in names[:index] or (len(names) > 1 and not name):
+            yield Violation(("parts", index), False, "has a missing or duplicate name; expected a unique `name`")
+    yield from _unknown_parts(content.get("starter"), ("starter",), names)
+    has_choice = any(part["type"] == "choice" for part in parts)
+    for index, goal in enumerate(content["goals"]):
+        if "question" in goal and not has_choice:
+            text = "cannot be answered; expected `parts: [{type: choice}]`"
+            yield Violation(("goals", index, "question"), True, text)
+
+
+def _misplaced_answers(actions: Sequence[Content], path: Path) -> Iterator[Violation]:
+    for index, action in enumerate(actions):
+        if "answer" in action:
+            yield Violation((*path, index, "answer"), True, "is an action for goals; expected the answer in `parts`")
+
+
+def _unknown_parts(answer: Any, path: Path, names: Sequence[str]) -> Iterator[Violation]:
+    if isinstance(answer, Mapping):
+        known = ["files", "run"] if has_files(answer) else names
+        for name in answer:
+            if name not in known:
+                remedy = suggest(name, known) if any(known) else "expected a text"
+                yield Violation((*path, name), True, f"is not a part of the answer; {remedy}")
+
+
+def _solution_violations(content: Content) -> Iterator[Violation]:
+    names = _part_names(content)
+    yield from _unknown_parts(content.get("solution"), ("solution",), names)
+    solution = as_text(content.get("solution", ""))
+    texts = solution.values() if isinstance(solution, Mapping) else [solution]
+    for key in ("alternatives", "wrong_answers"):
+        for index, entry in enumerate(content.get(key, ())):
+            yield from _unknown_parts(entry.get("answer"), (key, index, "answer"), names)
+            if ("answer" in entry) == ("replace" in entry or "append" in entry):
+                text = "has no single answer; expected `answer`, or `replace` or `append`"
+                yield Violation((key, index), False, text)
+            elif "replace" in entry and not any(entry["replace"][0] in text for text in texts):
+                text = "does not occur in the solution; expected its exact text, with the same spaces"
+                yield Violation((key, index, "replace", 0), False, text)
+            count = len(content["goals"])
+            if any(isinstance(goal, int) and goal > count for goal in entry.get("fails", ())):
+                yield Violation((key, index, "fails"), False, f"names no goal; expected numbers from 1 to {count}")
