@@ -105,6 +105,7 @@ def _request_goal(service: Object) -> GoalProposal:
     url = f"http://{name}:{service['spec']['ports'][0]['port']}"
     do = [
         {"kubectl": f"run grading-client -n {namespace} --image=busybox:1.37 -- sleep 3600"},
+        {"run": "30s"},
         {"kubectl": f"exec grading-client -n {namespace} -- wget -qO- -T 5 {url}"},
     ]
     return GoalProposal(

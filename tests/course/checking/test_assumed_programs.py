@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
@@ -18,8 +17,7 @@ CREATE = "kubectl create deployment web --image="
 @pytest.fixture(scope="module")
 def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
     folder: Path = tmp_path_factory.mktemp("assumed")
-    scenario = json.dumps({"do": [{"answer": {"type": "shell"}}]})
-    return make_exercise(folder, scenario, "condition: {kind: Deployment, name: web, type: Available}")
+    return make_exercise(folder, "{}", "condition: {kind: Deployment, name: web, type: Available}")
 
 
 @pytest.mark.parametrize(
