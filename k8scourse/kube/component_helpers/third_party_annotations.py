@@ -158,5 +158,7 @@ THIRD_PARTY_CONSUMERS: tuple[Consumer, ...] = (
         for name, effect, values, fits in _PROMETHEUS
     ),
     *_NOT_SIMULATED,
+    # Helm is a client, so it needs no installation in the cluster.
+    Consumer("meta.helm.sh/release-*", "Helm", "identifies the release that owns the object; no other may adopt it"),
 )  # fmt: skip
 """All third-party consumers."""

@@ -245,9 +245,16 @@ class GarbageCollector(Controller):
                 obj = self._set_owner_references(obj, free)
             self._delete(obj, "Foreground", graphs.FOREGROUND_PROPAGATED)
         else:
-            rule = graphs.OWNER_WAITS if owners.waiting else graphs.OWNER_GONE
+            rule = graphs.OWNER_WAITS if owners.waiting else self._why_dangling(obj)
             # Its own finalizers may ask for more than background deletion.
             self._delete(obj, graphs.policy_of(obj), rule)
+
+    def _why_dangling(self, obj: Object) -> str:
+        for reference in graphs.owners_of(obj):
+            if (owner := self._graph.get(reference["uid"])) is not None:
+                is_in_scope = graphs.namespace_of(owner) in ("", graphs.namespace_of(obj))
+                return graphs.OWNER_MISMATCH if is_in_scope else graphs.OWNER_ELSEWHERE
+        return graphs.OWNER_GONE
 
     def _delete(self, obj: Object, policy: str, rule: str) -> None:
         metadata = obj["metadata"]

@@ -17,7 +17,7 @@ from k8scourse.kube.images.builder.config import Config
 from k8scourse.kube.images.builder.known_images import known_image
 from k8scourse.kube.images.catalog import CATALOG, WITHOUT_UTILITIES, for_version, missing_programs
 from k8scourse.kube.images.image import Image, Ports
-from k8scourse.kube.images.published import is_missing_tag, suggest_image_name
+from k8scourse.kube.images.published import is_missing_tag, is_newer_than_known, suggest_image_name
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
 from k8scourse.kube.images.starting import installed_programs
 from k8scourse.kube.machinery.duration import parse_duration
@@ -59,6 +59,8 @@ class ContainerBehavior:
     """How the container exits on its own, or None if it keeps running."""
     demands: tuple[Demand, ...] = ()
     """The resources that it uses."""
+    listens_after: int = 0
+    """The nanoseconds until its script starts a program that can open a port."""
 
     @property
     def ready(self) -> bool:
@@ -169,6 +171,8 @@ def _from_catalog(name: str) -> Image:
         return replace(found, pulls=False, exists=False)
     if is_missing_tag(reference):
         return replace(found, pulls=False)
+    if is_newer_than_known(reference):
+        found = replace(found, has_unknown_tag=True)
     base = known_image(str(reference))
     if base is not None:
         found = with_base(found, base)
@@ -213,7 +217,7 @@ def declared_image(image: str, images: Images) -> Mapping[str, Any] | Image | No
     """Look up an image definition by full name, then by repository, then under `*`."""
     if not images:
         return None
-    for name in (image, repository(image), "*"):
+    for name in (image, f"{image}:latest", repository(image), "*"):
         if name in images:
             return images[name]
     return None

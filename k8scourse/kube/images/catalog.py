@@ -311,7 +311,9 @@ CATALOG: Mapping[str, Image] = {
         ("registry.k8s.io/hpa-example", "k8s.gcr.io/hpa-example"),
         _server(80, size=164, http=True, page="OK!", request_cpu=20_000_000),
     ),
-    "hashicorp/http-echo": _server(5678, size=4, http=True, page="hello-world\n", server=Server(("/http-echo",))),
+    "hashicorp/http-echo": _server(
+        5678, size=4, http=True, page="hello-world\n", entrypoint=("/http-echo",), server=Server(("/http-echo",))
+    ),
     "registry.k8s.io/ingress-nginx/controller": _server(80, 443, 10254, size=110, http=True),
     "registry.k8s.io/echoserver": _server(8080, size=44, http=True),
     "gcr.io/google-samples/hello-app": _server(

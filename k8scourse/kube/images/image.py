@@ -48,6 +48,8 @@ class Image:
     """Whether its registry requires credentials."""
     exists: bool = True
     """Whether the registry has an image with this name."""
+    has_unknown_tag: bool = False
+    """Whether the tag is only assumed to exist, because its version is above all known ones."""
     size: int = DEFAULT_SIZE
     """Bytes to pull."""
     layers: tuple[ImageLayer, ...] = ()

@@ -7,12 +7,12 @@ every port, because a container's `ports` field is only informational.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping, Sequence
 from posixpath import basename, dirname, normpath
-from typing import Any
+from typing import Any, Protocol
 from urllib.parse import unquote
 
-from k8scourse.kube.images.behavior import Images, image_of
+from k8scourse.kube.images.behavior import Images, image_of, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.paths import is_within
@@ -29,6 +29,7 @@ _CONFIG_DIRECTORIES = ("/etc/", "/usr/local/etc/", "/usr/local/apache2/conf")
 _LOOPBACK_OPTION = re.compile(
     r"(?<!\S)--?(?:bind|bind_ip|bind-address|listen)[= ](?:127\.0\.0\.1|localhost)(?::(\d+))?(?= -|$)"
 )
+_PORT_FROM_VARIABLE = re.compile(r"(?:port|listen)[= ]\S{0,256}?\$")
 _EXAMPLE_REGISTRY = "registry.example/"
 _NGINX_WORKER = Identity(101, 101, (101,), frozenset())
 """The user to which nginx switches if it starts as root."""
@@ -39,7 +40,7 @@ API_BACKED_VOLUMES = ("configMap", "secret", "downwardAPI", "projected")
 def listening_ports(container: Container, images: Images) -> frozenset[int] | None:
     """Return the ports that a running *container* listens on, or None if any port is assumed to be open."""
     image = image_of(container["image"], images)
-    argv = [*(container.get("command") or ()), *(container.get("args") or ())]
+    argv = process_of(container, image)
     # The cluster configuration takes precedence over the command.
     if image.listed and image.listens is not None:
         return image.listens
@@ -50,9 +51,9 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
         return None
     # A mounted configuration may open other ports, so assume any port rather than wrongly refuse a connection.
     paths = [mount["mountPath"] for mount in container.get("volumeMounts") or ()]
-    if any(path.startswith(_CONFIG_DIRECTORIES) or (path != image.root and path in " ".join(argv)) for path in paths):
+    if any(may_configure(path, image, argv) for path in paths) or _is_reconfigured(container, image):
         return None
-    if _is_reconfigured(container, image):
+    if _PORT_FROM_VARIABLE.search(" ".join(argv)):
         return None
     for variable in container.get("env") or ():
         if variable["name"] == image.port_variable:
@@ -60,6 +61,15 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
             is_known = len(image.listens) == 1 and re.fullmatch("[0-9]{1,5}", variable.get("value", ""))
             return frozenset({int(variable["value"])}) if is_known else None
     return _ports_in_command(" ".join(argv)) or image.listens
+
+
+def may_configure(path: str, image: Image, argv: Sequence[str]) -> bool:
+    """Return whether the server of *image* may read settings from a volume that is mounted at *path*."""
+    if path != image.root and path in " ".join(argv):
+        return True
+    if image.server is not None and image.server.config:
+        return any(is_within(path, dirname(config)) for config in image.server.config)
+    return path.startswith(_CONFIG_DIRECTORIES)
 
 
 def _ports_in_command(command_line: str) -> frozenset[int]:
@@ -72,7 +82,7 @@ def _ports_in_command(command_line: str) -> frozenset[int]:
 def loopback_cause(container: Container, images: Images, port: int | None = None) -> str:
     """Return why *container* accepts connections (to *port*, if given) only from its own pod, or ""."""
     image, command = image_of(container["image"], images), container.get("command") or ()
-    line = " ".join((*command, *(container.get("args") or ())))
+    line = " ".join(process_of(container, image))
     # A script may start several servers.
     if image.listed or re.search(r"[&\n]", line.strip()):
         return ""
@@ -113,7 +123,7 @@ def has_page(container: Container, path: str, images: Images) -> bool:
 def _is_reconfigured(container: Container, image: Image) -> bool:
     """Return whether a mounted configuration, or one that a script writes, may define any location."""
     folders = [dirname(path) for path in image.server.config] if image.server else []
-    line = " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
+    line = " ".join(process_of(container, image))
     if any(folder in line for folder in folders):
         return True
     return any(is_within(mount["mountPath"], one) for mount in container.get("volumeMounts") or () for one in folders)
@@ -150,29 +160,59 @@ def page_of(container: Container, path: str, files: Mapping[str, str], host_name
     own = files.get(_document(image.root, path)) if image.root else None
     if own is not None:
         return own
-    # hashicorp/http-echo takes its page as an argument.
-    text_option = re.search(r"-text[= ](.*)", " ".join((*container.get("command", ()), *container.get("args", ()))))
-    page = f"{text_option[1]}\n" if text_option else image.page
-    return page.replace("{host}", host_name)
+    text = _echoed_text(process_of(container, image))
+    return f"{text}\n" if text else image.page.replace("{host}", host_name)
+
+
+def _echoed_text(argv: Sequence[str]) -> str:
+    """Return the value of -text if the program is http-echo, or ""."""
+    if not argv or basename(argv[0]) != "http-echo":
+        return ""
+    options: dict[str, str] = {}
+    words = iter(argv[1:])
+    for word in words:
+        # Go's flag package stops at the first argument that is not an option.
+        if not word.startswith("-"):
+            break
+        name, equals, value = word.lstrip("-").partition("=")
+        options[name] = value if equals else next(words, "")
+    return options.get("text", "")
+
+
+class RunningContainers(Protocol):
+    """What only the kubelet knows about a Pod's container."""
+
+    def served_files(self, pod: Any, container: Any) -> FileSystem:
+        """Return its current files."""
+        ...
+
+    def lacks_document(self, pod: Any, container: Any, path: str) -> bool:
+        """Return whether it certainly has no file at *path* if `served_files` has none."""
+        ...
+
+    def expanded(self, pod: Any, container: Any) -> Container:
+        """Return its spec with the variables in its command line expanded."""
+        ...
+
+    def has_started_server(self, pod: Any, container: Any) -> bool:
+        """Return False while its script has not reached a program that can open a port."""
+        ...
 
 
 class ContainerServers:
     """Looks up the ports and pages that containers serve, given the cluster's *images*."""
 
-    def __init__(
-        self,
-        images: Images,
-        files: Callable[[Any, Any], FileSystem] | None = None,
-        is_absent: Callable[[Any, Any, str], bool] = lambda pod, container, path: False,
-    ) -> None:
-        """*files* returns the current files of a pod's container, and *is_absent* whether it has no other at a path."""
-        self._is_absent = is_absent
-        self._files = files
+    def __init__(self, images: Images, running: RunningContainers | None = None) -> None:
         self._images = images
+        self._running = running
 
-    def ports(self, container: Container) -> frozenset[int] | None:
-        """Return the ports that a running container listens on, or None for any port."""
-        return listening_ports(container, self._images)
+    def ports(self, container: Container, pod: Container | None = None) -> frozenset[int] | None:
+        """Return the ports that a container opens, or None for any port. With *pod*, return those that are open now."""
+        if self._running is None or pod is None:
+            return listening_ports(container, self._images)
+        if not self._running.has_started_server(pod, container):
+            return frozenset()
+        return listening_ports(self._running.expanded(pod, container), self._images)
 
     def is_declared(self, container: Container) -> bool:
         """Return whether the container's image is made up for the course, so that no real behavior is assumed."""
@@ -195,13 +235,13 @@ class ContainerServers:
         """Return the HTTP status for *path*, based on the image and on the files that the container has in *pod*."""
         image = image_of(container["image"], self._images)
         document, is_known = _document(image.root, path), has_page(container, path, self._images)
-        if self._files is None or pod is None or not image.root:
+        if self._running is None or pod is None or not image.root:
             return 200 if is_known else 404
         has_file_list = document in default_files(container, image) or is_api_backed(pod, container, document)
-        has_file_list = has_file_list or self._is_absent(pod, container, document)
+        has_file_list = has_file_list or self._running.lacks_document(pod, container, document)
         if is_known and (not has_file_list or _is_reconfigured(container, image)):
             return 200
-        files = self._files(pod, container)
+        files = self._running.served_files(pod, container)
         if _is_forbidden(pod, container, image, files.find(document)):
             return 403
         # nginx serves static files only.
@@ -220,8 +260,15 @@ class ContainerServers:
         image = image_of(container["image"], self._images)
         if _is_reconfigured(container, image):
             return False
-        return not image.root or self._files is None or _document(image.root, path) in self._files(pod, container)
+        return (
+            not image.root
+            or self._running is None
+            or _document(image.root, path) in self._running.served_files(pod, container)
+        )
 
     def page(self, pod: Container, container: Container, path: str, host_name: str) -> str:
         """Return the response body for *path*."""
-        return page_of(container, path, self._files(pod, container) if self._files else {}, host_name, self._images)
+        if self._running is None:
+            return page_of(container, path, {}, host_name, self._images)
+        files = self._running.served_files(pod, container)
+        return page_of(self._running.expanded(pod, container), path, files, host_name, self._images)

@@ -16,7 +16,7 @@ _NEWEST: Mapping[str, tuple[int, int]] = {
     "nginx": (1, 29),
     "httpd": (2, 4),
     "caddy": (2, 10),
-    "redis": (8, 4),
+    "redis": (8, 10),
     "memcached": (1, 6),
     "postgres": (18, 17),
     "mysql": (9, 5),
@@ -106,17 +106,22 @@ _KNOWN_VARIANTS = frozenset(
 _VERSION = re.compile(r"(\d+)(?:\.(\d+))?(?:\.\d+)*(?:rc\d+|beta\d+|-?rc\d+)?")
 _MAX_VERSION_FACTOR = 2
 """A version above this multiple of the latest known one is treated as missing."""
+_MINOR_VERSION_MARGIN = 10
+"""How many further minor versions are plausible, however few there have been."""
 _MIN_SIMILARITY = 0.8
 
 
 _TUTORIAL_TAGS = {"gcr.io/google-samples/kubernetes-bootcamp": ("v1",)}
 """The Kubernetes Basics tutorial relies on a missing tag to show a failed rollout."""
+_WITHOUT_LATEST = ("docker.io/nvidia/cuda",)
 
 
 def is_missing_tag(image: ImageReference) -> bool:
-    """Return whether an official image, or one from the Kubernetes tutorials, lacks this tag. Otherwise False."""
+    """Return whether a well-known image lacks this tag. For any other image, return False."""
     if image.repository in _TUTORIAL_TAGS and not image.digest:
         return image.tag not in ("", "latest", *_TUTORIAL_TAGS[image.repository])
+    if image.repository in _WITHOUT_LATEST and not image.digest:
+        return image.tag in ("", "latest")
     newest = _NEWEST.get(_official_name(image))
     # A reference by digest is assumed to exist.
     if newest is None or image.digest or not image.tag:
@@ -129,9 +134,20 @@ def is_missing_tag(image: ImageReference) -> bool:
         return True
     if version is not None and len(first) < 8:
         major, minor = int(version[1]), int(version[2] or 0)
-        if major > newest[0] * _MAX_VERSION_FACTOR or minor > newest[1] * _MAX_VERSION_FACTOR:
+        max_minor = max(newest[1] * _MAX_VERSION_FACTOR, newest[1] + _MINOR_VERSION_MARGIN)
+        if major > newest[0] * _MAX_VERSION_FACTOR or minor > max_minor:
             return True
     return any(_is_misspelled(part) for part in others)
+
+
+def is_newer_than_known(image: ImageReference) -> bool:
+    """Return whether the tag of an official image has a higher major or minor version than any known one."""
+    newest = _NEWEST.get(_official_name(image))
+    # A longer number is a date.
+    version = re.match(r"(\d{1,4})(?:\.(\d+))?(?!\d)", image.tag)
+    if newest is None or version is None or image.digest:
+        return False
+    return int(version[1]) > newest[0] or int(version[2] or 0) > newest[1]
 
 
 def _is_misspelled(part: str, *, is_first: bool = False) -> bool:

@@ -23,6 +23,9 @@ class _RecordingNetwork:
             self.times.setdefault(url, []).append(at)
         return reply
 
+    def cycle_length(self) -> int:
+        return self._network.cycle_length()
+
     def changes_after(self, instant: int) -> int | None:
         return self._network.changes_after(instant)
 

@@ -44,6 +44,12 @@ class KubeConfig:
     chart_repositories: tuple[str, ...] = ()
     """The names that `helm repo add` gave to the bundled repository. Helm keeps them in the home directory too."""
 
+    @property
+    def namespace(self) -> str:
+        """The namespace of commands that name none."""
+        context = self.contexts.get(self.current)
+        return context.namespace if context is not None and context.namespace else "default"
+
     def copy(self) -> KubeConfig:
         """Return an independent copy."""
         return replace(self, contexts=dict(self.contexts), tokens=dict(self.tokens))

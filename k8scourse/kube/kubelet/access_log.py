@@ -64,8 +64,7 @@ class AccessLogs:
 
     def client_exits(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Keep what is needed to compute a process's requests after it has exited."""
-        replies = {one.reply.served_by[:2]: one.reply for one in state.responses if one.reply.served_by}
-        for reply in replies.values():
+        for reply in _logged_replies(state).values():
             for *_, server in self._servers(reply):
                 client = (pod, container, runtime.copy(), self._context.engine.now)
                 server.past_clients = (*server.past_clients, client)[-_MAX_STORED:]
@@ -81,9 +80,11 @@ class AccessLogs:
         running = [(*target[:3], end) for target in self._running()]
         for client_pod, client, client_runtime, until in (*state.past_clients, *running):
             client_state = client_runtime.containers[client["name"]]
-            if not any(one.reply.served_by and one.reply.served_by[:2] == name for one in client_state.responses):
+            if name not in _logged_replies(client_state):
                 continue
-            for url, time, reply in self._processes.requests(client_pod, client, client_runtime, client_state, until):
+            for url, time, reply, _ in self._processes.requests(
+                client_pod, client, client_runtime, client_state, until
+            ):
                 if reply.served_by and reply.served_by[:2] == name:
                     yield from ((time, line) for line in _format(url, reply, client_runtime.ip, image.root, time))
         yield from self._probe_lines(pod, container, runtime, state, end)
@@ -126,6 +127,14 @@ class AccessLogs:
         if reply.served_by is None:
             return []
         return [target for target in self._running() if (target[2].uid, target[1]["name"]) == reply.served_by[:2]]
+
+
+def _logged_replies(client: ContainerRuntime) -> dict[tuple[str, str], NetworkReply]:
+    """Return one reply from each server that may have logged a client's requests, by Pod UID and container name."""
+    replies: dict[tuple[str, str], NetworkReply] = {}
+    for response in client.responses:
+        replies |= {reply.served_by[:2]: reply for reply in response.replies if reply.served_by}
+    return replies
 
 
 def _format(url: str, reply: NetworkReply, client: str, root: str, now: int) -> list[str]:

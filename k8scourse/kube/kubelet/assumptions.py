@@ -5,34 +5,32 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from http import HTTPStatus
-from posixpath import basename, dirname
+from posixpath import basename
 
 from k8scourse.kube.apiserver.admission.pod_security_checks import SAFE_SYSCTLS
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
-from k8scourse.kube.images.listening import API_BACKED_VOLUMES, is_api_backed
+from k8scourse.kube.images.listening import API_BACKED_VOLUMES, is_api_backed, may_configure
 from k8scourse.kube.images.loading import binary_of
 from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
 from k8scourse.kube.kubelet.node_files import is_unlisted
-from k8scourse.kube.kubelet.pod_network import PodNetwork
+from k8scourse.kube.kubelet.pod_network import MAX_BACKENDS
 from k8scourse.kube.kubelet.processes import Processes, path_of
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, Target
 from k8scourse.kube.kubelet.users import security_context
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.request_trace import LEFT, REACHED
+from k8scourse.kube.networking.request_trace import ENDPOINT, LEFT, REACHED, RequestTrace
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.machine import OPEN
 from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
-from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.tree import EMPTY, find
 from k8scourse.kube.storage.well_known import PROVISIONED_BY
 
 _SIMULATED_VOLUMES = frozenset(
     (*API_BACKED_VOLUMES, "emptyDir", "ephemeral", "hostPath", "image", "persistentVolumeClaim", "name")
 )
-_SAMPLED_REQUESTS = 12
 _STATIC_SOURCES = ("csi", "fc", "hostPath", "iscsi", "local", "nfs")
 UNSIMULATED_FIELDS = ("runtimeClassName", "resourceClaims", "hostUsers")
 _VARIABLE_PREFIXES = {
@@ -54,6 +52,8 @@ def unchecked(
     image, name = processes.image(container), container["name"]
     if image.fixed or not state.serial:
         return
+    if image.has_unknown_tag:
+        yield f"the image {container['image']} is newer than any known version; it is assumed to exist"
     yield from _unchecked_fields(pod, container, runtime)
     yield from _unchecked_script(container, image, " ".join(process_of(container, image)))
     yield from _unchecked_responses(processes, pod, runtime, state)
@@ -140,22 +140,38 @@ def _unchecked_responses(
     processes: Processes, pod: Object, runtime: PodRuntime, state: ContainerRuntime
 ) -> Iterator[str]:
     """Yield the successful requests whose response came from something that is not simulated."""
-    for url, reply in {one.url: one.reply for one in state.responses if one.reply.outcome == OPEN}.items():
-        if not url.startswith(("http", "tcp:", "udp:")):
+    for url, replies in state.latest_replies.items():
+        successes = [reply for reply in replies if reply.outcome == OPEN]
+        if not successes or not url.startswith(("http", "tcp:", "udp:")):
             continue
-        trace, target = processes.network(pod, runtime, state).trace(url), url.partition("#")[0]
+        reply = max(successes, key=lambda success: success.is_placeholder)
+        trace = processes.network(pod, runtime, state).trace(url, replies.index(reply))
+        target = url.partition("#")[0]
+        if len(replies) == MAX_BACKENDS:
+            yield f"the responses from {target} are assumed to repeat after {MAX_BACKENDS} requests"
         if trace.server is None:
             if trace.reaches_api_server:
                 continue
             is_assumed = trace.outcome in (REACHED, LEFT) and trace.code is None
+            doubt = ""
         else:
-            is_assumed = reply.is_placeholder or processes.servers.ports(trace.server[1]) is None
-            if _has_different_backends(processes.network(pod, runtime, state), url):
-                yield f"this container's requests to {target} all reach one Pod; only kubectl exec is balanced"
+            server_pod, server = trace.server
+            accepts_any_port = processes.servers.ports(server, server_pod) is None
+            is_assumed = reply.is_placeholder or accepts_any_port
+            doubt = _undeclared_port(trace, server) if accepts_any_port else ""
         if is_assumed:
-            yield f"the response from {target} is not simulated; the request is assumed to succeed"
+            yield f"the response from {target} is not simulated; the request is assumed to succeed{doubt}"
         elif url.startswith("https:"):
             yield f"the certificate of {target} is not verified; it is assumed to be trusted"
+
+
+def _undeclared_port(trace: RequestTrace, server: Object) -> str:
+    """Return a clause if the container *server* declares ports, but not the one at which a request arrives, or ""."""
+    declared = [str(port["containerPort"]) for port in server.get("ports") or ()]
+    ports = [hop.name.rpartition(":")[2] for hop in trace.hops if hop.kind == ENDPOINT]
+    if not declared or not ports or ports[-1] in declared:
+        return ""
+    return f", although it arrives at port {ports[-1]} and the container declares only {', '.join(declared)}"
 
 
 def _unchecked_fields(pod: Object, container: Object, runtime: PodRuntime) -> Iterator[str]:
@@ -192,12 +208,14 @@ def _unchecked_settings(pod: Object, container: Object, image: Image, variables:
     argv, server, name = process_of(container, image), image.server, container["name"]
     if server is not None and not server.is_started_by(argv):
         if any(server.command[0] in re.split(r"[\s;/]", word) for word in argv):
-            yield f"a script starts {server.command[0]} in container {name}; it is assumed to be up at once"
+            yield f"a script starts {server.command[0]} in container {name}; its settings are assumed to be valid"
         return
-    folders = [dirname(path) for path in server.config] if server else []
     for path in (mount["mountPath"] for mount in container.get("volumeMounts") or ()):
-        is_content = path == MOUNT_PATH or (image.root and is_within(path, image.root))
-        if any(is_within(path, one) for one in folders) or (is_api_backed(pod, container, path) and not is_content):
+        if server is not None and server.config:
+            is_read = may_configure(path, image, argv) or path.startswith("/docker-entrypoint")
+        else:
+            is_read = is_api_backed(pod, container, path) and path != MOUNT_PATH
+        if is_read:
             yield f"the configuration at {path} is not interpreted; it is assumed to be valid"
     # The catalog lists all paths that the web servers write to, but not those of other servers.
     if (container.get("securityContext") or {}).get("readOnlyRootFilesystem") and not image.http:
@@ -221,12 +239,3 @@ def _unchecked_settings(pod: Object, container: Object, image: Image, variables:
             yield f"command replaces the entrypoint script of container {name}; the server is assumed to start anyway"
     if settings:
         yield f"these settings of container {name} are assumed to be valid: {', '.join(dict.fromkeys(settings))}"
-
-
-def _has_different_backends(network: PodNetwork, url: str) -> bool:
-    """Return whether repeated requests would get different pages or reach Pods of different controllers."""
-    attempts = range(_SAMPLED_REQUESTS)
-    servers = filter(None, (network.trace(url, attempt).server for attempt in attempts))
-    if len({pod["metadata"].get("generateName") for pod, _ in servers}) > 1:
-        return True
-    return len({reply.page for attempt in attempts if not (reply := network.reply(url, attempt)).is_placeholder}) > 1

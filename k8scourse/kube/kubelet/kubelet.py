@@ -464,6 +464,15 @@ class Kubelet(Component):
                 state = runtime.containers.get(container["name"])
                 if state is not None and state.state == RUNNING and state.responses:
                     self.starter.handle_network_change(pod, container, runtime, state)
+            self.notes.collect(pod, runtime)
+
+    def server_starts(self, key: Key, uid: str, container: str, serial: int) -> None:
+        """Timer callback: repeat probes and requests, because a script has opened its ports."""
+        target = self._find_running_container(key, uid, container, serial)
+        if target is not None:
+            pod, _, runtime, _ = target
+            self.probing.wake(pod, runtime)
+            self.network_changed(None, None)
 
     def probe(self, key: Key, uid: str, container: str, serial: int, kind: str, turn: int) -> None:
         """Timer callback: run a probe."""
@@ -595,6 +604,7 @@ class Kubelet(Component):
         found = self._find_running_container(key, uid, container, serial)
         if found is not None:
             self.starter.handle_file_change(*found)
+            self.notes.collect(found[0], found[2])
             self.probing.wake(found[0], found[2])
 
     def exec_changed(self, key: Key, uid: str, container: str, serial: int) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
+
 from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet.assumptions import UNSIMULATED_FIELDS
@@ -24,7 +26,7 @@ class ContainerNotes:
     def __init__(self, tools: Dependencies, queries: Queries) -> None:
         self._tools = tools
         self._queries = queries
-        self._by_container: dict[str, tuple[str, ...]] = {}
+        self._by_container: dict[tuple[str, Hashable], tuple[str, ...]] = {}
         self.history: tuple[str, ...] = ()
         """All notes so far, without repetitions."""
 
@@ -39,13 +41,13 @@ class ContainerNotes:
         self.history = ()
 
     def collect(self, pod: Object, runtime: PodRuntime) -> None:
-        """Record the notes about the pod's newly started containers."""
+        """Record the notes about the pod's containers that have started, or whose circumstances have changed."""
         for container in all_containers(pod):
             state = runtime.containers.get(container["name"])
-            if state is None or state.is_noted or not state.serial:
+            if state is None or not state.serial or state.noted_for == _circumstances(state):
                 continue
-            state.is_noted = True
-            key = _key(pod, container)
+            state.noted_for = _circumstances(state)
+            key = (_key(pod, container), state.noted_for)
             if key not in self._by_container:
                 self._by_container[key] = self._notes(pod, container)
                 self._add(*self._by_container[key])
@@ -67,7 +69,7 @@ class ContainerNotes:
         processes = self._tools.processes
         image, argv = processes.image(container), process_of(container, processes.image(container))
         is_server = image.server.is_started_by(argv) if image.server is not None else not argv
-        if is_server or _is_component(pod, container):
+        if is_server or is_component(pod, container):
             if not (text or image.has_access_log or image.reads_commands):
                 self._add(f"the log of {container['image'][:_MAX_LENGTH]} is not simulated; a real one is not empty.")
         elif any(one.kind is Kind.PROGRAM for one in processes.assumptions(pod, container, runtime, state)):
@@ -86,11 +88,16 @@ class ContainerNotes:
 
     def of(self, pod: Object) -> list[str]:
         """Return the notes about a pod's containers."""
-        return [note for one in all_containers(pod) for note in self._by_container.get(_key(pod, one), ())]
+        runtime = self._tools.processes.pods.get(key_of(pod))
+        notes: list[str] = []
+        for container in all_containers(pod):
+            if runtime is not None and (state := runtime.containers.get(container["name"])):
+                notes += self._by_container.get((_key(pod, container), state.noted_for), ())
+        return notes
 
     def _notes(self, pod: Object, container: Object) -> tuple[str, ...]:
         processes = self._tools.processes
-        if _is_component(pod, container):
+        if is_component(pod, container):
             programs = self._tools.engine.services.find(ControlPlanePrograms)
             flags = programs.ignored_flags(pod) if programs else ()
             text = "the flag --{} of {} is not simulated; changing it has no effect."
@@ -110,9 +117,17 @@ class ContainerNotes:
         return tuple(f"{sentence[:_MAX_LENGTH]}." for sentence in sentences)
 
 
-def _is_component(pod: Object, container: Object) -> bool:
+def is_component(pod: Object, container: Object) -> bool:
     """Return whether a container belongs to Kubernetes itself, whose components are simulated in another way."""
     return pod["metadata"]["namespace"] == "kube-system" and container["image"].startswith(_COMPONENT_IMAGES)
+
+
+def _circumstances(state: ContainerRuntime) -> Hashable:
+    """Return what the notes about a container depend on, apart from its spec."""
+    responses: set[tuple[str, str, str]] = set()
+    for url, replies in state.latest_replies.items():
+        responses.update((url, reply.outcome, reply.page if reply.is_placeholder else "") for reply in replies)
+    return state.image, state.has_assumptions, frozenset(responses)
 
 
 def _key(pod: Object, container: Object) -> str:

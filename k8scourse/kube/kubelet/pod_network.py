@@ -8,7 +8,9 @@ Each response is stored with the time from which it applies. When the cluster ch
 from __future__ import annotations
 
 import json
+import math
 import re
+from collections import Counter
 from urllib.parse import unquote
 
 from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
@@ -37,6 +39,8 @@ _OUTCOMES = {
     outcomes.NO_SUCH_NAME: UNKNOWN,
     outcomes.NO_DNS: DNS_TIMEOUT,
 }
+MAX_BACKENDS = 20
+"""How many responses are recorded for one URL. Each is requested again whenever the network changes."""
 _OK = 200
 _NOT_TLS = "Client sent an HTTP request to an HTTPS server.\n"
 _HAS_ERROR_PAGE = (301, 403, 404, 405, 502, 503, 504)
@@ -48,7 +52,7 @@ _NGINX_VERSION = re.compile(r"(?:docker\.io/)?(?:library/)?nginx:(\d+\.\d+\.\d+)
 
 
 class PodNetwork:
-    """Implements images.machine.Network for one container."""
+    """Implements images.machine.Network for one run of a process. Only a main process records its responses."""
 
     def __init__(
         self,
@@ -57,7 +61,13 @@ class PodNetwork:
         state: ContainerRuntime,
         context: ComponentContext,
         servers: ContainerServers,
+        *,
+        is_recorded: bool = True,
     ) -> None:
+        self._is_recorded = is_recorded
+        self._sent: Counter[tuple[str, int]] = Counter()
+        """The number of requests, by URL and by the time from which their responses apply."""
+        self._cycle_lengths: dict[str, int] = {}
         self._pod = pod
         self._runtime = runtime
         self._state = state
@@ -71,17 +81,57 @@ class PodNetwork:
     def ask(self, url: str, at: int) -> NetworkReply:
         """Return the response that applied at time *at*, sending and recording the request if it is new."""
         self.was_asked = True
-        # Repeated requests get the recorded response until the network changes.
-        found = [one for one in self._state.responses if one.url == url]
-        if not found:
-            # Backdate to the container's start, so that the replay does not depend on when it is computed.
-            found = [ObservedResponse(url, self._state.started_at, self.reply(url))]
-            self._state.responses = (*self._state.responses, *found)
-        # Use the latest response at that time, or the first one for earlier times.
-        reply = next((one.reply for one in reversed(found) if one.since <= at), found[0].reply)
+        if self._is_recorded:
+            response = self._recorded(url, at)
+            self._cycle_lengths[url] = len(response.replies)
+            reply = response.replies[self._count(url, response.since) % len(response.replies)]
+        else:
+            reply = self.reply(url, self._count(url, 0))
         if reply.served_by is not None:
             self.logged_requests.append(ObservedResponse(url, at, reply))
         return reply
+
+    def _count(self, url: str, since: int) -> int:
+        """Count a request, and return how many came before it."""
+        self._sent[url, since] += 1
+        return self._sent[url, since] - 1
+
+    def _recorded(self, url: str, at: int) -> ObservedResponse:
+        responses = [response for response in self._state.responses if response.url == url]
+        if not responses:
+            # Backdate to the container's start, so that the replay does not depend on when it is computed.
+            responses = [self._observe(url, self._state.started_at)]
+            self._state.responses = (*self._state.responses, *responses)
+        # Use the latest response at that time, or the first one for earlier times.
+        return next((response for response in reversed(responses) if response.since <= at), responses[0])
+
+    def _observe(self, url: str, since: int) -> ObservedResponse:
+        """Request *url* once from each of its backends."""
+        if not url.startswith(("http", "tcp:", "udp:")):
+            return ObservedResponse(url, since, self.reply(url))
+        try:
+            traces = self._trace_backends(url)
+        except ValueError:
+            return ObservedResponse(url, since, NetworkReply(UNKNOWN))
+        first, *others = (self._reply_to(url, trace) for trace in traces)
+        if all(reply == first for reply in others):
+            return ObservedResponse(url, since, first)
+        return ObservedResponse(url, since, first, tuple(others))
+
+    def _trace_backends(self, url: str) -> list[RequestTrace]:
+        traces = [self.trace(url)]
+        # A route with weights can return to a backend before it has used all the others.
+        has_weights = any(hop.kind == outcomes.ROUTE for hop in traces[0].hops)
+        for attempt in range(1, MAX_BACKENDS):
+            trace = self.trace(url, attempt)
+            if trace.hops == traces[0].hops and not has_weights:
+                break
+            traces.append(trace)
+        return traces
+
+    def cycle_length(self) -> int:
+        """Return after how many repetitions the requests so far get the same responses again."""
+        return math.lcm(*self._cycle_lengths.values())
 
     def changes_after(self, instant: int) -> int | None:
         """Return the time of the first recorded response change after *instant*, or None."""
@@ -89,14 +139,13 @@ class PodNetwork:
 
     def refresh_network(self, now: int) -> bool:
         """Repeat all recorded requests and return whether any response changed."""
-        # Keep the latest response per URL. Snapshot requests have side effects and are never repeated.
-        newest = {one.url: one.reply for one in self._state.responses if not one.url.startswith(SNAPSHOT)}
+        latest = self._state.latest_replies
         # A process that was already running has had its turn at this instant, and its log may have been read.
         since = now + 1 if now > self._state.started_at else now
+        # Snapshot requests have side effects and are never repeated.
+        current = [self._observe(url, since) for url in latest if not url.startswith(SNAPSHOT)]
         # Record only changes, to bound memory use.
-        changed = [
-            ObservedResponse(url, since, reply) for url, old in newest.items() if (reply := self.reply(url)) != old
-        ]
+        changed = [response for response in current if response.replies != latest[response.url]]
         self._state.responses = (*self._state.responses, *changed)
         return bool(changed)
 
@@ -111,6 +160,9 @@ class PodNetwork:
         # An invalid URL, such as one without a host.
         except ValueError:
             return NetworkReply(UNKNOWN)
+        return self._reply_to(url, found)
+
+    def _reply_to(self, url: str, found: RequestTrace) -> NetworkReply:
         if found.reaches_api_server and url.startswith("http:"):
             return NetworkReply(OPEN, found.name, found.addresses, 400, _NOT_TLS)
         if found.reaches_api_server and url.startswith("https:"):

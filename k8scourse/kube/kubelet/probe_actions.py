@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from k8scourse.kube.images.listening import ContainerServers, has_page, listens_on, loopback_cause
+from k8scourse.kube.images.listening import has_page, loopback_cause
 from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.environment import expand
@@ -136,7 +136,8 @@ class Prober:
                 state = runtime.containers.get(candidate["name"])
                 running = state is not None and state.state == RUNNING
                 is_exposed = host != runtime.ip or not loopback_cause(candidate, self._tools.images, port)
-                if running and is_exposed and listens_on(candidate, port, self._tools.images):
+                ports = self._tools.processes.servers.ports(candidate, pod)
+                if running and is_exposed and (ports is None or port in ports):
                     return candidate
             raise _UnreachableError(messages.REFUSED.format(address=address))
         from k8scourse.kube.networking.policies.network import network_of
@@ -147,7 +148,7 @@ class Prober:
         url = f"tcp://[{host}]:{port}" if ":" in host else f"tcp://{address}"
         try:
             found = Tracer(
-                tools.informers, ContainerServers(tools.images), f"node/{runtime.node}", url, network=network
+                tools.informers, tools.processes.servers, f"node/{runtime.node}", url, network=network
             ).trace()
         # The host is malformed, or the Node has been deleted.
         except (ValueError, ApiError):

@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
-from posixpath import join
+from posixpath import basename, join
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
@@ -103,7 +103,7 @@ class Processes:
         self.users: dict[str, dict[ObjectKey, None]] = {}
         """The pods that have mounted each disk and may write to it."""
         self._context = context
-        self.servers = ContainerServers(self._images, self._served_files, self._lacks_document)
+        self.servers = ContainerServers(self._images, self)
         self.access_logs = AccessLogs(self, context)
         self.updates = FileUpdates(self, context)
         self._serves = False
@@ -180,6 +180,7 @@ class Processes:
             is_unlisted=partial(self._is_unlisted, pod, container, bool(target_files)),
             is_partly_listed=partial(self._is_partly_listed, pod, container, bool(target_files)),
             unknown_writer=partial(self._unknown_writer, pod, container, runtime),
+            is_shared=partial(_is_shared, pod, container),
             processes=partial(visible_processes, pod, container, runtime, self._images),
             is_container=True,
             knows_image=image_files.is_known(image),
@@ -214,7 +215,21 @@ class Processes:
         is_listed = lists_target and is_within(folder, _TARGET_ROOT)
         return not is_listed and image_files.is_partly_listed(self.image(container), pod, container, folder)
 
-    def _lacks_document(self, pod: Object, container: Object, path: str) -> bool:
+    def expanded(self, pod: Object, container: Object) -> Object:
+        """Return *container* with the command line that its process has received."""
+        runtime = self.pods.get(key_of(pod))
+        if runtime is None or container["name"] not in runtime.containers:
+            return container
+        return _with_argv(container, self.argv(pod, container, runtime, runtime.containers[container["name"]]))
+
+    def has_started_server(self, pod: Object, container: Object) -> bool:
+        """Return False while the container's script has not reached a program that can open a port."""
+        runtime = self.pods.get(key_of(pod))
+        state = runtime.containers.get(container["name"]) if runtime is not None else None
+        return state is None or self._engine.now >= state.started_at + state.listens_after
+
+    def lacks_document(self, pod: Object, container: Object, path: str) -> bool:
+        """Return whether a real container certainly lacks *path* if `served_files` does."""
         runtime = self.pods.get(key_of(pod))
         return runtime is not None and self._is_absent(pod, container, runtime, path)
 
@@ -360,7 +375,7 @@ class Processes:
         home = "/" if security_context(pod, container).get("runAsUser") else "/root"
         return {"PATH": DEFAULT_PATH, **found, **({} if "HOME" in found else {"HOME": home})}
 
-    def _served_files(self, pod: Object, container: Object) -> FileSystem:
+    def served_files(self, pod: Object, container: Object) -> FileSystem:
         """Return the files that a container can serve: those from its image, volumes, script and exec commands."""
         runtime = self.pods.get(key_of(pod))
         state = runtime.containers.get(container["name"]) if runtime is not None else None
@@ -385,7 +400,7 @@ class Processes:
     ) -> ContainerBehavior:
         """Return the container's behavior if it starts at *now*."""
         image = self.image(container)
-        argv = () if image.fixed else process_of(container, image)
+        argv = () if image.fixed else self.argv(pod, container, runtime, state)
         demands_end = self._context.unknown_programs_end and runs_to_completion(pod, container, state)
         if (error := self.startup_error(pod, container, runtime, state)) is not None:
             return ContainerBehavior(image, ProcessExit(error.code))
@@ -397,17 +412,17 @@ class Processes:
             return ContainerBehavior(image, None if has_open_input(container) else image.ending)
         if image.fixed or (not argv and (image.is_described or not demands_end)):
             return ContainerBehavior(image, image.ending)
-        filled = {
-            **container,
-            "command": self.argv(pod, container, runtime, state) if container.get("command") else None,
-        }
         machine = self.machine(pod, container, runtime, state, now)
         if any(name in word for word in argv for name in (*NETWORK_PROGRAMS, *ETCD_PROGRAMS, "kubectl")):
             # Send the first minute's requests now so that the log can show their responses.
-            history(argv, machine, _FIRST_MINUTE)
+            history(argv, replace(machine, network=self.network(pod, runtime, state)), _FIRST_MINUTE)
         machine.demands.clear()
-        behavior = behavior_of(filled, self._images, machine)
+        behavior = behavior_of(_with_argv(container, argv), self._images, machine)
         state.has_assumptions = machine.has_unknown_effects
+        has_declared_ports = image.listed and not image.is_built and image.listens is not None
+        is_shell_script = bool(argv) and (basename(argv[0]) in SHELLS or argv[0].endswith(".sh"))
+        if is_shell_script and not has_declared_ports:
+            behavior = replace(behavior, listens_after=min(machine.server_starts, default=FOREVER))
         return replace(behavior, demands=tuple(machine.demands))
 
     def terminate(
@@ -436,7 +451,7 @@ class Processes:
         if error := static_pod_error(self._context, pod):
             return error
         image = self.image(container)
-        argv, server = process_of(container, image), image.server
+        argv, server = self.argv(pod, container, runtime, state), image.server
         directory = container.get("workingDir") or image.workdir
         in_image = (
             argv
@@ -489,7 +504,7 @@ class Processes:
             return error
 
         if self.image(container).tree is not None:
-            behavior_of(container, self._images, replace(machine, load_error=record))
+            behavior_of(self.expanded(pod, container), self._images, replace(machine, load_error=record))
         return causes[-1]
 
     def repeated_requests(
@@ -524,9 +539,11 @@ class Processes:
         if image.fixed or self.startup_error(pod, container, runtime, state) is not None:
             return []
         argv = self.argv(pod, container, runtime, state)
+        if image.server is not None and image.server.is_started_by(argv):
+            return []
         # Use a copy of the state so that this query records no network responses.
         machine = self.machine(pod, container, runtime, replace(state), state.started_at)
-        behavior = behavior_of({**container, "command": argv or None, "args": None}, self._images, machine)
+        behavior = behavior_of(_with_argv(container, argv), self._images, machine)
         if behavior.ending is None and self.updates.is_script(container) and not machine.has_unknown_effects:
             explore_loop(argv, machine)
         return machine.assumed
@@ -549,8 +566,10 @@ class Processes:
             found = check_mounted_executable(name, place, pod, container, self._images, machine)
             if found is not None and (found.runs or "/" in name):
                 return found.error
-        # No shell splits the command into words. A leading argument may belong to an unknown entrypoint.
-        if " " in name and image.tree is None and (container.get("command") or name not in container.get("args", ())):
+        is_exec = list(argv) != self.argv(pod, container, runtime, state)
+        # No shell splits the command into words. Without a command, the first word may be an entrypoint's argument.
+        is_program = is_exec or container.get("command") or image.entrypoint or not container.get("args")
+        if " " in name and image.tree is None and is_program:
             return missing_program(name)
         # If the image's contents are unknown, assume that the program exists.
         if image.tree is None and not image.lacks:
@@ -561,7 +580,6 @@ class Processes:
         if image.tree is not None or not (error or is_own_file) or comes_from_volume(container, places):
             return error
         # The container may have installed or written the program since it started.
-        is_exec = list(argv) != self.argv(pod, container, runtime, state)
         files = self.files(pod, container, runtime, state) if is_exec else FileSystem()
         return None if PACKAGE_LOG in files or any(place in files for place in places) else missing_program(name)
 
@@ -626,7 +644,7 @@ class Processes:
 
     def _network_now(self, pod: Object, runtime: PodRuntime, state: ContainerRuntime) -> PodNetwork:
         """Return a network interface for an exec command, separate from the main process's request history."""
-        return self.network(pod, runtime, replace(state, started_at=self._engine.now, responses=()))
+        return PodNetwork(pod, runtime, state, self._context, self.servers, is_recorded=False)
 
     def machine_now(
         self,
@@ -855,6 +873,26 @@ class Processes:
         if changes:
             update = update_between(self._engine.now, before, after.files)
             self.updates.written((pod, container, runtime, state), update)
+
+
+def _with_argv(container: Object, argv: Sequence[str]) -> Object:
+    return {**container, "command": list(argv), "args": []}
+
+
+def _is_shared(pod: Object, container: Object, path: str) -> bool:
+    """Return whether a hook or another container may write to *path* while *container* starts."""
+    if "postStart" in (container.get("lifecycle") or {}):
+        return True
+    volume = volume_at(pod, container, path)
+    if not volume or is_api_backed(pod, container, path):
+        return False
+    if "emptyDir" not in volume:
+        return True
+    for other in all_containers(pod):
+        mounted = [mount["name"] for mount in other.get("volumeMounts") or ()]
+        if other["name"] != container["name"] and volume["name"] in mounted:
+            return True
+    return False
 
 
 def _whole_lines(pieces: Iterable[tuple[int, str]], is_open: bool) -> list[tuple[int, str]]:

@@ -79,10 +79,9 @@ class Queries:
             return
         processes, spec, state = self._tools.processes, find_container(pod, container), runtime.containers[container]
         error = error[:_MAX_ERROR_LENGTH]
-        newest = {one.url: one.reply for one in state.responses if not one.url.startswith(SNAPSHOT)}
-        for url in [url for url, reply in newest.items() if reply.outcome != OPEN or (reply.code or 0) >= 400][-1:]:
+        for url, attempt in _failing_attempts(state)[-1:]:
             with suppress(ValueError):  # The URL is invalid.
-                trace = processes.network(pod, runtime, state).trace(url)
+                trace = processes.network(pod, runtime, state).trace(url, attempt)
                 if trace.outcome not in (REACHED, LEFT) or (trace.code or 0) >= 400:
                     yield f"cannot reach {url.removeprefix('dns://').partition('#')[0]}: {trace.cause}"
         if "statuscode: 403" in error and (root := processes.image(spec).root):
@@ -153,6 +152,12 @@ class Queries:
             if re.fullmatch(r".+\n", variables.get(name, "")):
                 yield f"{name} in container {container} ends with a newline; encode the Secret's value with echo -n"
 
+    def awaits_server(self, pod: Object) -> bool:
+        """Return whether a Pod has containers that can open a port, and none of them has started its server yet."""
+        processes = self._tools.processes
+        servers = [spec for spec in pod["spec"]["containers"] if processes.servers.ports(spec) != frozenset()]
+        return bool(servers) and not any(processes.has_started_server(pod, spec) for spec in servers)
+
     def never_exits(self, pod: Object, container: str) -> bool:
         """Return whether a container keeps running regardless of the network and of files in its volumes."""
         runtime = self._runtime(pod)
@@ -199,6 +204,8 @@ class Queries:
             kind, subject = assumed.kind, assumed.short_subject
             if kind is Kind.OMISSION:
                 sentences.append(f"the output of container {container} omits {subject}")
+            elif kind is Kind.RACE:
+                sentences.append(f"{subject} in container {container} needs a file that is assumed to appear in time")
             # `unchecked` has its own sentence for a response.
             elif kind is not Kind.RESPONSE:
                 does = "exit successfully right away" if completes or kind is Kind.STEP else "keep running"
@@ -233,3 +240,13 @@ class Queries:
         if runtime is None or container not in runtime.containers:
             raise LookupError(f"container {container} of pod {pod['metadata']['name']} is not on a node")
         return runtime, runtime.containers[container]
+
+
+def _failing_attempts(state: ContainerRuntime) -> list[tuple[str, int]]:
+    """Return the URL and attempt number of each of a container's requests that currently fails."""
+    failing: list[tuple[str, int]] = []
+    for url, replies in state.latest_replies.items():
+        for attempt, reply in enumerate(replies):
+            if not url.startswith(SNAPSHOT) and (reply.outcome != OPEN or (reply.code or 0) >= 400):
+                failing.append((url, attempt))
+    return failing

@@ -5,7 +5,7 @@ The API status is derived from this state, so external status updates do not aff
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from typing import NamedTuple
@@ -75,6 +75,13 @@ class ObservedResponse(NamedTuple):
     since: int
     """The time from which this response applies, in ns since the Unix epoch."""
     reply: NetworkReply
+    others: tuple[NetworkReply, ...] = ()
+    """The responses of the other backends, which repeated requests get in turn."""
+
+    @property
+    def replies(self) -> tuple[NetworkReply, ...]:
+        """The responses of all backends."""
+        return (self.reply, *self.others)
 
 
 class Pull(NamedTuple):
@@ -170,8 +177,10 @@ class ContainerRuntime:
     """The most recent lines that exec commands, hooks and their requests have added to its log, with their times."""
     past_clients: tuple[tuple[Object, Object, PodRuntime, int], ...] = ()
     """The pod, container, frozen state and end time of each process that has sent requests to its server."""
-    is_noted: bool = False
-    """Whether the assumptions about it have been collected."""
+    noted_for: Hashable = None
+    """The circumstances for which the assumptions about it were last collected."""
+    listens_after: int = 0
+    """The nanoseconds from its start until its script starts a program that can open a port."""
     ports_in_use: frozenset[int] = frozenset()
     """The ports that other containers in its network namespace had opened when this one started."""
     data_version: str = ""
@@ -191,6 +200,11 @@ class ContainerRuntime:
     def reported_state(self) -> str:
         """The state in the pod's status, which the kubelet does not update while it waits for a postStart hook."""
         return WAITING if self.post_start is not None else self.state
+
+    @property
+    def latest_replies(self) -> dict[str, tuple[NetworkReply, ...]]:
+        """The current responses of all backends, for each URL that the process has requested."""
+        return {response.url: response.replies for response in self.responses}
 
     def add_log_lines(self, time: int, lines: Iterable[str]) -> None:
         """Add lines to the log that do not follow from the main process."""

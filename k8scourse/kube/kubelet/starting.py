@@ -191,6 +191,8 @@ class ContainerStarter:
         if state.responses:
             self._tools.processes.network(pod, runtime, state).refresh_network(now)
         behavior = self._tools.processes.behavior(pod, container, runtime, state, now)
+        state.listens_after = 0
+        self._schedule_server(pod, container, state, behavior)
         hook = (container.get("lifecycle") or {}).get("postStart")
         duration, succeeds = self._prober.run_hook(pod, container, runtime, state, hook) if hook else (0, True)
         state.post_start = PostStart(now + duration, succeeds)
@@ -234,7 +236,9 @@ class ContainerStarter:
 
     def handle_new_usage(self, pod: Object, container: Object, state: ContainerRuntime) -> None:
         """Apply the limits again after an exec command has used resources."""
-        behavior = ContainerBehavior(self._tools.processes.image(container), state.ending, state.demands)
+        behavior = ContainerBehavior(
+            self._tools.processes.image(container), state.ending, state.demands, state.listens_after
+        )
         self._update_exit(pod, container, state, behavior)
 
     def handle_network_change(
@@ -255,9 +259,21 @@ class ContainerStarter:
             demands = tuple(dict.fromkeys((*state.demands, *behavior.demands)))
             self._update_exit(pod, container, state, replace(behavior, demands=demands))
 
+    def _schedule_server(
+        self, pod: Object, container: Object, state: ContainerRuntime, behavior: ContainerBehavior
+    ) -> None:
+        """Record when a script starts its server, and let probes and clients notice it then."""
+        if behavior.listens_after == state.listens_after:
+            return
+        state.listens_after = behavior.listens_after
+        if state.listens_after < FOREVER:
+            time = max(self._tools.now, state.started_at + state.listens_after)
+            self._tools.call(time, "server_starts", pod, container, state)
+
     def _update_exit(
         self, pod: Object, container: Object, state: ContainerRuntime, behavior: ContainerBehavior
     ) -> None:
+        self._schedule_server(pod, container, state, behavior)
         ending = self._apply_limits(pod, container, state, behavior)
         if ending != state.ending:
             state.ending = ending

@@ -141,5 +141,9 @@ class ContainerConnection:
         self._tools.processes.access_logs.add(url, reply, runtime.ip)
         return reply
 
+    def cycle_length(self) -> int:
+        """Return 1, because a live network has no recorded responses to repeat."""
+        return 1
+
     def changes_after(self, instant: int) -> None:
         """Return None, because the future of a live network is unknown."""

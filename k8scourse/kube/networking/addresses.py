@@ -13,7 +13,7 @@ from k8scourse.kube.networking.objects import Object
 class Servers(Protocol):
     """An interface to the ports and paths that containers serve."""
 
-    def ports(self, container: Object) -> Collection[int] | None:
+    def ports(self, container: Object, pod: Object | None = None) -> Collection[int] | None:
         """Return a container's listening ports, or None if they are unknown and any port is accepted."""
         ...
 

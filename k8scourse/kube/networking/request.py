@@ -583,7 +583,7 @@ class Tracer:
         """Return whether a container opens *port* on its node. An unknown program must declare the port."""
         if not pod["spec"].get("hostNetwork"):
             return True
-        if (known := self._servers.ports(container)) is not None:
+        if (known := self._servers.ports(container, pod)) is not None:
             return port in known
         if pod["metadata"]["namespace"] == "kube-system" and port in _CONTROL_PLANE_PORTS:
             return True
@@ -611,7 +611,7 @@ class Tracer:
             reason = f"no container of pod {key_of(pod)} is running (the pod is {phase})"
             return self._stop(outcomes.ENDPOINT, place, outcomes.REFUSED, reason)
         self._hop(outcomes.ENDPOINT, place, f"pod {key_of(pod)}")
-        listening = [(container, self._servers.ports(container)) for container in running]
+        listening = [(container, self._servers.ports(container, pod)) for container in running]
         # Unknown images are assumed to listen on every port, but known listeners take precedence.
         candidates = [container for container, known in listening if known is not None and port in known]
         candidates += [container for container, known in listening if known is None]

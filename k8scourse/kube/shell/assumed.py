@@ -15,6 +15,8 @@ class Kind(Enum):
     """A program keeps running or, in a container that must complete, succeeds at once."""
     STEP = auto()
     """A command succeeds at once and has no effect."""
+    RACE = auto()
+    """Another process creates a file before a command needs it."""
     RESPONSE = auto()
     """A request succeeds."""
     OMISSION = auto()

@@ -236,5 +236,8 @@ def process_steps(argv: Sequence[str], machine: Machine, kernel: Kernel | None =
             code = 0 if machine.ends and not isinstance(error, EndlessScriptError) else None
     except (ScriptLimitError, RecursionError, OSError):
         machine.record(Kind.PROGRAM, "a script that exceeds the simulator's limits")
+    if code is None:
+        # The part of the script that was not interpreted may start a server.
+        machine.server_starts.append(kernel.elapsed)
     yield from file_changes()
     yield ProcessStep(kernel.elapsed, code=code)

@@ -41,6 +41,7 @@ from k8scourse.kube.shell.kernel import COMMAND_NOT_FOUND, DeadlineExceeded, Fai
 from k8scourse.kube.shell.limits import ScriptLimitError, check_size, join
 from k8scourse.kube.shell.machine import FOREVER, MAIN_STREAMS, SECOND, Machine
 from k8scourse.kube.shell.network_programs import netcat
+from k8scourse.kube.shell.servers import may_be_server
 from k8scourse.kube.shell.state import Exit, LoopControl, Return, ShellState
 from k8scourse.kube.shell.syntax import (
     Background,
@@ -247,6 +248,7 @@ class Shell(ShellState):
             yield from self.until_exit(self.commands(script))
         # Unknown programs in the background are most often servers.
         except UnsupportedScriptError as error:
+            self.machine.server_starts.append(self.kernel.elapsed)
             if not isinstance(error, EndlessScriptError):
                 self.machine.record(Kind.PROGRAM, str(error))
             yield from self.kernel.sleep(FOREVER)
@@ -362,8 +364,11 @@ class Shell(ShellState):
     def _loop(self, item: Compound) -> Events:
         kernel, machine, code = self.kernel, self.machine, 0
         if endless := _is_endless(item):
+            # A prediction ends here, before it has seen the programs in the loop.
+            machine.server_starts.append(kernel.elapsed)
             yield InfiniteLoop()
         iterations = 0
+        idle_starts: list[int] = []
         while endless or kernel.reports_unsupported or iterations < _MAX_ITERATIONS:
             start = kernel.elapsed
             before = (dict(machine.variables), machine.files.root.digest) if kernel.fast_forward else None
@@ -378,9 +383,14 @@ class Shell(ShellState):
             if endless and kernel.elapsed == start and not kernel.reports_unsupported:
                 raise EndlessScriptError("a loop that takes no time")
             iterations += kernel.elapsed - start < SECOND or kernel.elapsed > kernel.horizon
-            # If an iteration changes nothing, the following ones can be skipped.
             if before and before == (machine.variables, machine.files.root.digest) and self._is_isolated():
-                yield from self._skip_iterations(kernel.elapsed - start)
+                idle_starts.append(start)
+            else:
+                idle_starts.clear()
+            # If nothing changes, whichever backend responds, the following iterations can be skipped.
+            if idle_starts and (machine.network is None or len(idle_starts) >= machine.network.cycle_length()):
+                yield from self._skip_iterations(kernel.elapsed - idle_starts[0])
+                idle_starts.clear()
         raise EndlessScriptError("an infinite loop")
 
     def _is_isolated(self) -> bool:
@@ -520,6 +530,8 @@ class Shell(ShellState):
             elif name in COMMAND_RUNNERS:
                 yield from COMMAND_RUNNERS[name](self, [name, *argv[1:]]) or ()
             else:
+                if not machine.server_starts and may_be_server(argv):
+                    machine.server_starts.append(self.kernel.elapsed)
                 if machine.has_terminal and (argv == ["cat"] or name == "tee" or argv[-2:] == ["-f", "-"]):
                     yield from self._read_terminal()
                 if name in ("printenv", "envsubst", "jq", "awk", "etcdctl"):

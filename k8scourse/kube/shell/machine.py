@@ -78,6 +78,10 @@ class Network(Protocol):
         """Return the next known time at which a response changes, or None if it never does."""
         ...
 
+    def cycle_length(self) -> int:
+        """Return after how many repetitions the requests so far get the same responses again."""
+        ...
+
 
 @dataclass(slots=True)
 class Machine:
@@ -158,6 +162,10 @@ class Machine:
     """The path and initial text of each file that `tail -f` waits on. Shared between subshells."""
     unknown_writer: Callable[[str], str] = lambda _: ""
     """Returns the image of an unsimulated program in the pod that may have written to a path, or ""."""
+    is_shared: Callable[[str], bool] = lambda _: False
+    """Returns whether another process may write to a path while this one starts."""
+    server_starts: list[int] = field(default_factory=list)
+    """The elapsed times at which the process may have opened a port. Shared between copies."""
     volume_writer: Callable[[str], str] = lambda _: ""
     """Like `unknown_writer`, but for a command in a running container, and including the servers of the catalog."""
     processes: Callable[[], Sequence[tuple[int | str, str]]] = tuple

@@ -33,6 +33,12 @@ def may_listen(argv: tuple[str, ...]) -> bool:
             return not argv[-2].endswith("c") or _script_may_listen(parse(argv[-1]))
         except UnsupportedScriptError:
             return True
+    return may_be_server(argv)
+
+
+def may_be_server(argv: Sequence[str]) -> bool:
+    """Return False if the program that *argv* names never accepts connections itself."""
+    name = basename(argv[0])
     if name in _NETCATS:
         return any(word.startswith("-") and "l" in word for word in argv)
     return name not in _NEVER_LISTEN and name not in SHELLS

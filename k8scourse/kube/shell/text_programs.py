@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import groupby, zip_longest
 
+from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.file_programs import search
 from k8scourse.kube.shell.filesystem import decode, encode, printable
 from k8scourse.kube.shell.formatting import leading_number
@@ -215,10 +216,10 @@ def _head_or_tail(argv: Sequence[str], machine: Machine, elapsed: int) -> Progra
     if not paths or not is_following:
         return inputs.result(output)
     if inputs.errors and "F" not in options and "retry" not in options:
-        if not machine.may_assume:
+        may_appear = any(machine.is_shared(machine.path(path)) or not machine.is_missing(path) for path in paths)
+        if not machine.may_assume or not may_appear:
             return inputs.result(output)
-        # Whether the file exists in time is a race between containers.
-        machine.assume(f"tail -f for a file that does not exist yet ({paths[0]})")
+        machine.assume(f"tail -f {' '.join(paths)}", Kind.RACE)
     texts = dict(inputs.files)
     followed = tuple((machine.path(path), texts.get(path, "")) for path in paths if path != "/dev/null")
     return ProgramResult(0, output, FOREVER, followed=followed)

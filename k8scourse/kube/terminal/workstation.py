@@ -357,6 +357,10 @@ class Workstation(Kernel):
                 self.notes.append(FailureNote(f"The simulator cannot reach {parts.hostname}: {error}."))
             return NetworkReply(OPEN if error.status else UNKNOWN, code=error.status)
 
+    def cycle_length(self) -> int:
+        """Return 1, because a live network has no recorded responses to repeat."""
+        return 1
+
     def changes_after(self, instant: int) -> None:
         """Return None, because the future of a live network is unknown."""
 

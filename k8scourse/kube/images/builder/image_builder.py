@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from k8scourse.kube.images.behavior import from_config, image_of
+from k8scourse.kube.images.behavior import declared_image, from_config, image_of, repository
 from k8scourse.kube.images.builder.bases import BaseImage
 from k8scourse.kube.images.builder.builder import Build, Builder, BuildRequest
 from k8scourse.kube.images.builder.context import BuildContext
@@ -78,8 +78,14 @@ class ImageBuilder:
             build.tag = tag
             self._built[reference] = as_base(build, reference)
             self._builds[reference] = build
-            self._images[tag] = as_image(build)
+            self._images[_with_tag(tag)] = as_image(build)
+        elif reference and not self._is_known(tag):
+            self._images[_with_tag(tag)] = Image(pulls=False, exists=False)
         return build
+
+    def _is_known(self, name: str) -> bool:
+        """Return whether an earlier build, the cluster configuration or the catalog provides an image."""
+        return declared_image(name, self._images) is not None or image_of(name, {}) != Image()
 
     @property
     def names(self) -> list[str]:
@@ -98,6 +104,10 @@ class ImageBuilder:
         self.context = build.request.context
         requested = build.request
         return self.build(dockerfile, target=requested.target, arguments=requested.build_arguments, tag=build.tag)
+
+
+def _with_tag(name: str) -> str:
+    return f"{name}:latest" if name == repository(name) else name
 
 
 def as_image(build: Build) -> Image:
