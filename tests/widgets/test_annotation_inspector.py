@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from k8scourse import ApiError, Cluster
+from k8scourse.analysis.annotations.readers import UNKNOWN_READERS
 from k8scourse.views.annotations.inspector import IN_TEMPLATE
 from k8scourse.widgets import AnnotationInspector
 
@@ -53,7 +54,7 @@ def test_a_pod_that_would_go_first_is_found_by_trying(cluster: Cluster) -> None:
 def test_the_page_asks_writes_and_removes(cluster: Cluster, inspector: AnnotationInspector) -> None:
     asked = {"place": "metadata", "key": "example.com/owner", "value": "<ann>"}
     answer = inspector.message_handlers()["look"](asked)
-    assert answer is not None and "nothing reads this key" in answer["html"] and "<ann>" not in answer["html"]
+    assert answer is not None and UNKNOWN_READERS in answer["html"] and "<ann>" not in answer["html"]
     assert inspector.message_handlers()["write"](asked) == {"message": "example.com/owner is set."}
     assert cluster.get("deployment", "web")["metadata"]["annotations"]["example.com/owner"] == "<ann>"
     inspector.refresh()

@@ -28,13 +28,14 @@ if TYPE_CHECKING:
 
 
 NO_READERS = "nothing reads this key"
+UNKNOWN_READERS = "no known reader"
 
 
 class Readers(NamedTuple):
     """The readers of an annotation key and its effect."""
 
     description: str
-    """A description of the readers, or NO_READERS."""
+    """A description of the readers, NO_READERS or UNKNOWN_READERS."""
     effect: str
     consumers: tuple[Consumer, ...] = ()
     """All programs that recognize the key, installed or not. Used to validate values."""
@@ -55,7 +56,11 @@ def readers_of(cluster: BaseCluster, obj: Object, key: str, *, in_template: bool
     if consumers:
         absent = _explain_missing_consumer(cluster, obj, consumers[0])
         return Readers(NO_READERS, f"{absent}. Effect when it is read: {consumers[0].effect}", tuple(consumers))
-    return Readers(NO_READERS, _explain_unread_key(key, kind))
+    if reason := _explain_unread_key(key, kind):
+        return Readers(NO_READERS, reason)
+    if similar := suggest_key(key):
+        return Readers(UNKNOWN_READERS, f"did you mean {similar}?")
+    return Readers(UNKNOWN_READERS, "people, or a tool that the simulator does not know, may read it")
 
 
 def recorded_reads(cluster: BaseCluster, obj: Object, key: str) -> list[str]:
@@ -81,10 +86,12 @@ def annotation_read_steps(cluster: BaseCluster, obj: Object) -> list[Explanation
 
 
 def unread_annotation_notes(cluster: BaseCluster, obj: Object) -> list[str]:
-    """Return a note for each annotation of *obj* that has no reader."""
+    """Return a note for each annotation of *obj* that has no known reader."""
     found = {key: readers_of(cluster, obj, key) for key in sorted(obj["metadata"].get("annotations") or {})}
     return [
-        f"{key}: {NO_READERS} ({readers.effect})" for key, readers in found.items() if readers.description == NO_READERS
+        f"{key}: {readers.description} ({readers.effect})"
+        for key, readers in found.items()
+        if readers.description in (NO_READERS, UNKNOWN_READERS)
     ]
 
 
@@ -136,10 +143,8 @@ def _explain_unread_key(key: str, kind: str) -> str:
     once: Sequence[Consumer] = [one for one in consumers_of(key, kind) if one.role == "ignores"]
     if once:
         return once[0].effect
-    elsewhere, near = find_consumers(key), suggest_key(key)
+    elsewhere = find_consumers(key)
     if elsewhere:
         places = " or ".join("pod template" if one == TEMPLATE else one for one in elsewhere[0].kinds)
         return f"wrong location: {elsewhere[0].reader} reads it on a {places}"
-    if label_note(key):
-        return label_note(key)
-    return f"did you mean {near}?" if near else "informational, for people and your own tools"
+    return label_note(key)

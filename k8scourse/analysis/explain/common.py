@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.annotations.readers import annotation_read_steps, unread_annotation_notes
 from k8scourse.analysis.explain.checks import CHECKS, find_problems
 from k8scourse.analysis.explain.containers import assumptions, pod_warnings, restart_notes, root_causes
+from k8scourse.analysis.explain.evictions import repeated_evictions
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings
 from k8scourse.analysis.explain.pod import explain_pod
@@ -34,7 +35,8 @@ def explain_generic(
     """Explain an object of any kind. *obj* is None if it has been deleted."""
     subject = title(ref)
     if obj is None:
-        return Explanation(subject, f"{subject} has been deleted.", PLAIN, steps=_steps(cluster, decisions))
+        reason = f": {decisions[-1].rule}" if decisions and decisions[-1].verdict == "Deleted" else ""
+        return Explanation(subject, f"{subject} has been deleted{reason}.", PLAIN, steps=_steps(cluster, decisions))
     resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
     if resource in stored_only(cluster.view.registry):
         text = f"{subject} is stored but has no effect: the {resource.kind} controller is not simulated."
@@ -50,7 +52,8 @@ def explain_generic(
     is_network = resource.group_resource in ("services", "ingresses.networking.k8s.io")
     assumed += tuple(dict.fromkeys(network_assumptions(cluster, obj))) if is_network and not is_bad else ()
     warnings = tuple(network_warnings(cluster, obj)) if is_network and not is_bad else ()
-    warnings += tuple(note for pod in pods[:1] for note in pod_warnings(cluster, pod))
+    warnings += _first_pod_warnings(cluster, pods)
+    warnings += tuple(repeated_evictions(cluster, pods))
     warnings += tuple(object_warnings(cluster, obj))
     warnings += tuple(replaced_pod_warnings(cluster, obj))
     unready_first = sorted(pods, key=is_pod_ready) if is_bad else []
@@ -70,13 +73,22 @@ def explain_generic(
     if reported:
         headline, tone = f"{subject}: {'; '.join(one.text for one in reported)}.", BAD if is_bad else PLAIN
     elif warnings:
-        headline, tone = f"{subject} is valid, but may not work as intended.", PLAIN
+        headline, tone = f"{subject} is valid, but may not work as intended: {warnings[0]}.", PLAIN
     elif resource.group_resource in CHECKS:
         headline, tone = f"{subject} is healthy.", GOOD
     else:
         headline, tone = f"{subject} exists. There are no health checks for this kind.", PLAIN
     errors = tuple(one.text for one in found if not one.pending)
     return Explanation(subject, headline, tone, _origin(cluster, obj), steps, None, notes, warnings, assumed, errors)
+
+
+def _first_pod_warnings(cluster: BaseCluster, pods: Sequence[Object]) -> tuple[str, ...]:
+    """Return the warnings about the first replica that has any. Replicas on one node have the same ones."""
+    by_node = {pod["spec"].get("nodeName"): pod for pod in pods}
+    for pod in by_node.values():
+        if warnings := pod_warnings(cluster, pod):
+            return warnings
+    return ()
 
 
 def _origin(cluster: BaseCluster, obj: Object) -> SourceLocation | None:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.analysis.explain.evictions import upcoming_evictions
 from k8scourse.analysis.explain.problem import format_count
 from k8scourse.analysis.manifests.lineage import reference
 from k8scourse.analysis.storage.pods import describe_attach_conflict
@@ -14,6 +15,7 @@ from k8scourse.kube.component_helpers.pod_requests import is_sidecar
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.images.listening import loopback_cause
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.notes import is_component
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.kubelet.usage import OOM_KILLED, limit_of
 from k8scourse.kube.machinery.objects import Object
@@ -250,7 +252,7 @@ def root_causes(cluster: BaseCluster, pod: Object) -> Iterator[str]:
 
 
 def pod_warnings(cluster: BaseCluster, pod: Object) -> tuple[str, ...]:
-    """Return a note for each likely mistake in the pod's containers."""
+    """Return a note for each likely mistake in the pod's containers, and for an upcoming eviction."""
     if (kubelet := cluster.view.find_component(Kubelet)) is None:
         return ()
     notes = [note for one in all_containers(pod) for note in kubelet.queries.warnings(pod, one["name"])]
@@ -259,7 +261,7 @@ def pod_warnings(cluster: BaseCluster, pod: Object) -> tuple[str, ...]:
         # A ready container may be waiting for a timeout, or retrying in a loop.
         if one.get("ready") and "running" in one["state"]:
             notes += [f"container {one['name']} {cause}" for cause in kubelet.queries.causes(pod, one["name"], "")]
-    return tuple(notes)
+    return (*upcoming_evictions(cluster, pod), *notes)
 
 
 def assumptions(cluster: BaseCluster, pod: Object) -> tuple[str, ...]:
@@ -267,5 +269,6 @@ def assumptions(cluster: BaseCluster, pod: Object) -> tuple[str, ...]:
     kubelet = cluster.view.find_component(Kubelet)
     if kubelet is None:
         return ()
-    names = [one["name"] for one in (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])]
+    containers = (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])
+    names = [container["name"] for container in containers if not is_component(pod, container)]
     return tuple(dict.fromkeys(sentence for name in names for sentence in kubelet.queries.assumptions(pod, name)))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.clock import format_elapsed
@@ -14,6 +14,8 @@ if TYPE_CHECKING:
     from k8scourse.analysis.suggestions.search import EditSearchResult, SuggestedEdit
 
 PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked"
+_SUMMARY_ITEMS = 3
+_SUMMARY_WIDTH = 500
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,6 +100,21 @@ class Explanation(Displayable):
             "edits": None if self.search is None else [remedy.to_dict() for remedy in self.search.suggestions],
             "notes": list(self.notes),
         }
+
+    def summary(self) -> str:
+        """Shorten the explanation for a terminal.
+
+        Returns:
+            The headline, the reasons for a rejection with the smallest edit, and the first few notes.
+        """
+        lines = [self.headline]
+        if self.search is not None:
+            details = next((step.details for step in reversed(self.steps) if step.details), ())
+            lines += [f"    {detail}" for detail in details[:_SUMMARY_ITEMS]]
+            lines += _search_lines(replace(self.search, suggestions=self.search.suggestions[:1]))
+        notes = [note for note in self.notes if note not in self.headline]
+        lines += [f"Note: {note}" for note in notes[:_SUMMARY_ITEMS]]
+        return "\n".join(line if len(line) <= _SUMMARY_WIDTH else f"{line[:_SUMMARY_WIDTH]}..." for line in lines)
 
     def __str__(self) -> str:
         lines = [self.headline]

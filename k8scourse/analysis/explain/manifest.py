@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from functools import partial
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.object import explain_object
+from k8scourse.analysis.explain.workload_checks import cannot_start
 from k8scourse.analysis.manifests.dry_run import apply_document, diagnose
 from k8scourse.analysis.manifests.lineage import location_in
 from k8scourse.analysis.suggestions.manifest_edits import search_manifest_edits
@@ -17,6 +19,9 @@ from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.manifests import Manifest, as_path, as_text, objects_in
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.host.workspace import Workspace
+from k8scourse.kube.component_helpers.pod_references import claim_names
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal, is_terminating
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 
@@ -26,10 +31,15 @@ if TYPE_CHECKING:
 
 INLINE_SOURCE = "<text>"
 """The source name of a manifest that does not come from a file."""
+_STEP_SECONDS = 5
+_MAX_START_SECONDS = 180
 
 
 def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
-    """Apply *target* to a fork and explain the result. Raises OSError if a file cannot be read."""
+    """Apply *target* to a fork and explain its first object that fails, or else its first one.
+
+    Raises OSError if a file cannot be read.
+    """
     text, source = _read_manifest(target, cluster.workspace)
     try:
         documents = objects_in(read_documents(text, source))
@@ -45,8 +55,28 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
             applied.append(apply_document(fork, document))
         except ApiError as error:
             return explain_rejected(fork, document, text, error)
-    found = explain_applied(fork, documents[0], applied[0])
-    return replace(found, headline=f"The API server would accept it. Then: {found.headline}")
+    _wait_for_pods(fork)
+    explanations = map(partial(explain_applied, fork), documents, applied)
+    shown = next(explanations)
+    if shown.tone != BAD:
+        shown = next((explanation for explanation in explanations if explanation.tone == BAD), shown)
+    return replace(shown, headline=f"The API server would accept it. Then: {shown.headline}")
+
+
+def _wait_for_pods(fork: BaseCluster) -> None:
+    """Advance time until every Pod has started or failed."""
+    for _ in range(_MAX_START_SECONDS // _STEP_SECONDS):
+        if not any(map(_is_starting, fork.view.informers.list("pods"))):
+            return
+        fork.run(f"{_STEP_SECONDS}s")
+
+
+def _is_starting(pod: Object) -> bool:
+    if is_terminating(pod):
+        return True  # Its replacement may have to wait for it.
+    if not pod["spec"].get("nodeName"):
+        return any(claim_names(pod))
+    return not (is_pod_ready(pod) or is_terminal(pod) or cannot_start(pod))
 
 
 def _read_manifest(target: Manifest, workspace: Workspace) -> tuple[str, str]:

@@ -14,6 +14,7 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_termina
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.images.behavior import Images
 from k8scourse.kube.images.listening import listening_ports, listens_on, loopback_cause
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import dns
 from k8scourse.kube.networking.addresses import address_of, is_address, key_of
@@ -53,6 +54,12 @@ def check_service(cluster: BaseCluster, obj: Object) -> Iterator[ObjectProblem]:
         count = format_count(len(chosen), "pod")
         yield ObjectProblem(f"0 of the {count} that it selects are ready; {describe_unready_pod(cluster, chosen[0])}")
         return
+    kubelet = cluster.view.find_component(Kubelet)
+    for pod in ready:
+        if kubelet is not None and kubelet.queries.awaits_server(pod):
+            text = f"pod {pod['metadata']['name']} is ready, but refuses connections until its script starts the server"
+            yield ObjectProblem(text, "a readiness probe keeps requests away from it until then")
+            break
     for port in spec.get("ports") or ():
         yield from _check_port(cluster, port, ready or chosen, headless=spec.get("clusterIP") == HEADLESS)
     if spec.get("type") == "LoadBalancer" and not ((obj.get("status") or {}).get("loadBalancer") or {}).get("ingress"):
@@ -185,6 +192,7 @@ def network_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
                 yield f"a headless Service does not map ports: clients must connect to {target}, not {port['port']}"
     if obj["kind"] == "Service":
         yield from _node_port_warnings(cluster, obj)
+        yield from _blocked_ports(cluster, obj)
         yield from _undeclared_target_ports(cluster, obj)
         return
     paths = {path for path, _ in _backends(obj["spec"])}
@@ -198,6 +206,30 @@ def network_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
             yield f"a request for {trace.url} gets status {trace.code}: {trace.reason}"
 
 
+def _blocked_ports(cluster: BaseCluster, service: Object) -> Iterator[str]:
+    """Report the ports of a ClusterIP Service that network policies close to all other Pods."""
+    spec = service["spec"]
+    if spec["type"] != "ClusterIP" or spec["clusterIP"] == HEADLESS or not cluster.view.network.policies:
+        return
+    backends = {key_of(pod) for pod in _selected_pods(cluster, service)}
+    clients: list[str] = []
+    for pod in cluster.view.informers.list("pods"):
+        has_own_address = pod["status"].get("podIP") and not pod["spec"].get("hostNetwork")
+        if has_own_address and not is_terminal(pod) and key_of(pod) not in backends:
+            clients.append(key_of(pod))
+    host = f"[{spec['clusterIP']}]" if ":" in spec["clusterIP"] else spec["clusterIP"]
+    for port in spec.get("ports") or ():
+        if port["protocol"] != "TCP" or not clients:
+            continue
+        url = f"tcp://{host}:{port['port']}"
+        if all(_is_dropped(cluster.request(client, url)) for client in clients):
+            yield f"no other pod can connect to port {port['port']}: {cluster.request(clients[0], url).reason}"
+
+
+def _is_dropped(trace: RequestTrace) -> bool:
+    return any(hop.kind == POLICY and not hop.passed for hop in trace.hops)
+
+
 def _node_port_warnings(cluster: BaseCluster, service: Object) -> Iterator[str]:
     """Report the node ports whose traffic from outside the cluster is dropped by a network policy."""
     nodes = {pod["spec"].get("nodeName") for pod in _selected_pods(cluster, service)}
@@ -205,7 +237,7 @@ def _node_port_warnings(cluster: BaseCluster, service: Object) -> Iterator[str]:
     for port in service["spec"].get("ports") or () if addresses else ():
         if port.get("nodePort") and port["protocol"] == "TCP":
             trace = cluster.request("outside", f"tcp://{addresses[0]}:{port['nodePort']}")
-            if any(hop.kind == POLICY and not hop.passed for hop in trace.hops):
+            if _is_dropped(trace):
                 yield f"requests from outside the cluster time out: {trace.cause}"
 
 

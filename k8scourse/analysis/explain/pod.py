@@ -70,6 +70,9 @@ def explain_pod(
     advice = _advice(cluster, pod, family) if edits and search is not None and pod is not None else ()
     causes = containers.root_causes(cluster, pod) if pod is not None and tone == BAD else ()
     warnings = (*containers.pod_warnings(cluster, pod), *object_warnings(cluster, pod)) if pod is not None else ()
+    if pod is not None and warnings and tone == GOOD and is_pod_ready(pod):
+        headline = f"{title(ref)} runs on {pod['spec']['nodeName']}, but {warnings[0]}."
+        tone = PLAIN
     restarts = containers.restart_notes(pod) if pod is not None and tone != BAD else ()
     notes = (*causes, *warnings, *restarts, *_notes(family, decisions), *advice, *unread, *assumed)
     return Explanation(title(ref), headline, tone, origin, tuple(steps), search or start, notes, warnings, assumed)

@@ -7,13 +7,14 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.manifests.lineage import TEMPLATES
+from k8scourse.analysis.manifests.lineage import TEMPLATES, find_owner, lineage
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import find_untolerated_taint
 from k8scourse.kube.controllers.daemonset_rules import daemon_pod
 from k8scourse.kube.images.listening import listening_ports
+from k8scourse.kube.kinds.registry import UnknownResourceError
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
 
 if TYPE_CHECKING:
@@ -35,6 +36,7 @@ def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
         yield from _versions_as_groups(obj)
     if obj["kind"] == "DaemonSet" and obj["apiVersion"] == "apps/v1":
         yield from _tainted_nodes(cluster, obj)
+    yield from owner_warnings(cluster, obj)
     yield from _replicas_against_autoscaler(cluster, obj)
     template = obj if obj["kind"] == "Pod" else get_path(obj, TEMPLATES.get(obj["kind"], ("",)))
     if not isinstance(template, dict):
@@ -46,6 +48,26 @@ def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
             problem = _address_problem(cluster, obj, spec, variable) or _metadata_problem(obj, template, variable)
             if problem:
                 yield f"{variable['name']} in container {container['name']} {problem}"
+
+
+def owner_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
+    """Yield a sentence for each owner reference that leads nowhere, and for one that leads back to *obj*."""
+    namespace = obj["metadata"].get("namespace", "")
+    for owner in obj["metadata"].get("ownerReferences") or ():
+        subject = f"its owner {owner['kind']} {owner['name']}"
+        unresolved = f"{subject} cannot be looked up, so it is never garbage collected"
+        try:
+            resource = cluster.view.registry.kind(owner["apiVersion"], owner["kind"])
+        except UnknownResourceError:
+            yield f"{unresolved}: the apiVersion {owner['apiVersion']} has no such kind"
+            continue
+        if resource.namespaced and not namespace:
+            yield f"{unresolved}: a cluster-scoped object cannot have a namespaced owner"
+        elif find_owner(cluster, owner, namespace) is None:
+            yield f"{subject} does not exist, so it is waiting for the garbage collector"
+    last_controller = controller_of(lineage(cluster, obj)[-1])
+    if last_controller is not None and last_controller["uid"] == obj["metadata"]["uid"]:
+        yield "its owner references form a cycle"
 
 
 def _versions_as_groups(role: Object) -> Iterator[str]:

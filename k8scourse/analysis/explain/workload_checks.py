@@ -106,7 +106,7 @@ def check_deployment(cluster: BaseCluster, owner: Object) -> Iterator[ObjectProb
         is_overdue = _condition(owner, "Progressing").get("reason") == "ProgressDeadlineExceeded"
         if ready < expected:
             yield from _check_ready_count(cluster, owner, ready, expected)
-        elif stalled := [pod for pod in unready if is_overdue or _cannot_start(pod)]:
+        elif stalled := [pod for pod in unready if is_overdue or cannot_start(pod)]:
             why = describe_unready_pod(cluster, stalled[0])
             yield ObjectProblem(f"its rollout is stalled at {updated} of {format_count(expected, 'new pod')}; {why}")
         elif updated < expected or unready:
@@ -125,7 +125,7 @@ def replaced_pod_warnings(cluster: BaseCluster, owner: Object) -> Iterator[str]:
         yield f"{format_count(len(failed), 'pod')} failed; {describe_unready_pod(cluster, failed[-1])}"
 
 
-def _cannot_start(pod: Object) -> bool:
+def cannot_start(pod: Object) -> bool:
     """Return whether a container of *pod* is waiting because of an error."""
     status = pod.get("status") or {}
     containers = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))

@@ -48,18 +48,19 @@ def title(ref: Reference) -> str:
 
 
 def lineage(cluster: BaseCluster, obj: Object) -> list[Object]:
-    """Return *obj* followed by its chain of existing controllers."""
+    """Return *obj* followed by its chain of existing controllers, up to where it forms a cycle."""
     found = [obj]
     while True:
         owners = found[-1]["metadata"].get("ownerReferences") or ()
         owner = next((one for one in owners if one.get("controller")), None)
-        parent = owner and _owner(cluster, owner, found[-1]["metadata"].get("namespace", ""))
-        if not parent:
+        parent = owner and find_owner(cluster, owner, found[-1]["metadata"].get("namespace", ""))
+        if not parent or reference(parent) in map(reference, found):
             return found
         found.append(parent)
 
 
-def _owner(cluster: BaseCluster, owner: Mapping[str, Any], namespace: str) -> Object | None:
+def find_owner(cluster: BaseCluster, owner: Mapping[str, Any], namespace: str) -> Object | None:
+    """Return the object that an owner reference in *namespace* refers to, or None."""
     try:
         resource = cluster.view.registry.kind(owner["apiVersion"], owner["kind"])
         found = cluster.get(resource.group_resource, owner["name"], namespace=namespace)

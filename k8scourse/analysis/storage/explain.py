@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import explain_generic
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
+from k8scourse.analysis.explain.warnings import owner_warnings
 from k8scourse.analysis.manifests.lineage import location_in, reference, title
 from k8scourse.analysis.storage.claim_edits import search_claim_edits
 from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
@@ -42,6 +44,7 @@ if TYPE_CHECKING:
 
 MAX_VOLUMES = 30
 """The maximum number of volumes to list. The rest are only counted."""
+_MAX_PASSED_OVER = 3
 
 
 def explain_claim(
@@ -71,7 +74,7 @@ def explain_claim(
     search = _search(cluster, claim) if looks_for_edit else None
     tone = GOOD if phase == "Bound" and action.tone != BAD else action.tone
     origin = cluster.view.origins.locate(reference(claim), ())
-    warnings = tuple(_dropped_source_warnings(cluster, claim))
+    warnings = (*_dropped_source_warnings(cluster, claim), *owner_warnings(cluster, claim))
     notes = (*warnings, *_claim_notes(cluster, claim))
     return Explanation(subject, headline, tone, origin, tuple(steps), search, notes, warnings)
 
@@ -187,6 +190,8 @@ def _claim_notes(cluster: BaseCluster, claim: Object) -> Iterator[str]:
         volume = cluster.view.informers.get(VOLUMES, claim["spec"]["volumeName"])
         if volume is not None and capacity(volume) > requested_storage(claim):
             yield f"the claim requested {requested_storage(claim)} and received the whole volume ({capacity(volume)})"
+        if volume is not None and PROVISIONED_BY in (volume["metadata"].get("annotations") or {}):
+            yield from islice(_passed_over_volumes(cluster, claim), _MAX_PASSED_OVER)
         return
     for volume in cluster.view.informers.list(VOLUMES):
         spec = volume["spec"]
@@ -194,6 +199,16 @@ def _claim_notes(cluster: BaseCluster, claim: Object) -> Iterator[str]:
         if (volume.get("status") or {}).get("phase") == "Released" and same and spec.get("claimRef", {}).get("uid"):
             name = volume["metadata"]["name"]
             yield f"{name} has data from an earlier claim with this name; remove spec.claimRef.uid to rebind it"
+
+
+def _passed_over_volumes(cluster: BaseCluster, claim: Object) -> Iterator[str]:
+    """Yield why each available volume does not match a claim that got a new volume instead."""
+    for volume in cluster.view.informers.list(VOLUMES):
+        if (volume.get("status") or {}).get("phase") != "Available":
+            continue
+        rule = first_obstacle(volume_properties(volume), claim_requirements(claim), claim_ref_target(volume, claim))
+        if rule is not None:
+            yield f"the available volume {volume['metadata']['name']} {describe_mismatch(rule, volume, claim)}"
 
 
 def _claim_key(volume: Object) -> tuple[str, str]:

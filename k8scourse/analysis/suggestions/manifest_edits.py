@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.manifests.cursor import ITEM
@@ -22,8 +24,22 @@ if TYPE_CHECKING:
 
 
 MAX_ATTEMPTS = 300
+_MIN_ATTEMPTS = 3
+_MAX_APPLIED_BYTES = 1_000_000
+"""The total size of the edited objects that one search applies."""
+_MAX_FIELDS = 300
+"""In an object with more fields, only those that the error names are edited."""
+_MAX_VALUES = 12
+"""How many values of other fields with the same name are tried."""
 
-_REQUIRED_PATHS: tuple[Path, ...] = (("apiVersion",), ("kind",), ("metadata",), ("metadata", "name"), ("spec",))
+_REQUIRED_PATHS: tuple[Path, ...] = (
+    ("apiVersion",),
+    ("kind",),
+    ("metadata",),
+    ("metadata", "name"),
+    ("metadata", "namespace"),
+    ("spec",),
+)
 """Essential fields that an edit never removes."""
 _RESOURCES = ("cpu", "memory", "storage", "ephemeral-storage")
 _ACCEPTED = "the API server would accept it"
@@ -34,8 +50,12 @@ def search_manifest_edits(cluster: BaseCluster, obj: Object, error: str = "") ->
     root = cluster.view.schemas.find_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
     moves = list(_indentation_edits(obj, error, root))
     misplaced = {move.path for move in moves if root is not None and _is_struct_field(root, move.new)}
-    others = (edit for edit in manifest_edits(obj, cluster) if not _discards_setting(edit, error, misplaced))
-    edits = smallest_first((*moves, *others), obj, limit=MAX_ATTEMPTS)
+    for move in _moves_into_empty_fields(obj, error):
+        moves.append(move)
+        misplaced.add(move.path)
+    others = (edit for edit in manifest_edits(obj, cluster, error) if not _discards_setting(edit, error, misplaced))
+    affordable = max(_MAX_APPLIED_BYTES // len(json.dumps(obj)), _MIN_ATTEMPTS)
+    edits = smallest_first((*moves, *others), obj, limit=min(affordable, MAX_ATTEMPTS))
 
     def try_edit(edited: Object) -> Trial | None:
         try:
@@ -50,12 +70,12 @@ def search_manifest_edits(cluster: BaseCluster, obj: Object, error: str = "") ->
     return search(cluster, obj, edits, try_edit, [subject])
 
 
-def manifest_edits(obj: Object, cluster: BaseCluster) -> Iterator[Edit]:
+def manifest_edits(obj: Object, cluster: BaseCluster, error: str = "") -> Iterator[Edit]:
     """Yield single-field edits: removals, names and values from the schema, and values from elsewhere in *obj*."""
     root = cluster.view.schemas.find_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
     yield from _type_meta_edits(obj, cluster.view.registry)
     words = _values_by_field(obj)
-    for path, value in walk(obj):
+    for path, value in _editable_fields(obj, error):
         if path not in _REQUIRED_PATHS:
             yield Edit(DROP, path, value)
         field, struct = (None, None) if root is None else _schema(root, path)
@@ -67,9 +87,23 @@ def manifest_edits(obj: Object, cluster: BaseCluster) -> Iterator[Edit]:
             yield from replacement_edits(path, value, _candidate_values(path, value, field, words))
 
 
+def _editable_fields(obj: Object, error: str) -> list[tuple[Path, Any]]:
+    fields = list(walk(obj))
+    if len(fields) <= _MAX_FIELDS:
+        return fields
+    return [(path, value) for path, value in fields if format_path(path) in error][:_MAX_FIELDS]
+
+
+def _moves_into_empty_fields(obj: Object, error: str) -> Iterator[Edit]:
+    """Yield edits that indent an unknown field below the empty field that precedes it."""
+    for (previous, previous_value), (path, value) in pairwise(walk(obj)):
+        if previous_value is None and previous[:-1] == path[:-1] and f'unknown field "{format_path(path)}"' in error:
+            yield Edit(MOVE, path, value, (*previous, path[-1]))
+
+
 def _indentation_edits(obj: Object, error: str, root: TypeSchema | None) -> Iterator[Edit]:
     """Yield edits that move a misplaced field to a level where the schema has it, or its parent up by one level."""
-    for path, value in walk(obj):
+    for path, value in _editable_fields(obj, error):
         field = path[-1]
         if not isinstance(field, str) or not _is_reported(path, error, root):
             continue
@@ -137,8 +171,9 @@ def _values_by_field(obj: Object) -> Mapping[Any, list[Any]]:
     """Group the manifest's scalar values by field name, to find labels and names that should match."""
     found: dict[Any, list[Any]] = {}
     for path, value in walk(obj):
-        if not isinstance(value, dict | list):
-            found.setdefault(path[-1], []).append(value)
+        values = found.setdefault(path[-1], [])
+        if not isinstance(value, dict | list) and len(values) < _MAX_VALUES and value not in values:
+            values.append(value)
     return found
 
 

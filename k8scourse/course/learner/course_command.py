@@ -15,6 +15,7 @@ USAGE = """Usage:
   course check                           Check the goals of this task
   course hint                            Show the next hint
   course explain OBJECT [-n NAMESPACE]   Explain the state of an object, such as pod/web
+                 [--verbose]             Also list every decision that led to it
 In a milestone of the project:
   course import [--reference]            Copy your files from the earlier milestones, or the reference files
   course export                          Save your files as a folder next to the notebooks"""
@@ -81,7 +82,9 @@ def _import(attempt: Attempt, *, is_reference: bool) -> str:
 
 def _explain(attempt: Attempt, words: list[str]) -> str:
     words = [part for word in words for part in word.split("=", 1)]
-    namespace = "default"
+    is_verbose = "--verbose" in words
+    words = [word for word in words if word != "--verbose"]
+    namespace = attempt.cluster.control.kube_config().namespace
     for flag in ("-n", "--namespace"):
         if flag in words[:-1]:
             index = words.index(flag)
@@ -91,6 +94,9 @@ def _explain(attempt: Attempt, words: list[str]) -> str:
     if target.count("/") != 1:
         return USAGE
     try:
-        return str(attempt.cluster.fork().explain(target, namespace=namespace))
+        explanation = attempt.cluster.fork().explain(target, namespace=namespace)
     except (ApiError, LookupError, ValueError, OSError) as error:
         return f"Cannot explain {target}: {error}"
+    if is_verbose or explanation.summary() == str(explanation):
+        return str(explanation)
+    return f"{explanation.summary()}\nAdd --verbose for the details."

@@ -140,3 +140,26 @@ def test_a_target_port_that_the_pod_does_not_declare_is_pointed_out():
     script = "kubectl run api --image=example.com/api:1 --port=8080; kubectl expose pod api --port="
     assert "targetPort is 80," in warnings(f"{script}80", "service/api")
     assert warnings(f"{script}8080", "service/api") == ""
+
+
+@pytest.mark.parametrize("field", ["annotations", "labels"])
+def test_a_key_after_an_empty_map_is_moved_into_it(field: str):
+    manifest = f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n  {field}:\n  owner: payments\n"
+    edits = Cluster(nodes=1).explain(manifest).to_dict()["edits"]
+    assert [edit["edit"] for edit in edits] == [f"move metadata.owner to metadata.{field}.owner"]
+
+
+def test_a_large_object_is_edited_only_where_the_error_points():
+    data = {f"key{number}": f"value {number} " * 20 for number in range(1000)}
+    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "Large"}, "data": data}
+    search = Cluster(nodes=1).explain(manifest).search
+    assert search is not None and search.tried < 5
+    assert search.suggestions[0].edit.new == "large"
+
+
+def test_a_claim_with_a_new_volume_names_the_volume_that_it_passed_over():
+    cluster = Cluster(addons=["minikube"])
+    spec = {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/data"}}
+    cluster.create({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "prepared"}, "spec": spec})
+    cluster.apply(CLAIM.replace(", storageClassName: fast", ""))
+    assert any("prepared" in note and "standard" in note for note in cluster.explain("pvc/data").notes)

@@ -124,6 +124,13 @@ def test_a_task_about_a_file_names_the_change_that_the_file_lacks(tmp_path: Path
     assert attempt.check().earned == 0
 
 
+def test_explain_uses_the_current_namespace_and_lists_decisions_on_request(attempt: Attempt) -> None:
+    attempt.run("kubectl config set-context --current --namespace=kube-public; kubectl run web --image=nginx")
+    short = attempt.run("course explain pod/web").stdout
+    assert "kube-public/web" in short and "kube-scheduler" not in short
+    assert "kube-scheduler" in attempt.run("course explain --verbose pod/web").stdout
+
+
 def test_an_exam_offers_no_help_in_the_terminal(tmp_path: Path) -> None:
     attempt = Attempt.open("practice/exam-1+taints", tmp_path)
     for command in ("check", "hint", "explain node/gpu-1"):

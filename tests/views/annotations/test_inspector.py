@@ -3,6 +3,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.analysis.annotations.readers import UNKNOWN_READERS
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.annotations.inspector import NO_READERS, AnnotationRow, inspect_annotations
 
@@ -104,7 +105,7 @@ def test_the_inspector_and_the_explanation_know_who_has_read_a_key_and_when(clus
     assert rows(twin, f"pod/{name}")["metadata", COST].read == ("replicaset-controller at 00:01:30",)
     story = str(twin.explain(f"pod/{name}"))
     assert f'00:01:30  replicaset-controller: read the annotation {COST}: "9"' in story
-    assert "Note: example.com/x: nothing reads this key" in story
+    assert f"Note: example.com/x: {UNKNOWN_READERS}" in story
 
 
 def test_a_function_of_the_learner_is_a_reader(cluster: Cluster) -> None:
@@ -117,7 +118,7 @@ def test_a_function_of_the_learner_is_a_reader(cluster: Cluster) -> None:
     manifest = {"kind": "Deployment", "metadata": {"name": "new", "annotations": {"example.com/sleep": "true"}}}
     assert inspect_annotations(twin, manifest).rows[0].reader == "your function sleep reads it"
     watch.stop()
-    assert inspect_annotations(twin, manifest).rows[0].reader == NO_READERS
+    assert inspect_annotations(twin, manifest).rows[0].reader == UNKNOWN_READERS
 
 
 def test_an_ingress_is_read_by_the_controller_of_its_class_alone(cluster: Cluster) -> None:
