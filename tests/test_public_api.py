@@ -75,6 +75,7 @@ def test_importing_the_package_imports_no_subpackage() -> None:
     assert "yaml" not in imported_by(code)
 
 
+@pytest.mark.slow
 def test_the_simulator_needs_pyyaml_and_nothing_else() -> None:
     code = "from k8scourse import Cluster; c = Cluster(nodes=1); c.kubectl('get nodes'); repr(c)"
     imported = imported_by(code)

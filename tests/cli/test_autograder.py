@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 import k8scourse.cli.main
 from k8scourse.cli.autograder import write_autograder
 from k8scourse.grading.classroom.roster import variant_for
@@ -14,6 +16,7 @@ from tests.grading.classes import PLACE_ID, answer, notebook, place, right_pod, 
 from tests.grading.execution.test_grader import SECRET
 
 
+@pytest.mark.slow
 def test_the_folder_judges_a_submission_by_itself(tmp_path, root) -> None:
     exercise = place(root)
     (tmp_path / "class.csv").write_text("learner,email\nada,ada@example.org\n", "utf-8")

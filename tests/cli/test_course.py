@@ -23,6 +23,8 @@ from tests.grading.classes import PREDICT, fill_in
 from tests.grading.conftest import HereWorkers
 from tests.host.folders import snapshot
 
+pytestmark = pytest.mark.slow
+
 OWN = "deployments/scale-out"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -11,6 +12,8 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
+
+pytestmark = pytest.mark.slow
 
 NAMES = ("taints/tolerate-multiple-taints", "taints/drain-with-budget", "taints/match-tolerations")
 

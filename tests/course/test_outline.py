@@ -55,6 +55,7 @@ def test_invalid_metadata_is_reported_with_file_and_field(tmp_path: Path, metada
         read_outline(tmp_path, tmp_path)
 
 
+@pytest.mark.slow
 def test_every_entry_of_the_course_panel_has_a_notebook() -> None:
     chapters = outline_data(course_outline())["chapters"]
     paths = [entry["path"] for chapter in chapters for entry in (*chapter["pages"], *chapter["exercises"])]

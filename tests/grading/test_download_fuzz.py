@@ -72,6 +72,7 @@ def _worksheet(layout: str) -> str:
     return "".join([MOODLE_HEADER, *rows])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_one_learners_files_change_no_other_grade(layout, course) -> None:
     course.assignment |= {"due": "2030-01-01 12:00", "late": {"per_day": 50}}

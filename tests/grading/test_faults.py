@@ -54,6 +54,7 @@ def test_a_full_disk_stops_the_run_and_costs_nothing_that_was_done(tmp_path, sub
     assert not list((tmp_path / "out").rglob("*.part"))
 
 
+@pytest.mark.slow
 def test_a_run_that_is_killed_goes_on_with_the_same_digest(tmp_path, submissions, root, grade) -> None:
     code = (
         "import argparse, pathlib, sys\n"

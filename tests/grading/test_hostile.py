@@ -9,6 +9,8 @@ import random
 from collections.abc import Callable
 from typing import Any
 
+import pytest
+
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.sanitize import canonical_json
 from tests.grading.classes import (
@@ -105,6 +107,7 @@ def hostile(seed: int, solution: str) -> bytes:
     return data if chance.random() < 0.95 else chance.choice(_SMALL_FILES)
 
 
+@pytest.mark.slow
 def test_no_notebook_does_more_than_lose_its_own_points(tmp_path, root, here) -> None:
     exercise = place(root)
     solution = right_pod(exercise, "self-study")

@@ -45,6 +45,7 @@ def test_rejection_names_the_path_and_changes_nothing(tmp_path, capsys, command,
     assert snapshot(tmp_path) == before
 
 
+@pytest.mark.slow
 def test_autograder_rerun_keeps_added_files_and_drops_the_old_secret(tmp_path):
     assert main(f"{AUTOGRADER} --roster roster.csv --secret-file secret".split()) == 0
     assert (tmp_path / "out" / "secret.txt").exists()

@@ -19,7 +19,7 @@ from k8scourse.grading.classroom.roster import variant_for
 from tests.grading.classes import archive, fill_in
 from tests.grading.lms.test_moodle import HEADER
 
-pytestmark = pytest.mark.timeout(600)  # a wheel is built and installed
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]  # a wheel is built and installed
 ROOT = Path(__file__).resolve().parents[2]
 PROBE = """
 import json, pathlib, sys

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from functools import lru_cache, wraps
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, reject, settings
 from hypothesis import strategies as st
 
@@ -15,6 +16,8 @@ from k8scourse.cluster.manifests import ManifestRejectedError
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.simulation.engine import StepLimitError
 from tests.properties.mutations import almost_right
+
+pytestmark = pytest.mark.slow
 
 FUZZ = settings.get_current_profile_name() == "fuzz"
 MANY = settings(

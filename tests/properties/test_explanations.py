@@ -55,6 +55,7 @@ def test_every_object_of_every_scenario_has_an_explanation(clusters: list[Cluste
     assert explained
 
 
+@pytest.mark.slow
 def test_what_a_fork_explains_is_what_the_cluster_explains(clusters: list[Cluster]) -> None:
     for cluster in clusters:
         for pod in cluster.list("pods"):
@@ -90,6 +91,7 @@ _taints = st.lists(
 _nodes = st.lists(st.tuples(_taints, st.sampled_from(("ssd", "hdd"))), min_size=1, max_size=3)
 
 
+@pytest.mark.slow
 @given(nodes=_nodes, tolerations=_tolerations, disk=st.sampled_from(("", "ssd", "sdd")))
 @settings(max_examples=examples(25), deadline=None)
 def test_every_suggested_edit_works_when_applied(

@@ -3,11 +3,14 @@
 import subprocess
 import sys
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.effort import examples
 from tests.properties.stories import NODES, PODS, STORIES, Story, act, dump, placements, tell
+
+pytestmark = pytest.mark.slow
 
 FEW = settings(max_examples=examples(15), deadline=None)
 

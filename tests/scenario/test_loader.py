@@ -174,6 +174,7 @@ DOCUMENT = read_documents(TAINTS)[0]
 KEYS = _keys(DOCUMENT.value[:40])
 
 
+@pytest.mark.slow
 @settings(max_examples=15, deadline=None)
 @given(st.sampled_from(KEYS), st.randoms(use_true_random=False))
 def test_a_misspelled_key_is_found_on_its_line(path, random):

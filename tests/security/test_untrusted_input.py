@@ -109,6 +109,7 @@ def run_actions(actions: list[Any], expectation: Any) -> ScenarioResult:
     return run_scenario(scenario, cluster_backend_factory())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["shell", "dockerfile"])
 def test_a_submission_cannot_reach_the_host(kind: str, tmp_path: Path) -> None:
     exercise, folder = make_exercise(tmp_path / "exercises", kind), tmp_path / "submissions"
@@ -134,6 +135,7 @@ def test_repeating_the_program_name_does_not_select_an_unrestricted_kubectl(tmp_
     assert reply["result"]["earned"] == 0
 
 
+@pytest.mark.slow
 def test_kubectl_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> None:
     with watch(tmp_path) as canary:
         actions = [{"kubectl": {"command": command, "may_fail": True}} for command in kubectl_commands(canary)]
@@ -142,6 +144,7 @@ def test_kubectl_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> None:
     assert outcome.failures == ()
 
 
+@pytest.mark.slow
 def test_other_actions_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> None:
     with watch(tmp_path) as canary:
         actions: list[Any] = [{"build": {"dockerfile": text}} for text in dockerfiles(canary)]

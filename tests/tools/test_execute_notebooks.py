@@ -58,6 +58,7 @@ def test_an_output_over_the_limit_is_rejected_by_name() -> None:
         stored(code("print()", outputs=[printed]))
 
 
+@pytest.mark.slow
 def test_a_run_twice_returns_the_same_bytes_and_check_writes_nothing(
     tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -75,6 +76,7 @@ def test_a_run_twice_returns_the_same_bytes_and_check_writes_nothing(
     assert "x.ipynb: differs\nx.ipynb: stored\nx.ipynb: as stored\n" in capfd.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_failing_cell_is_reported_by_number_and_nothing_is_stored(
     tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:

@@ -39,6 +39,7 @@ def test_a_request_passes_through_each_component():
     assert actors == ["API client", "Controllers", "Scheduler", "kubelet"]
 
 
+@pytest.mark.slow
 def test_map_aggregates_replicas_and_inspects_without_side_effects():
     cluster = Cluster(nodes=5)
     cluster.kubectl("create deployment web --image=nginx --replicas=500")

@@ -132,6 +132,7 @@ def test_an_exam_shows_no_result_until_it_is_finished_and_keeps_its_flags(tmp_pa
     assert f"{points} of {points} points" in view.send("finish_exam")["task"]["exam"]["review"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", exercise_ids())
 def test_an_exercise_opens_with_its_pictures_and_without_warnings(name: str, tmp_path: Path) -> None:
     view = open_task(name, tmp_path)

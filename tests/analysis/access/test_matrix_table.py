@@ -53,6 +53,7 @@ def test_a_table_ends_somewhere_and_says_so(cluster: Cluster) -> None:
     assert matrix_table.to_html(matrix, found).count("data-row") == matrix_table.MAX_ROWS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("namespace", ["prod", ""])
 def test_the_reason_of_a_cell_agrees_with_the_cell(cluster: Cluster, namespace: str) -> None:
     rules = "{apiGroups: [''], resources: [namespaces, nodes, pods/log], verbs: [get, list, watch, create]}"

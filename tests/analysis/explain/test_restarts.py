@@ -16,6 +16,7 @@ def deploy(**container: Any) -> tuple[Cluster, str]:
     return cluster, f"pod/{cluster.list('pods')[0]['metadata']['name']}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("container", "cause"),
     [

@@ -154,6 +154,7 @@ WORDS = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.integers(0, len(POD)), st.integers(0, 12), WORDS)
 def test_nothing_that_can_be_typed_ends_in_a_traceback(start: int, length: int, word: str) -> None:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 
 from k8scourse.analysis.policies.suggested_edits import ConnectionFix, FieldEdit, suggest_fixes
@@ -63,6 +64,7 @@ def test_a_pass_instead_of_a_deny_of_the_cluster() -> None:
     assert [told(change) for change in only.changes] == [("c", "spec.ingress[0].action", "Pass")]
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None, suppress_health_check=list(HealthCheck))
 @given(many_pods(), namespaces(), policy_sets)
 def test_remedies_do_what_they_say(pods: list[Object], spaces: list[Object], policies: list[Object]) -> None:

@@ -52,6 +52,7 @@ def edit(pattern: str, new: str) -> None:
     (FOLDER / "exercise.yaml").write_text(re.sub(pattern, new, (FOLDER / "exercise.yaml").read_text()))
 
 
+@pytest.mark.slow
 def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(DRAFT) == 0
     assert GOALS in capsys.readouterr().out

@@ -28,6 +28,7 @@ def complaint(folder: Path, text: str = EXERCISE, solution: str = GOOD) -> str:
     return "\n".join(proof(folder, text, solution).errors)
 
 
+@pytest.mark.slow
 def test_a_good_exercise_is_validated_and_says_what_was_validated(tmp_path: Path) -> None:
     found = proof(tmp_path)
     assert found.errors == []
@@ -49,12 +50,14 @@ def test_an_alternative_without_all_points_is_found(tmp_path: Path) -> None:
     assert 'the alternative "The value may be named." does not earn full points' in text
 
 
+@pytest.mark.slow
 def test_a_starter_with_points_is_found(tmp_path: Path) -> None:
     starter = "spec: {tolerations: [{operator: Exists}], containers: [{name: c, image: nginx}]}"
     text = complaint(tmp_path, EXERCISE.replace("spec: {containers: [{name: c, image: nginx}]}", starter))
     assert "the starter gets 3 points" in text
 
 
+@pytest.mark.slow
 def test_a_wrong_answer_that_another_check_catches_is_found(tmp_path: Path) -> None:
     text = complaint(tmp_path, solution=GOOD.replace("fails: stays", "fails: lands"))
     assert 'the wrong answer "More is better." is caught by stays, but should be caught by lands' in text
@@ -66,6 +69,7 @@ def test_a_wrong_answer_that_no_check_catches_is_reported(tmp_path: Path) -> Non
     assert 'the wrong answer "More is better." is not caught, but should be caught by stays' in text
 
 
+@pytest.mark.slow
 def test_mutants_that_slip_through_are_found(tmp_path: Path) -> None:
     without_starter = re.sub(r"starter: \|\n(  .*\n)+", "", EXERCISE)
     text = complaint(tmp_path, without_starter, GOOD.replace('"set spec.containers[0].*"', "nothing"))
@@ -81,6 +85,7 @@ def documented_example(tmp_path: Path, old: str = "", new: str = "") -> list[str
     return validate_task(task, load_solution(task), variants=1, is_own=True).errors
 
 
+@pytest.mark.slow
 def test_the_documented_example_is_valid(tmp_path: Path) -> None:
     assert documented_example(tmp_path) == []
 
@@ -92,6 +97,7 @@ def test_rewrites_change_the_notation_but_not_the_objects(tmp_path: Path) -> Non
         assert rewritten != answers and manifest_objects(rewritten[""]) == manifest_objects(answers[""])
 
 
+@pytest.mark.slow
 def test_probes_that_miss_an_open_port_fail_a_harmful_mutant(tmp_path: Path) -> None:
     scenario = "{setup: [{kubectl: run db --image=nginx}], parts: [{type: manifest, kinds: [NetworkPolicy]}]}"
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}, spec: {podSelector: {}}}"
@@ -105,17 +111,20 @@ def test_probes_that_miss_an_open_port_fail_a_harmful_mutant(tmp_path: Path) -> 
     assert survivors("sets", "connections: {permitted: [{podSelector: {}, ingress: []}]}") == []
 
 
+@pytest.mark.slow
 def test_too_broad_an_exemption_fails_a_harmful_mutant(tmp_path: Path) -> None:
     errors = documented_example(tmp_path, ", fields: [spec.replicas]}", "}, {rule: containers}")
     assert any("harmful mutant" in error and "set image" in error for error in errors)
 
 
+@pytest.mark.slow
 def test_an_equivalent_that_fits_nothing_is_found(tmp_path: Path) -> None:
     assert 'mutant "drop spec.tolerations[0].effect" is listed, but no such mutant' in complaint(
         tmp_path, solution=SOLUTION
     )
 
 
+@pytest.mark.slow
 def test_a_single_way_needs_a_reason(tmp_path: Path) -> None:
     text = complaint(tmp_path, solution=GOOD.replace("no_alternatives_reason: It is small.\n", ""))
     assert "has fewer than 2 alternatives; add more" in text

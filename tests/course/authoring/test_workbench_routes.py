@@ -34,6 +34,7 @@ def goal(expectation: str, *do: str) -> list[dict[str, Any]]:
     return [{"goal": "It works.", "expect": [yaml.safe_load(expectation)], **actions}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", [0, 1, 2])
 def test_the_documented_task_is_found_by_file_folder_and_chapter(
     tmp_path: Path, level: int, capsys: pytest.CaptureFixture[str]

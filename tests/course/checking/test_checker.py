@@ -352,6 +352,7 @@ def test_all_points_are_found_without_judging_to_the_end(small: Task) -> None:
     assert not earns_full_points(small, variant, {"": everything})
 
 
+@pytest.mark.slow
 def test_an_answer_that_makes_a_million_pods_is_stopped_by_its_writes(tmp_path: Path) -> None:
     """One step of a controller may make hundreds of pods, so steps alone would stop it late."""
     task = load_task(write_exercise(tmp_path, EXERCISE.replace("[Pod]", "[Pod, ReplicaSet]")))

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.learner.practice_exam import practice_exam
 
 
+@pytest.mark.slow
 def test_a_pending_pod_explains_only_the_check_that_concerns_it() -> None:
     exam, variant = practice_exam(1)
     reasons = {goal.id: goal.why for goal in check_answer(exam, variant, {"": "kubectl get pods"}).goals}

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from k8scourse.course.checking.checker import check_answer, earns_full_points
 from k8scourse.course.checking.evaluation import TIMING_NOTE
 from k8scourse.course.checking.phases import PHASES
@@ -11,6 +13,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 EXERCISE = find_task("event-driven-scaling/scale-to-zero")
 
 
+@pytest.mark.slow
 def test_who_has_luck_in_one_phase_fails_and_hears_of_it() -> None:
     variant = EXERCISE.variant("1")
     lucky = next(wrong.answer for wrong in load_solution(EXERCISE).wrong if wrong.is_timing_dependent)

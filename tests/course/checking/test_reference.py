@@ -148,6 +148,7 @@ def grade_restore_followed_by(command: str) -> TaskResult:
     return check_answer(task, variant, {**answers, "restore": f"{answers['restore']}\n{command}"})
 
 
+@pytest.mark.slow
 def test_deleting_a_key_of_the_control_plane_is_a_loss() -> None:
     result = grade_restore_followed_by("rm /etc/kubernetes/pki/etcd/ca.key")
     assert (result.first_failure, result.earned) == (None, result.points // 2)

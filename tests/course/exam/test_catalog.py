@@ -24,6 +24,7 @@ def exam_with(topic: str, fault: str) -> tuple[Exam, Variant]:
     return exam, next(variant for variant in variants if exam.faults(variant)[0].id == fault)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("topic", "fault"), FAULTS)
 def test_a_fault_is_broken_diagnosable_and_solvable(topic: str, fault: str) -> None:
     assert list(exam_errors(*exam_with(topic, fault))) == []
@@ -98,6 +99,7 @@ EOF
 """
 
 
+@pytest.mark.slow
 def test_a_loop_during_one_check_costs_only_that_task() -> None:
     exam, variant = two_tasks("taints", "cordoned", "rbac")
     script = "\n".join([*(one.fix for one in exam.faults(variant)), substitute_variables(DELAYED_LOOP, variant.values)])

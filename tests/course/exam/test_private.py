@@ -38,6 +38,7 @@ def generated(exam: PrivateExam, name: str) -> fault_search.Candidate:
     return next(one for one in fault_search.candidates(exam) if f"{one.goal}/{one.fault['id']}" == name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("operator", long_except(OPERATORS, "selector", "probe", "toleration"))
 def test_each_operator_makes_a_fair_task(exam: PrivateExam, operator: str) -> None:
     goal, fault = next(one for one in fault_search.candidates(exam) if one.fault["operator"] == operator)

@@ -267,6 +267,7 @@ def look_around(attempt: Attempt) -> None:
     language_service.lint(attempt.cluster, {"text": text})
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(6), deadline=None)
 @given(st.lists(STEPS, min_size=4, max_size=14))
 def test_check_the_answer_cell_and_a_reopened_attempt_agree(steps: list[Action | str]) -> None:

@@ -50,6 +50,7 @@ MANIFEST = "%%manifest a.yaml\nfirst"
 FILE = Path("files/demo/pods/a.yaml")
 
 
+@pytest.mark.slow
 def test_a_lesson_has_a_cluster_and_needs_no_imports() -> None:
     uses = [f"assert {name}" for name in preloaded_names()]
     assert errors(LESSON, "assert len(cluster.list('nodes')) == 2", *uses) == []

@@ -10,6 +10,7 @@ from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.widgets import PracticeExam
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [1, pytest.param(2, marks=pytest.mark.long)])
 def test_all_topics_are_independent(number: int) -> None:
     assert list(exam_errors(*practice_exam(number))) == []

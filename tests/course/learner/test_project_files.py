@@ -29,6 +29,7 @@ def features(attempt: Attempt) -> dict[str, bool | None]:
     return {observation.feature.title: observation.works for observation in observe(attempt.cluster)}
 
 
+@pytest.mark.slow
 def test_the_next_milestone_starts_with_the_learners_files_even_if_it_was_opened_before(tmp_path: Path) -> None:
     assert "reference files" in Attempt.open("project/routing", tmp_path).notices[0]
     solve(Attempt.open("project/front-page", tmp_path), web=OWN_FRONT_PAGE)
@@ -65,6 +66,7 @@ def test_a_change_that_is_not_in_a_file_does_not_count_and_the_check_says_so(tmp
     assert "`saved.yaml` is outside" in report
 
 
+@pytest.mark.slow
 def test_breaking_an_earlier_milestone_fails_a_goal_and_a_feature(tmp_path: Path) -> None:
     attempt = Attempt.open("project/policies", tmp_path)
     assert features(attempt).items() >= {"Orders": True, "Prints": None}.items()

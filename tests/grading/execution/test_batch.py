@@ -25,6 +25,8 @@ from tests.grading.classes import BROKEN, HOSTILE_ANSWERS, OVER_A_LIMIT, PLACE_I
 from tests.grading.execution.test_grader import grader
 from tests.grading.workshop import run_grade
 
+pytestmark = pytest.mark.slow
+
 SIGNS = dict.fromkeys(
     ("gradebook.db", "class.html", "class.csv", "final-grades.csv", "answers.csv", "grades.jsonl", "journal.jsonl")
 )

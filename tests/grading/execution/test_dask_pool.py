@@ -19,6 +19,8 @@ from tests.grading.classes import place, solved, write
 from tests.grading.conftest import HereWorkers
 from tests.grading.execution.test_grader import grader
 
+pytestmark = pytest.mark.slow
+
 BEGUN, LOST = threading.Event(), threading.Event()
 ASKED: list[str] = []
 

@@ -120,6 +120,7 @@ def test_grading_in_process_is_sandboxed(check_request: WorkerRequest) -> None:
     assert "PermissionError" in perform_with_a_leak(check_request)["error"]
 
 
+@pytest.mark.slow
 def test_a_worker_process_is_sandboxed(check_request: WorkerRequest) -> None:
     with closing(Worker(perform=perform_with_a_leak)) as worker:
         assert "PermissionError" in worker.call(check_request)["error"]
@@ -134,6 +135,7 @@ def test_a_dask_worker_is_sandboxed(
         assert "PermissionError" in cluster.call(check_request)["error"]
 
 
+@pytest.mark.slow
 def test_a_new_worker_loads_the_modules_and_data_of_every_chapter(tmp_path: Path) -> None:
     one_per_chapter = {name.partition("/")[0]: name for name in exercise_ids()}
     with closing(Worker()) as worker:

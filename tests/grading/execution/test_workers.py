@@ -41,12 +41,14 @@ def worker():
     found.close()
 
 
+@pytest.mark.slow
 def test_one_process_does_many_tasks(worker) -> None:
     pids = {worker.call({"do": "pid"})["pid"] for _ in range(3)}
     assert len(pids) == 1
     assert pids != {os.getpid()}
 
 
+@pytest.mark.slow
 def test_a_task_that_takes_too_long_is_killed_and_the_worker_replaced(worker) -> None:
     before = worker.call({"do": "pid"})["pid"]
     worker.seconds = 0.2
@@ -58,6 +60,7 @@ def test_a_task_that_takes_too_long_is_killed_and_the_worker_replaced(worker) ->
     assert worker.call({"do": "pid"})["pid"] != before
 
 
+@pytest.mark.slow
 def test_a_worker_that_dies_is_replaced(worker) -> None:
     with pytest.raises(WorkerDiedError):
         worker.call({"do": "die"})
@@ -85,6 +88,7 @@ def test_workers_that_never_start_are_nobodys_bad_grade() -> None:
         Worker(perform=Unstartable()).call({"do": "pid"})
 
 
+@pytest.mark.slow
 def test_an_interruption_ends_a_call_in_another_thread() -> None:
     workers = WorkerPool(1, perform=act)
     caught: list[BaseException] = []
@@ -146,6 +150,7 @@ def test_names_that_are_no_text_reach_the_worker(tmp_path) -> None:
     assert handle_request(make_read_request(path))["answers"] == {"a/b": {"": "x"}}
 
 
+@pytest.mark.slow
 def test_the_dispatcher_does_not_import_the_simulator() -> None:
     code = "import sys, k8scourse.cli.grade; print('k8scourse.cluster.base' in sys.modules)"
     assert subprocess.check_output([sys.executable, "-c", code], text=True) == "False\n"

@@ -65,6 +65,7 @@ def test_a_value_of_the_public_variant_is_no_evidence(tmp_path, monkeypatch) -> 
     assert findings(tmp_path, exercise, dict.fromkeys(("ada", "eve"), solution(exercise, None))) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("values", [FEW, MANY], ids=["few variants", "many variants"])
 def test_an_honest_class_of_300_has_no_findings(tmp_path, values) -> None:
     exercise, choose = make_exercise(tmp_path, values), random.Random(0).choice

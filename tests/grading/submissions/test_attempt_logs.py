@@ -144,6 +144,7 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
     assert hand_in(course) == {"ada": POINTS, "bob": POINTS, "cyd": POINTS, "eve": ""}
 
 
+@pytest.mark.slow
 def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> None:
     course.assignment = {"tasks": ["project/routing"]}
     milestone = find_task("project/routing")

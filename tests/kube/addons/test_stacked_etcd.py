@@ -83,6 +83,7 @@ def test_each_member_has_its_own_pod_disk_and_certificates(cluster: Cluster):
     assert cluster.shell(f"etcdctl {TLS} --cert=/opt/server.crt --key=/opt/server.key member list").ok
 
 
+@pytest.mark.slow
 def test_restoring_every_member_and_going_back(cluster: Cluster):
     on(cluster, STOP)
     on(cluster, f"{restore()}; {START}")
@@ -93,6 +94,7 @@ def test_restoring_every_member_and_going_back(cluster: Cluster):
     assert (config_maps(cluster), healthy(cluster)) == ("after", 3)
 
 
+@pytest.mark.slow
 def test_a_second_restore_of_the_same_snapshot_discards_later_writes(cluster: Cluster):
     for _ in range(2):
         on(cluster, STOP)

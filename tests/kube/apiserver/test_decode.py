@@ -512,6 +512,7 @@ def dicts_of_structs(value: Any, name: str, path: str = "") -> list[tuple[dict[s
     return found
 
 
+@pytest.mark.slow
 @given(BODIES)
 def test_decoding_is_idempotent(case: tuple[ResourceInfo, dict[str, Any]]) -> None:
     info, body = case
@@ -520,6 +521,7 @@ def test_decoding_is_idempotent(case: tuple[ResourceInfo, dict[str, Any]]) -> No
     assert list(decoded(once, info)) == list(once)
 
 
+@pytest.mark.slow
 @given(BODIES)
 def test_decoding_neither_changes_nor_shares_its_input(case: tuple[ResourceInfo, dict[str, Any]]) -> None:
     info, body = case
@@ -539,6 +541,7 @@ def scribble(value: Any) -> None:
     value.clear()
 
 
+@pytest.mark.slow
 @given(BODIES, st.data())
 def test_an_unknown_field_anywhere_is_reported_with_its_path(
     case: tuple[ResourceInfo, dict[str, Any]], data: st.DataObject

@@ -274,6 +274,7 @@ def typed(name: str, kind: str) -> Object:
     return service(name, clusterIP="None") if kind == "headless" else service(name, type=kind)
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(
     st.lists(st.tuples(st.sampled_from(["create", "delete", "type"]), st.sampled_from(NAMES), st.sampled_from(TYPES)))

@@ -154,6 +154,7 @@ def test_what_the_function_raises_reaches_the_caller_and_the_others_are_still_re
     assert told == ["b"]
 
 
+@pytest.mark.slow
 def test_a_function_that_keeps_changing_its_object_is_stopped_with_advice() -> None:
     cluster = Cluster(nodes=0)
     cluster.create(config_map("a", app="web"))

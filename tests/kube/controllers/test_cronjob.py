@@ -228,6 +228,7 @@ def everything(cluster: Cluster) -> str:
     return json.dumps([cluster.list(kind) for kind in ("cronjobs", "jobs", "pods", "events")])
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=15)
 @given(IMAGE, st.lists(SPECS, min_size=1, max_size=3), st.integers(1, 200))
 def test_a_fork_in_the_middle_goes_the_same_way(image: str, specs: list[Object], seconds: int):
@@ -242,6 +243,7 @@ def test_a_fork_in_the_middle_goes_the_same_way(image: str, specs: list[Object],
         assert everything(twin) == everything(cluster)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=15)
 @given(IMAGE, st.lists(SPECS, min_size=1, max_size=3), st.lists(st.integers(1, 100), min_size=1, max_size=3))
 def test_time_may_pass_in_any_portions(image: str, specs: list[Object], portions: list[int]):
@@ -257,6 +259,7 @@ def test_time_may_pass_in_any_portions(image: str, specs: list[Object], portions
     assert story(portions) == story([sum(portions)])
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=15)
 @given(IMAGE, SPECS)
 def test_jobs_and_history_keep_to_their_limits(image: str, spec: Object):

@@ -297,6 +297,7 @@ WORLD = {"nodes": 2, "images": {"slow": {"ready": False}, "hang": {"ignores_sigt
 pod_lists = st.lists(st.tuples(st.sampled_from("abcdef"), st.sampled_from(["nginx", "slow", "hang"])), max_size=5)
 
 
+@pytest.mark.slow
 @settings(max_examples=15, deadline=None)
 @given(pod_lists, st.randoms(use_true_random=False), st.integers(0, 5))
 def test_order_and_names_do_not_change_who_is_listed(pods: list[tuple[str, str]], dice: Any, at: int) -> None:

@@ -220,6 +220,7 @@ def test_garbage_costs_nothing_while_nothing_happens(cluster: Cluster):
 TREES = st.lists(st.tuples(st.integers(0, 9), st.booleans()), min_size=1, max_size=10)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=30)
 @given(TREES, st.integers(0, 9), st.sampled_from(["Background", "Foreground"]), st.booleans())
 def test_whatever_the_tree_and_the_policy_exactly_the_descendants_go(

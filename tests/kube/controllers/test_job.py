@@ -390,6 +390,7 @@ def test_a_fork_in_the_middle_goes_the_same_way(image: str, spec: Object, change
         assert everything(twin) == everything(cluster)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=examples(10))
 @given(IMAGE, SPECS, CHANGES, st.lists(st.integers(1, 30), min_size=1, max_size=3))
 def test_time_may_pass_in_any_portions(image: str, spec: Object, changes: list[Object], portions: list[int]):

@@ -127,6 +127,7 @@ def test_a_failed_pod_is_replaced_but_not_deleted():
     assert stored["metadata"]["uid"] in {item["metadata"]["uid"] for item in cluster.list("pods")}
 
 
+@pytest.mark.slow
 def test_more_than_500_pods_come_in_bursts():
     cluster = Cluster.from_config({"nodes": [], "components": ["etcd", "kube-apiserver", "kube-controller-manager"]})
     cluster.create(replica_set(1100))

@@ -313,6 +313,7 @@ def everything(cluster: Cluster) -> str:
     return json.dumps([cluster.list(kind) for kind in ("sts", "pods", "controllerrevisions", "events")])
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=examples(8))
 @given(ACTIONS, st.integers(0, 40))
 def test_a_fork_in_the_middle_goes_the_same_way(actions: list[int | str], seconds: int):
@@ -328,6 +329,7 @@ def test_a_fork_in_the_middle_goes_the_same_way(actions: list[int | str], second
         assert everything(twin) == everything(cluster)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=examples(8))
 @given(ACTIONS, st.lists(st.integers(1, 20), min_size=1, max_size=3))
 def test_time_may_pass_in_any_portions(actions: list[int | str], portions: list[int]):
@@ -343,6 +345,7 @@ def test_time_may_pass_in_any_portions(actions: list[int | str], portions: list[
     assert story(portions) == story([sum(portions)])
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=examples(10))
 @given(ACTIONS)
 @example(["slow", "shop:1", 0])

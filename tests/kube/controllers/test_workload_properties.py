@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -11,6 +12,8 @@ from k8scourse.api import Cluster
 from k8scourse.kube.controllers.deployment_rules import resolve_fenceposts
 from k8scourse.kube.machinery.objects import Object
 from tests.effort import examples
+
+pytestmark = pytest.mark.slow
 
 AMOUNTS = st.one_of(st.integers(0, 4), st.integers(0, 100).map(lambda percent: f"{percent}%"))
 VERSIONS = st.lists(st.sampled_from(["nginx:1", "nginx:2", "broken:1", "slow:1"]), min_size=1, max_size=3)

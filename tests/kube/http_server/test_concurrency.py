@@ -7,9 +7,13 @@ import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
 from tests.kube.http_server.plain_client import PODS, PlainClient
+
+pytestmark = pytest.mark.slow
 
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"
 CLIENTS, ROUNDS = 12, 20

@@ -18,6 +18,8 @@ from k8scourse.api import Cluster
 from k8scourse.kube.http_server import ServedCluster
 from tests.kube.http_server.real_kubectl import NONE, PATIENCE, RealKubectl, Result, find_kubectl
 
+pytestmark = pytest.mark.slow
+
 PROGRAM, VERSION = find_kubectl()
 MINOR = int(VERSION.rpartition(".")[2] or 0)
 OLDEST = 27

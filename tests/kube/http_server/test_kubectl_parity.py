@@ -74,6 +74,7 @@ def differences(line: str, ours: Result, theirs: Result, *, texts: bool) -> str:
     return found and f"$ kubectl {line}\n{found}"
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not PROGRAM, reason=NONE)
 @pytest.mark.parametrize("version", [VERSION], ids=[f"kubectl {VERSION}"])
 @pytest.mark.parametrize(

@@ -20,6 +20,7 @@ from k8scourse.kube.http_server import ServedCluster
 
 TEMPLATE = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "nginx:1.27"}]}}
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.filterwarnings("ignore:Kubernetes version"),  # kr8s has not heard of 1.36 yet
     pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning"),  # they leave sockets open
 ]

@@ -50,6 +50,7 @@ def test_a_log_does_not_change_when_the_writer_exits():
     assert (before, log(cluster)) == (["1", "2", "3"], ["1", "2", "3", "3"])
 
 
+@pytest.mark.slow
 def test_a_waiting_script_ends_when_an_exec_command_creates_its_file():
     cluster = start("until [ -f /tmp/go ]; do sleep 1; done; echo bye")
     cluster.run("1h")

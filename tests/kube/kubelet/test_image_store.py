@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 
+import pytest
+
 from k8scourse import Cluster
 
 
@@ -52,6 +54,7 @@ def test_a_full_disk_loses_the_image_that_no_container_has() -> None:
     assert cluster.internals.journal.about(("Node", "", "n1"))[-1].verdict == "ImageRemoved"
 
 
+@pytest.mark.slow
 def test_below_85_percent_every_image_stays() -> None:
     cluster = cluster_with_disk("610M")
     run(cluster, "mongo")

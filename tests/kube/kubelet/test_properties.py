@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -11,6 +12,8 @@ from k8scourse.api import Cluster
 from tests.effort import examples
 
 from .nodes import make_config_map, one_node
+
+pytestmark = pytest.mark.slow
 
 IMAGES: dict[str, Any] = {
     "web": {"listens": [8080]},

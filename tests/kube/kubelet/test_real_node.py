@@ -16,6 +16,7 @@ from k8scourse import Cluster
 RECORDING = yaml.safe_load(Path(__file__).with_name("real_node.yaml").read_text(encoding="utf-8"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start_delays", [False, True])
 @pytest.mark.parametrize("probe", RECORDING["probes"], ids=lambda probe: probe["id"])
 def test_a_script_prints_what_it_printed_on_a_real_node(probe: dict[str, Any], start_delays: bool):

@@ -61,6 +61,7 @@ def test_an_invalid_field_is_reported_with_its_line(field: str) -> None:
     assert "  at overlay/kustomization.yaml:2:" in output.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(KUBECTL is None, reason="kubectl is not on the PATH")
 def test_real_kubectl_agrees_with_the_expected_results(tmp_path: Path) -> None:
     assert real_kustomize(tmp_path, FILES, "production").stdout == PRODUCTION

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -24,6 +25,7 @@ def containers(value: Any) -> list[int]:
     return []
 
 
+@pytest.mark.slow
 @given(JSON)
 def test_a_copy_is_equal_and_shares_no_container(value: Any) -> None:
     copy = copy_json(value)

@@ -3,6 +3,7 @@
 from functools import cache
 from typing import Any
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -23,6 +24,7 @@ def base() -> Cluster:
     return cluster
 
 
+@pytest.mark.slow
 @settings(max_examples=20, deadline=None)
 @example([])
 @example([{}])

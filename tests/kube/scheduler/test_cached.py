@@ -2,6 +2,7 @@
 
 import copy
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -29,6 +30,7 @@ def essence(outcome):
     )
 
 
+@pytest.mark.slow
 @PATIENT
 @given(worlds(), st.lists(pods("new"), min_size=1, max_size=3), st.data())
 def test_remembered_views_decide_as_a_fresh_look_does(objects, kinds, data):
@@ -70,6 +72,7 @@ def _disturb(snapshot, data):
         snapshot.set_workload("Service", "default", "web", service)
 
 
+@pytest.mark.slow
 @PATIENT
 @given(worlds(), pods("new"), st.data())
 def test_a_fork_goes_its_own_way(objects, obj, data):

@@ -2,6 +2,7 @@
 
 import copy
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -10,6 +11,8 @@ from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
 from tests.effort import examples
 from tests.kube.scheduler.worlds import pods, worlds
+
+pytestmark = pytest.mark.slow
 
 PATIENT = settings(max_examples=examples(40), deadline=None, suppress_health_check=list(HealthCheck))
 

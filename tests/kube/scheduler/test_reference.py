@@ -1,5 +1,6 @@
 """Topology spread and inter-pod affinity against a plain second implementation."""
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 
 from k8scourse.kube.scheduler.cycle import matrix, score_table
@@ -8,6 +9,8 @@ from k8scourse.kube.scheduler.snapshot import snapshot_of
 from tests.effort import examples
 from tests.kube.scheduler import reference
 from tests.kube.scheduler.worlds import pods, worlds
+
+pytestmark = pytest.mark.slow
 
 PATIENT = settings(max_examples=examples(80), deadline=None, suppress_health_check=list(HealthCheck))
 

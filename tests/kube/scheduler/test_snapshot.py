@@ -1,5 +1,6 @@
 """The scheduler's snapshot stays consistent as the cluster changes."""
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -36,6 +37,7 @@ def indexes(snapshot):
     )
 
 
+@pytest.mark.slow
 @PATIENT
 @given(worlds(), st.data())
 def test_what_is_added_and_removed_again_leaves_no_trace(objects, data):

@@ -2,6 +2,7 @@
 
 from unittest.mock import patch
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -25,6 +26,7 @@ def made(kind: str, name: str, **fields: object) -> dict:
     return {"kind": kind, "metadata": {"name": name}, **fields}
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(100), deadline=None)
 @given(st.lists(st.tuples(st.sampled_from(["anywhere", *CLASSES]), NODES, NODES), min_size=4, max_size=8))
 def test_shortcuts_change_no_outcome(steps) -> None:

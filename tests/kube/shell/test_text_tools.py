@@ -60,6 +60,7 @@ def command_line(tool: str, generator: random.Random) -> str:
     return f"{tool} {options} {shlex.quote(template.replace('@', regex))} {files}"
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux" or not shutil.which("bash"), reason="needs the real tools")
 @pytest.mark.parametrize("tool", TEMPLATES)
 def test_a_text_tool_gives_the_real_result_or_refuses(tool: str, tmp_path: Path):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -64,6 +65,7 @@ volumes = st.lists(st.tuples(sizes, modes, classes), max_size=8).map(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(volumes, sizes, modes, classes, st.randoms(use_true_random=False))
 def test_the_winner_fits_and_no_order_changes_it(

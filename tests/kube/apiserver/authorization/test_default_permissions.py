@@ -54,6 +54,7 @@ spec:
 """
 
 
+@pytest.mark.slow
 def test_no_component_is_ever_rejected(monkeypatch: pytest.MonkeyPatch):
     refused: list[str] = []
 

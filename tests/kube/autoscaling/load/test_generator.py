@@ -56,6 +56,7 @@ def test_a_target_for_the_cpu_follows_the_work() -> None:
     assert cluster.load.statistics("deployment/shop").backlog == pytest.approx(3, abs=0.1)
 
 
+@pytest.mark.slow
 def test_a_morning_in_the_cluster_costs_what_the_forecast_says() -> None:
     cluster, orders = Cluster(addons=["keda"]), "01:00 2/s, 01:30 20/s, 01:40 0"
     cluster.apply(SHOP.replace("REPLICAS", "0"))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as some
 
@@ -22,6 +23,8 @@ from tests.kube.networking.policies.clusters import (
     policy_sets,
 )
 from tests.kube.networking.policies.reference import Truth
+
+pytestmark = pytest.mark.slow
 
 PATIENT = settings(max_examples=examples(40), deadline=None, suppress_health_check=list(HealthCheck))
 
