@@ -22,7 +22,7 @@ help:
 	@echo "make check       run the quick checks: lint, conformance, public API"
 	@echo "make lessons     run the changed lessons, write links and tables, validate the changed tasks"
 	@echo "make format      format the sources"
-	@echo "make lock        update constraints.txt (UPGRADE=1 for newer versions)"
+	@echo "make lock        update constraints.txt and Binder's list (UPGRADE=1 for newer versions)"
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
 	@echo "make pictures    take the screenshots for the README and the widget gallery"
 	@echo "make lite        build the static site, with the documentation, in dist/lite"
@@ -81,8 +81,11 @@ pictures:
 	@$(BIN)/python tools/widget_gallery.py
 
 lock:
-	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --universal --python-version 3.11 \
+	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
 		--no-annotate --quiet --custom-compile-command "make lock" --output-file constraints.txt $(if $(UPGRADE),--upgrade)
+	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --extra notebook --group binder --constraints constraints.txt \
+		--python-platform x86_64-manylinux_2_35 --python-version $$(sed s/python-// binder/runtime.txt) \
+		--no-annotate --quiet --custom-compile-command "make lock" --output-file binder/requirements.txt
 
 lite:
 	@$(START) --install grading,lite,docs
@@ -93,8 +96,8 @@ lite-check: dev
 	@K8SCOURSE_CHAPTERS=all $(BIN)/python -m pytest tests/browser/test_site.py tests/browser/test_chapters.py $(PYTEST)
 
 binder-check: dev
-	@rm -rf build/binder && mkdir -p build && tools/replay_binder.sh build/binder
-	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder/environment" $(BIN)/python -m pytest tests/browser/test_journey.py $(PYTEST)
+	@tools/replay_binder.sh build/binder
+	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder" $(BIN)/python -m pytest tests/browser/test_journey.py $(PYTEST)
 
 docs:
 	@$(START) --install test,docs

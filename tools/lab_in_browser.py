@@ -7,14 +7,16 @@ import os
 import socket
 import subprocess
 import sys
+import threading
 import time
 import urllib.request
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import psutil
 from bundle import jupyter_data_dir
 from find_browser import find_browser
 from playwright.sync_api import BrowserContext, Locator, Page, sync_playwright
@@ -38,10 +40,11 @@ TIMEOUT_MS = 180_000
 
 @dataclass(frozen=True)
 class Lab:
-    """A running JupyterLab; *work* is its folder."""
+    """A running JupyterLab; *work* is its folder, and *pid* its process."""
 
     url: str
     work: Path
+    pid: int
 
     def write_notebook(self, name: str, cells: Sequence[str]) -> None:
         """Store a notebook of code cells under *name*."""
@@ -103,30 +106,77 @@ def running_lab(folder: Path) -> Iterator[Lab]:
 def running_course(folder: Path, prefix: str = "") -> Iterator[Lab]:
     """Start JupyterLab in a subdirectory of *folder* as `k8scourse lab` does, under a URL prefix such as /user/ada.
 
-    If K8SCOURSE_BINDER names an environment from tools/replay_binder.sh, start that one's JupyterLab as Binder does.
+    If K8SCOURSE_BINDER names a folder from tools/replay_binder.sh, start that one's JupyterLab as Binder does.
     """
     sync_work_folder(folder / "work")
     options = [f"--ServerApp.base_url={prefix}/", "--LabApp.expose_app_in_browser=True"]
     if binder := os.environ.get("K8SCOURSE_BINDER"):
-        options += [
-            f"--ServerApp.root_dir={folder / 'work'}",
-            "--LabApp.default_url=/lab/tree/notebooks/00-start.ipynb",
-        ]
-        command = [f"{binder}/bin/jupyter-lab", "--allow-root", *options]
-        environment = {"HOME": str(folder), "LANG": "C.UTF-8", "PATH": f"{binder}/bin:/usr/bin:/bin"}
+        command = [*_binder_command(binder), *options, f"--ServerApp.root_dir={folder / 'work'}"]
+        environment = _binder_environment(binder, folder)
     else:
-        command, environment = lab_command(folder / "work", options), {**_environment(folder), **lab_environment()}
+        command = lab_command(folder / "work", options)
+        environment = {**_environment(folder), **lab_environment()}
     with _serving(folder, command, environment, prefix) as lab:
         yield lab
 
 
 @contextmanager
-def _serving(folder: Path, command: Sequence[str], environment: Mapping[str, str], prefix: str = "") -> Iterator[Lab]:
+def running_as_installed(folder: Path) -> Iterator[Lab]:
+    """Do the same as `running_course`, but on Binder, serve the home and working folders that its build made."""
+    prefix = "/user/ada"
+    if binder := os.environ.get("K8SCOURSE_BINDER"):
+        home = Path(binder, "home")
+        command = [*_binder_command(binder), f"--ServerApp.base_url={prefix}/"]
+        server = _serving(home, command, _binder_environment(binder, home), prefix, cwd=home)
+    else:
+        server = running_course(folder, prefix)
+    with server as lab:
+        yield lab
+
+
+def _binder_command(binder: str) -> list[str]:
+    start_page = "--LabApp.default_url=/lab/tree/notebooks/00-start.ipynb"
+    return [f"{binder}/environment/bin/jupyter-lab", "--allow-root", start_page]
+
+
+def _binder_environment(binder: str, home: Path) -> dict[str, str]:
+    return {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{binder}/environment/bin:/usr/bin:/bin"}
+
+
+@contextmanager
+def memory_samples(lab: Lab) -> Iterator[list[int]]:
+    """Record the resident bytes of the server and its kernels together, four times a second."""
+    server = psutil.Process(lab.pid)
+    samples: list[int] = []
+    finished = threading.Event()
+
+    def measure() -> None:
+        while not finished.wait(0.25):
+            total = 0
+            for process in [server, *server.children(recursive=True)]:
+                with suppress(psutil.NoSuchProcess):
+                    total += process.memory_info().rss
+            samples.append(total)
+
+    thread = threading.Thread(target=measure)
+    thread.start()
+    try:
+        yield samples
+    finally:
+        finished.set()
+        thread.join()
+
+
+@contextmanager
+def _serving(
+    folder: Path, command: Sequence[str], environment: Mapping[str, str], prefix: str = "", cwd: Path | None = None
+) -> Iterator[Lab]:
     port = _free_port()
-    lab = Lab(f"http://127.0.0.1:{port}{prefix}", folder / "work")
+    work = folder / "work"
     options = ["--no-browser", f"--port={port}", "--ServerApp.port_retries=0", f"--IdentityProvider.token={TOKEN}"]
     with (folder / "server.log").open("wb") as log:
-        server = subprocess.Popen([*command, *options], cwd=lab.work, env=environment, stdout=log, stderr=log)
+        server = subprocess.Popen([*command, *options], cwd=cwd or work, env=environment, stdout=log, stderr=log)
+        lab = Lab(f"http://127.0.0.1:{port}{prefix}", work, server.pid)
         try:
             _wait_until_up(server, lab.url, folder / "server.log")
             yield lab

@@ -28,7 +28,18 @@ PYTHON = "3.14"
 """The Python version of the Pyodide release in lite/package.json."""
 SITE = f"/lib/python{PYTHON}/site-packages"
 """The site-packages directory in Pyodide."""
-ROOTS = ("anywidget", "comm", "gotpl", "graphviz", "ipython", "ipywidgets", "purejq", "PyYAML", "tzdata")
+ROOTS = (
+    "anywidget",
+    "comm",
+    "gotpl",
+    "graphviz",
+    "ipython",
+    "ipywidgets",
+    "markdown-it-py",
+    "purejq",
+    "PyYAML",
+    "tzdata",
+)
 """The third-party packages that chapters import."""
 EXCLUDED_PACKAGES = {
     "jedi": "5 MB, and IPython completes names without it",

@@ -13,14 +13,6 @@ ROOT = Path(__file__).parent.parent.parent
 BINDER = ROOT / "binder"
 PYTHONS = ("3.8", "3.9", "3.10", "3.11", "3.12", "3.13", "3.14")
 """The versions that repo2docker has a locked environment for (buildpacks/conda/supported_python_version.py)."""
-IMAGE = {
-    "jupyterlab": "4.4.9",
-    "ipywidgets": "8.1.7",
-    "PyYAML": "6.0.3",
-    "tornado": "6.5.2",
-    "prompt-toolkit": "3.0.52",
-}
-"""What that environment brings (buildpacks/conda/environment.py-3.12-linux-64.lock)."""
 KNOWN = {"runtime.txt", "requirements.txt", "apt.txt", "postBuild", "start"}
 
 
@@ -67,16 +59,11 @@ def test_no_requirement_is_a_local_file_so_that_the_layer_is_built_before_the_re
 def test_what_the_project_asks_for_is_there_in_a_version_that_it_allows(extra: str) -> None:
     wanted = project()["optional-dependencies"][extra] if extra else project()["dependencies"]  # type: ignore[index]
     pins = {one.name.lower(): str(one.specifier).removeprefix("==") for one in requirements()}
-    pins |= {name.lower(): version for name, version in IMAGE.items()}
     for text in wanted:  # type: ignore[attr-defined]
         requirement = Requirement(text)
         if requirement.name == "k8scourse":  # another extra of ours
             continue
         assert pins[requirement.name.lower()] in requirement.specifier, text
-
-
-def test_what_the_image_has_is_not_installed_a_second_time() -> None:
-    assert {name.lower() for name in IMAGE}.isdisjoint(one.name.lower() for one in requirements())
 
 
 def test_the_post_build_is_a_shell_script_that_can_be_run() -> None:
