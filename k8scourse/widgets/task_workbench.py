@@ -106,6 +106,9 @@ class TaskWorkbench(BaseWorkbench):
             "solution": lambda _: attempt.remember("solution", self._can_show_solution),
         }
 
+    def _is_paused_by_default(self) -> bool:
+        return self._starts_paused
+
     def _panel_titles(self) -> list[str]:
         task = self.attempt.task
         if "panels" in task.raw:

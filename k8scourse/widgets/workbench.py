@@ -22,7 +22,11 @@ from k8scourse.widgets.panels import PANELS, Panel, PanelTabs
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
 
-MAX_TABS = 12
+MAX_LISTED_FILES = 200
+"""Keeps the editor usable after a loop that writes thousands of files. `vi` opens any file."""
+
+SECONDS_AFTER_COMMAND = 30
+"""How long the clock of a notebook's cluster runs after a typed command, which is enough for Pods to start or stop."""
 
 Handler = Callable[[Message], Message | None]
 
@@ -102,13 +106,17 @@ class BaseWorkbench(CourseWidget):
     # What subclasses may change
 
     _has_terminal = True
-    _starts_paused = False
+
+    def _is_paused_by_default(self) -> bool:
+        """Return whether the clock stands still if the user has not chosen."""
+        return False
 
     def _requests(self) -> dict[str, Handler]:
         """Return the handlers of the requests that are answered with the state."""
         return {
             "state": lambda _: None,
             "act": lambda message: {"output": self.recording.do(Action.from_json(message["action"]))},
+            "tick": self._tick,
             "complete_command": self._complete_command,
             "undo": self._undo,
             "start_over": self._start_over,
@@ -126,7 +134,10 @@ class BaseWorkbench(CourseWidget):
 
     @property
     def _is_paused(self) -> bool:
-        return bool(self.recording.journal.settings.get("paused", self._starts_paused))
+        return bool(self.recording.journal.settings.get("paused", self._is_paused_by_default()))
+
+    def _tick(self, _message: Message) -> Message | None:
+        return None if self._is_paused else {"output": self.recording.do(Action("wait", seconds=1))}
 
     def _respond(self, handler: Handler, message: Message) -> Message:
         with self.cluster.view.lock:
@@ -171,7 +182,7 @@ class BaseWorkbench(CourseWidget):
     def _files(self) -> list[Message]:
         session = self.recording.session
         files: list[Message] = []
-        for path, text in list(session.files.texts().items())[:MAX_TABS]:
+        for path, text in list(session.files.texts().items())[:MAX_LISTED_FILES]:
             action, command = session.file_command(path)
             original = session.files.original(path)
             files.append({"path": path, "text": text, "original": original, "action": action, "command": command})
@@ -182,7 +193,8 @@ class Workbench(BaseWorkbench):
     """An editor, a terminal and a live map for a cluster of your own. Use `%task` for a task with goals.
 
     Edits are saved to the cluster's workspace automatically. Undo and Start over go back as far as the last change
-    that a notebook cell made. The clock starts paused, so that the following cells find the cluster as they expect it.
+    that a notebook cell made. The clock runs for 30 seconds after each typed command. Otherwise it is paused, so that
+    the following cells find the cluster as they expect it.
 
     Args:
         cluster: The cluster to work on.
@@ -194,7 +206,6 @@ class Workbench(BaseWorkbench):
         <Workbench pod.yaml>
     """
 
-    _starts_paused = True
     _panel_titles: tuple[str, ...] = ("Cluster",)
 
     def __init__(self, cluster: Cluster, *files: str, task: str = "") -> None:
@@ -211,6 +222,15 @@ class Workbench(BaseWorkbench):
 
     def static_html(self) -> str:
         return element("p", self._task, style="white-space:pre-wrap") + super().static_html()
+
+    def _is_paused_by_default(self) -> bool:
+        waited = 0
+        for action in reversed(self.recording.session.actions):
+            if action.kind == "line":
+                return waited >= SECONDS_AFTER_COMMAND
+            if action.kind == "wait":
+                waited += action.seconds
+        return True
 
 
 class Terminal(Workbench):

@@ -12,6 +12,7 @@ function checksum(text) {
 /**
  * Updates the `%%answer` cells that have the same first line as `cells`, without running them.
  * Text that the learner typed into such a cell is kept in a raw cell below it.
+ * @param {import("@jupyterlab/notebook").Notebook} notebook
  */
 export function writeAnswers(notebook, { cells, starters = [] }, { addsMissing }) {
   const isStarter = (text) => starters.some((starter) => starter.trim() === text.trim());

@@ -19,6 +19,7 @@ const SHARED = [
   "@jupyterlab/ui-components",
   "@lezer/common",
   "@lezer/highlight",
+  "@lumino/messaging",
   "@lumino/signaling",
   "@lumino/widgets",
 ];

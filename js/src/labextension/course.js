@@ -18,6 +18,7 @@ export class Course {
   steps = [];
   #contents;
 
+  /** @param {import("@jupyterlab/services").Contents.IManager} contents */
   constructor(contents) {
     this.#contents = contents;
   }

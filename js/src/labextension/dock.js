@@ -1,6 +1,10 @@
 import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
+import { Signal } from "@lumino/signaling";
 import { Panel, Widget } from "@lumino/widgets";
 import { h } from "./elements.js";
+
+/** How long after a key the learner is assumed to be still typing. */
+const TYPING_MS = 1000;
 
 let lastId = 0;
 
@@ -8,9 +12,24 @@ let lastId = 0;
 export class Dock extends Panel {
   /** The arguments of `%workbench`: a task, or "" for the lesson's cluster. */
   target = "";
+  /** Emitted when the learner selects the dock's tab. */
+  chosen = new Signal(this);
   #rendermime;
   #output = null;
   #notice = new Widget();
+  #offer = new Widget();
+  #offered = null;
+  /** The controls that the workbench hands over when it can take input. */
+  #workbench = null;
+  /** Has the focus in place of a workbench that is still starting, and keeps what is typed for it. */
+  #typeAhead = h("textarea", {
+    class: "k8s-dock-type-ahead",
+    "aria-label": "Commands to run when the cluster has started",
+    "data-lm-suppress-shortcuts": "true",
+    placeholder: "You can already type a command.",
+    spellcheck: "false",
+  });
+  #lastKeyTime = 0;
 
   constructor(rendermime, icon) {
     super();
@@ -24,10 +43,80 @@ export class Dock extends Panel {
     this.#notice.addClass("k8s-dock-notice");
     this.#notice.node.setAttribute("role", "status");
     this.addWidget(this.#notice);
+    this.#offer.addClass("k8s-dock-offer");
+    this.#offer.node.setAttribute("role", "status");
+    this.#offer.hide();
+    this.addWidget(this.#offer);
+    this.addWidget(new Widget({ node: this.#typeAhead }));
+    const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
+    listen("keydown", (event) => this.#noteKey(event));
+    listen("k8scourse:ready", ({ detail }) => this.#handOver(detail));
+    listen("k8scourse:command", ({ detail }) => this.#offered && this.#drawOffer(detail));
     this.showWaiting();
   }
 
-  /** Creates the workbench in `kernel`. */
+  get hasFocus() {
+    return this.node.contains(document.activeElement);
+  }
+
+  /** Whether the learner is in the middle of a command or a file. */
+  get isTyping() {
+    const isUnfinished = this.#workbench ? this.#workbench.isUnfinished() : this.#typeAhead.value !== "";
+    return this.hasFocus && (isUnfinished || Date.now() - this.#lastKeyTime < TYPING_MS);
+  }
+
+  /** Moves the focus to the terminal at once, and types `text` there. */
+  focus(text = "") {
+    if (this.#workbench) {
+      this.#workbench.focus();
+      this.#workbench.type(text);
+    } else {
+      this.#typeAhead.value += text;
+      this.#typeAhead.focus();
+    }
+  }
+
+  /**
+   * Says that the reader is looking at a task other than this dock's, or stops saying so.
+   * @param {{target: string, title: string, start: (text: string) => void} | null} task
+   */
+  offer(task) {
+    if (task?.target === this.#offered?.target) return;
+    this.#offered = task;
+    this.#offer.setHidden(!task);
+    if (task) this.#drawOffer("");
+  }
+
+  #drawOffer(command) {
+    const { title, start } = this.#offered;
+    const onclick = () => start(command && `${command}\n`);
+    this.#offer.node.replaceChildren(
+      h("span", {}, "Commands in this terminal do not count for the task ", h("b", {}, title), "."),
+      h("button", { type: "button", title: command, onclick }, command ? "Repeat in the task" : "Go to the task"),
+    );
+  }
+
+  #noteKey(event) {
+    this.#lastKeyTime = Date.now();
+    // As in the terminal, Tab after text asks for a completion and keeps the focus.
+    if (event.target === this.#typeAhead && event.key === "Tab" && !event.shiftKey && this.#typeAhead.value) {
+      event.preventDefault();
+      this.#typeAhead.value += "\t";
+    }
+  }
+
+  #handOver(workbench) {
+    this.#workbench = workbench;
+    workbench.type(this.#typeAhead.value);
+    if (this.hasFocus) workbench.focus();
+    this.#typeAhead.value = "";
+    this.#typeAhead.hidden = true;
+  }
+
+  /**
+   * Creates the workbench in `kernel`.
+   * @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel
+   */
   connect(kernel) {
     this.showWaiting();
     const model = new OutputAreaModel({ trusted: true });
@@ -55,6 +144,9 @@ export class Dock extends Panel {
   }
 
   #show(...content) {
+    this.#workbench = null;
+    this.#typeAhead.hidden = false;
+    if (this.hasFocus) this.focus();
     this.#output?.dispose();
     this.#output = null;
     this.#notice.node.replaceChildren(...content);
@@ -75,7 +167,8 @@ export class Dock extends Panel {
   }
 
   onActivateRequest() {
-    if (!this.node.contains(document.activeElement)) this.node.focus();
+    if (!this.hasFocus) this.focus();
+    this.chosen.emit(undefined);
   }
 
   onCloseRequest() {

@@ -1,6 +1,4 @@
-// What JupyterLab provides at run time, and what build.mjs defines for container.js.
-declare module "@jupyterlab/*";
+// What build.mjs defines for container.js.
 declare const SHARED: string[];
 declare function defineExtension(require: (name: string) => unknown, module: { exports?: unknown }): void;
 declare module "*/shell.css";
-declare module "@lumino/*";

@@ -10,6 +10,11 @@ const cellsPlugin = {
   description: "Edits %%manifest, %%shell and %%answer cells in their own languages.",
   autoStart: true,
   requires: [IEditorExtensionRegistry, INotebookTracker],
+  /**
+   * @param {unknown} _app
+   * @param {IEditorExtensionRegistry} editors
+   * @param {INotebookTracker} notebooks
+   */
   activate(_app, editors, notebooks) {
     editors.addExtension({
       name: "k8scourse:cells",

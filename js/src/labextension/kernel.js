@@ -25,6 +25,7 @@ export async function askKernel(kernel, kind, request) {
   }).finally(() => pending.delete(id));
 }
 
+/** @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel */
 async function connect(kernel) {
   kernel.statusChanged.connect(function forget(_kernel, status) {
     if (!status.endsWith("restarting")) return;

@@ -10,6 +10,7 @@ export class DockLayout {
   #share = DOCK_SHARE;
   #hasFoldedSidebar = false;
 
+  /** @param {import("@jupyterlab/application").ILabShell} shell */
   constructor(shell) {
     this.#shell = shell;
     const keepShare = () => {

@@ -5,13 +5,22 @@ import { writeAnswers } from "./answers.js";
 import { Dock } from "./dock.js";
 import { taskIcon } from "./elements.js";
 import { LOAD_COURSE } from "./kernel.js";
+import { preventLateFocus } from "./keyboard.js";
 import { recall, remember } from "./memory.js";
+import { protectByDefault } from "./protection.js";
+import { Reader } from "./reader.js";
 import { cardLine, isIndependent, isOnly, isSetup, isTaskTarget, magicLine, sourceOf, taskOf } from "./sources.js";
+
+/** @import {NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {Kernel} from "@jupyterlab/services" */
+/** @import {Course} from "./course.js" */
 
 const SAVE_DELAY_MS = 500;
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
+const WAITING_NOTE = "This cell will run when the simulator has started.";
 const QUIET = { store_history: false, stop_on_error: false, allow_stdin: false };
 
+/** @param {Kernel.IKernelConnection} kernel */
 const runSilently = (kernel, code) => kernel.requestExecute({ code, silent: true, ...QUIET });
 const runMagic = (kernel, name, line) =>
   runSilently(kernel, `get_ipython().run_line_magic("${name}", ${JSON.stringify(line)});`);
@@ -19,6 +28,7 @@ const runMagic = (kernel, name, line) =>
 /**
  * Makes each save of a document wait for the previous one. If Ctrl+S overlaps with an automatic save, JupyterLab takes the
  * other save for a change on disk, and asks whether to overwrite it.
+ * @param {NotebookPanel["context"]} context
  */
 function queueSaves(context) {
   const save = context.save.bind(context);
@@ -37,6 +47,10 @@ export class Lesson {
   /** @type {{cluster?: Dock, task?: Dock}} */
   #docks = {};
   #selected;
+  #reader;
+  /** The tasks in view from which the learner has turned away. They are not opened again until they return to view. */
+  #declined = [];
+  /** @type {Kernel.IKernelConnection | null} */
   #preparedKernel = null;
   #kernelName;
   #isReconnecting = false;
@@ -47,7 +61,11 @@ export class Lesson {
   #predictions = [];
   #activeIndex = -1;
 
-  /** @param {(lesson: Lesson) => void} showDocks Called when the docks or the selected one change. */
+  /**
+   * @param {NotebookPanel} panel
+   * @param {Course} course
+   * @param {(lesson: Lesson) => void} showDocks Called when the docks or the selected one change.
+   */
   constructor(panel, course, showDocks) {
     this.panel = panel;
     this.#course = course;
@@ -69,6 +87,9 @@ export class Lesson {
     context.model.cells.changed.connect(this.#makeTablesFocusable, this);
     this.#makeTablesFocusable();
     this.#hideSetup();
+    this.#protect();
+    preventLateFocus(panel.content);
+    this.#reader = new Reader(panel.content, (hasMoved) => this.#followReader(hasMoved));
   }
 
   /** Opens the docks that belong to the notebook, and prepares its kernel. */
@@ -76,13 +97,20 @@ export class Lesson {
     const hasCluster = this.#cells.some((cell) => magicLine(sourceOf(cell), "lesson"));
     const task = this.#exercise ?? recall(`task ${this.path}`);
     if (hasCluster && this.path !== this.#course.outline?.start?.path) this.openCluster();
-    if (this.#exercise || this.#taskCell(task)) this.openTask(task);
+    if (this.#exercise || this.#taskCell(task)) {
+      this.openTask(task);
+      this.#reader.hold();
+    }
     if (hasCluster || this.#exercise) {
       const button = new ToolbarButton({
         icon: hasCluster ? terminalIcon : taskIcon,
         label: hasCluster ? "Lesson cluster" : "Task",
         tooltip: "Show the terminal and the editor beside this notebook",
-        onClick: () => (hasCluster ? this.openCluster() : this.openTask(this.#exercise)),
+        onClick: () => {
+          if (hasCluster) this.openCluster();
+          else this.openTask(this.#exercise);
+          this.selectedDock.activate();
+        },
       });
       button.addClass("k8s-dock-button");
       this.panel.toolbar.insertItem(0, "k8scourse-dock", button);
@@ -130,15 +158,68 @@ export class Lesson {
   openTask(target) {
     if (!isTaskTarget(target)) return;
     const id = target.split(" ")[0];
-    const title = this.#course.stepAt(this.path)?.tasks.find((task) => task.id === id)?.title;
+    const title = this.#titleOf(target);
     remember(`task ${this.path}`, target);
-    this.#open("task", this.#exercise?.split(" ")[0] === id ? this.#exercise : target, title ?? "Task", taskIcon);
+    this.#open("task", this.#exercise?.split(" ")[0] === id ? this.#exercise : target, title ? `Task: ${title}` : "Task", taskIcon);
+  }
+
+  /** Opens a task because the learner asked for it, and types `text` in its terminal. */
+  startTask(target, text = "") {
+    if (!isTaskTarget(target)) return;
+    this.#reader.hold();
+    this.openTask(target);
+    this.selectedDock.focus(text);
+  }
+
+  /** Types `text` in the visible terminal or, if there is none, in that of the task in view. */
+  type(text) {
+    this.#reader.look();
+    if (this.selectedDock) this.selectedDock.focus(text);
+    else this.startTask(this.#reader.tasksInView[0] ?? this.#exercise, text);
+  }
+
+  #titleOf(target) {
+    const id = target.split(" ")[0];
+    return this.#course.stepAt(this.path)?.tasks.find((task) => task.id === id)?.title;
+  }
+
+  /** Shows the unsolved task that the reader has reached. Where switching would disturb, the dock only offers it. */
+  #followReader(hasMoved) {
+    const dock = this.selectedDock;
+    if (!dock) return; // Opening the first dock would reflow the text that is being read.
+    const tasks = this.#reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
+    this.#declined = this.#declined.filter((target) => tasks.includes(target));
+    const [target] = tasks;
+    if (!target || tasks.includes(dock.target)) {
+      dock.offer(null);
+    } else if (hasMoved && !dock.isTyping && !this.#declined.includes(target)) {
+      this.openTask(target);
+    } else {
+      this.#reader.hold();
+      dock.offer({ target, title: this.#titleOf(target) ?? target, start: (text) => this.startTask(target, text) });
+    }
+  }
+
+  /** Brings the lesson's cluster forward for a cell that uses it. */
+  #followCell(cell) {
+    if (isIndependent(sourceOf(cell))) return;
+    this.#reader.hold();
+    this.#declined = [];
+    const { cluster } = this.#docks;
+    const isBehind = this.docks.includes(cluster) && cluster !== this.selectedDock;
+    if (isBehind && !this.selectedDock.isTyping) this.openCluster();
+  }
+
+  /** Only the learner's copies are protected, so that authors can edit the sources as usual. */
+  #protect() {
+    const isHandout = this.#cells.some((cell) => magicLine(sourceOf(cell), "handout"));
+    if (isHandout || this.#course.stepAt(this.path) || this.#course.isReference(this.path)) protectByDefault(this.panel);
   }
 
   /** Opens a task and scrolls to its place in the lesson. */
   revealTask(target) {
     const cell = this.#taskCell(target);
-    this.openTask(cell ? taskOf(sourceOf(cell)) : target);
+    this.startTask(cell ? taskOf(sourceOf(cell)) : target);
     if (cell && !this.#exercise) void this.panel.content.scrollToCell(cell, "center");
   }
 
@@ -154,6 +235,8 @@ export class Lesson {
     if (this.#exercise || index < 0 || following < 0) return false;
     if (this.#docks.cluster) this.openCluster();
     this.#docks.task?.close();
+    this.#declined = [];
+    this.#reader.follow();
     this.panel.content.mode = "command"; // In edit mode, selecting a Markdown cell shows its source.
     this.panel.content.activeCellIndex = following;
     this.panel.content.deselectAll();
@@ -162,18 +245,33 @@ export class Lesson {
     return true;
   }
 
+  #createDock(kind, icon) {
+    const dock = new Dock(this.panel.content.rendermime, icon);
+    if (kind === "cluster") dock.node.dataset.k8sStorageKey = this.path;
+    const respectChoice = () => {
+      this.#declined = this.#reader.tasksInView;
+      this.#reader.lookSoon();
+    };
+    dock.chosen.connect(() => {
+      this.#selected = dock;
+      respectChoice();
+    });
+    dock.disposed.connect(() => {
+      if (this.panel.isDisposed) return;
+      if (kind === "task") remember(`task ${this.path}`, null);
+      respectChoice();
+      this.#showDocks(this);
+    });
+    // A solved task stays until the reader moves on, even if the next card is already in view.
+    dock.node.addEventListener("keydown", () => this.#reader.hold(), { capture: true });
+    return dock;
+  }
+
   #open(kind, target, label, icon) {
-    let dock = this.#docks[kind];
-    const isNew = !dock || dock.isDisposed;
-    if (isNew) {
-      dock = new Dock(this.panel.content.rendermime, icon);
-      dock.disposed.connect(() => {
-        if (this.panel.isDisposed) return;
-        if (kind === "task") remember(`task ${this.path}`, null);
-        this.#showDocks(this);
-      });
-      this.#docks[kind] = dock;
-    }
+    const hadFocus = this.selectedDock?.hasFocus;
+    const isNew = !this.docks.includes(this.#docks[kind]);
+    if (isNew) this.#docks[kind] = this.#createDock(kind, icon);
+    const dock = this.#docks[kind];
     const isCurrent = !isNew && dock.target === target;
     dock.target = target;
     dock.title.label = label;
@@ -181,6 +279,9 @@ export class Lesson {
     this.#showDocks(this);
     if (this.#preparedKernel && !isCurrent) dock.connect(this.#preparedKernel);
     else if (!this.#preparedKernel && this.#kernelName) void this.reconnect();
+    if (hadFocus && !dock.hasFocus) dock.focus();
+    dock.offer(null);
+    this.#reader.lookSoon();
   }
 
   /** Creates the workbenches again, in a new kernel if the notebook has lost its own. */
@@ -320,14 +421,19 @@ export class Lesson {
     remember(`cells ${this.path}`, { kernel: this.#preparedKernel.id, ids });
   }
 
-  /** Called just before `cell` is sent to the kernel. Sends the cells that it depends on first. */
+  /**
+   * Called just before `cell` is sent to the kernel. Sends the cells that it depends on first.
+   * @param {import("@jupyterlab/cells").Cell} cell
+   */
   beforeRunning(cell) {
     this.#prepare();
+    // The learner may have moved on to a task while the cell waited for the kernel.
+    if (cell.node.dataset.k8sNote !== WAITING_NOTE) this.#followCell(cell);
     delete cell.node.dataset.k8sNote;
     if (!this.#preparedKernel) {
       // JupyterLab drops a cell that is run while the kernel starts.
       this.#waitingCells.add(cell);
-      cell.node.dataset.k8sNote = "This cell will run when the simulator has started.";
+      cell.node.dataset.k8sNote = WAITING_NOTE;
       return;
     }
     const source = sourceOf(cell);
@@ -362,6 +468,7 @@ export class Lesson {
   /** Shows the notebook as it is on disk. */
   async reload() {
     await this.panel.context.revert();
+    this.#protect();
     this.#hideSetup();
   }
 

@@ -3,6 +3,11 @@ import { Lesson } from "./lesson.js";
 import { PANEL_ID } from "./panel.js";
 import { sourceOf, usesCourse } from "./sources.js";
 
+/** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {INotebookTracker, NotebookPanel} from "@jupyterlab/notebook" */
+/** @import {Course} from "./course.js" */
+/** @import {DockLayout} from "./layout.js" */
+
 /** Keeps track of the open lessons, and moves between them in one tab. */
 export class Navigator {
   /** @type {Map<object, Lesson>} */
@@ -13,6 +18,12 @@ export class Navigator {
   #layout;
   #opening = Promise.resolve();
 
+  /**
+   * @param {JupyterFrontEnd} app
+   * @param {INotebookTracker} notebooks
+   * @param {Course} course
+   * @param {DockLayout} layout
+   */
   constructor(app, notebooks, course, layout) {
     this.#app = app;
     this.#notebooks = notebooks;
@@ -36,6 +47,11 @@ export class Navigator {
     return [...this.#lessons.values()];
   }
 
+  /** The lesson whose notebook or dock is the current tab. */
+  get activeLesson() {
+    return this.lessonAt(this.#app.shell.currentWidget?.node);
+  }
+
   get currentPath() {
     return this.#notebooks.currentWidget?.context.path;
   }
@@ -45,7 +61,10 @@ export class Navigator {
     return this.lessons.find(({ panel, docks }) => [panel, ...docks].some((widget) => widget.node.contains(node)));
   }
 
-  /** Returns the lesson of a notebook, or undefined if the notebook does not use the course. */
+  /**
+   * Returns the lesson of a notebook, or undefined if the notebook does not use the course.
+   * @param {NotebookPanel} panel
+   */
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
     const { path } = panel.context;

@@ -1,6 +1,10 @@
 import { Widget } from "@lumino/widgets";
 import { courseIcon, h } from "./elements.js";
 
+/** @import {CommandRegistry} from "@lumino/commands" */
+/** @import {Course} from "./course.js" */
+/** @import {Navigator} from "./navigator.js" */
+
 export const PANEL_ID = "k8scourse-panel";
 export const COMMANDS = {
   resume: "k8scourse:continue",
@@ -19,6 +23,11 @@ export class CoursePanel extends Widget {
   #expanded = new Set();
   #shownStep;
 
+  /**
+   * @param {Course} course
+   * @param {Navigator} navigator
+   * @param {CommandRegistry} commands
+   */
   constructor(course, navigator, commands) {
     super();
     this.#course = course;

@@ -1,7 +1,10 @@
 import { ILabShell } from "@jupyterlab/application";
-import { ICommandPalette } from "@jupyterlab/apputils";
+import { ICommandPalette, Notification } from "@jupyterlab/apputils";
 import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
+import { CommandToolbarButton, downloadIcon } from "@jupyterlab/ui-components";
+import { redirectTyping } from "./keyboard.js";
+import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import { Course } from "./course.js";
 import { h } from "./elements.js";
 import { DockLayout } from "./layout.js";
@@ -11,6 +14,9 @@ import { COMMANDS, CoursePanel, PANEL_ID } from "./panel.js";
 import { predictionOf } from "./predictions.js";
 import styles from "./shell.css";
 import { Transfer } from "./transfer.js";
+
+/** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {CommandRegistry} from "@lumino/commands" */
 
 /** Without JupyterLab's shell, as in Jupyter Notebook, workbenches stay inside the notebook. */
 export const shellPlugin = {
@@ -24,6 +30,11 @@ export const shellPlugin = {
   },
 };
 
+/**
+ * @param {JupyterFrontEnd} app
+ * @param {INotebookTracker} notebooks
+ * @param {ILabShell} shell
+ */
 async function start(app, notebooks, shell, palette, menu) {
   document.head.append(h("style", {}, styles));
   // JupyterLite removes this from the address, and opens it in a race with the restored workspace.
@@ -36,6 +47,8 @@ async function start(app, notebooks, shell, palette, menu) {
     if (panel) navigator.adopt(panel)?.beforeRunning(cell);
   });
   listen(course, navigator, layout);
+  redirectTyping(navigator);
+  addProtection(app.commands, navigator, palette, menu);
   let hasInteracted = false;
   const onInteraction = () => {
     hasInteracted = true;
@@ -51,6 +64,7 @@ async function start(app, notebooks, shell, palette, menu) {
   await Promise.all([course.load(), app.restored]);
   if (course.outline) {
     addCommands(app, navigator, new Transfer(app.serviceManager, course, navigator), palette, menu);
+    promoteDownload(app.commands, shell);
     const panel = new CoursePanel(course, navigator, app.commands);
     shell.add(panel, "left", { rank: 0 });
     layout.showSidebar(panel.id);
@@ -62,12 +76,55 @@ async function start(app, notebooks, shell, palette, menu) {
   if (course.stepAt(linkedPath) || course.isReference(linkedPath)) await navigator.openLinked(linkedPath);
 }
 
+/**
+ * @param {JupyterFrontEnd} app
+ * @param {Navigator} navigator
+ * @param {Transfer} transfer
+ * @param {ICommandPalette | null} palette
+ * @param {IMainMenu | null} menu
+ */
 function addCommands({ commands }, navigator, transfer, palette, menu) {
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
   commands.addCommand(COMMANDS.restore, { label: "Restore my work", execute: () => transfer.restore() });
   for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
   menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
+}
+
+/**
+ * @param {CommandRegistry} commands
+ * @param {Navigator} navigator
+ * @param {ICommandPalette | null} palette
+ * @param {IMainMenu | null} menu
+ */
+function addProtection(commands, navigator, palette, menu) {
+  const command = "k8scourse:protect-lesson";
+  const panel = () => navigator.activeLesson?.panel;
+  commands.addCommand(command, {
+    label: "Protect this lesson",
+    isEnabled: () => Boolean(panel()),
+    isToggled: () => Boolean(panel()) && isProtected(panel()),
+    execute: () => setProtected(panel(), !isProtected(panel())),
+  });
+  palette?.addItem({ command, category: "Course" });
+  menu?.editMenu.addGroup([{ command }], 0);
+  ignoreRestructuringShortcuts(commands);
+}
+
+/**
+ * A downloaded notebook lacks the attempts, so the complete download is always in view, and is offered after one.
+ * @param {CommandRegistry} commands
+ * @param {ILabShell} shell
+ */
+function promoteDownload(commands, shell) {
+  const button = new CommandToolbarButton({ commands, id: COMMANDS.download, icon: downloadIcon, label: commands.label(COMMANDS.download) });
+  button.id = "k8scourse-download";
+  shell.add(button, "top", { rank: 1000 });
+  commands.commandExecuted.connect((_, { id }) => {
+    if (!["docmanager:download", "filebrowser:download"].includes(id)) return;
+    const action = { label: commands.label(COMMANDS.download), callback: () => commands.execute(COMMANDS.download) };
+    Notification.warning("A single file does not keep your tasks and progress.", { actions: [action], autoClose: 15000 });
+  });
 }
 
 /** Handles the workbench's events, and clicks on task cards, links and predictions. */
@@ -93,7 +150,7 @@ function listen(course, navigator, layout) {
     const target = event.target.closest?.("[data-k8s-task], .k8scourse-widget a[href]");
     const lesson = target && navigator.lessonAt(target);
     if (!lesson || event.ctrlKey || event.metaKey) return;
-    if (target.dataset.k8sTask) lesson.openTask(target.dataset.k8sTask);
+    if (target.dataset.k8sTask) lesson.startTask(target.dataset.k8sTask);
     else if (!navigator.follow(lesson, target)) return;
     event.preventDefault();
     event.stopPropagation();

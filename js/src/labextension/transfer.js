@@ -3,6 +3,10 @@ import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
 import { h } from "./elements.js";
 
+/** @import {ServiceManager} from "@jupyterlab/services" */
+/** @import {Course} from "./course.js" */
+/** @import {Navigator} from "./navigator.js" */
+
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
 
@@ -12,6 +16,11 @@ export class Transfer {
   #course;
   #navigator;
 
+  /**
+   * @param {ServiceManager.IManager} services
+   * @param {Course} course
+   * @param {Navigator} navigator
+   */
   constructor(services, course, navigator) {
     this.#services = services;
     this.#course = course;

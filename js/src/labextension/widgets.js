@@ -22,6 +22,10 @@ export const widgetsPlugin = {
   description: "Shows a widget whose model was restored too late after a reload.",
   autoStart: true,
   requires: [INotebookTracker],
+  /**
+   * @param {unknown} _app
+   * @param {INotebookTracker} notebooks
+   */
   activate(_app, notebooks) {
     notebooks.widgetAdded.connect((_tracker, panel) => {
       const retried = new WeakSet();

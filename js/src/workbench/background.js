@@ -18,7 +18,7 @@ export class Background {
   /**
    * @param {HTMLElement} root
    * @param {import("./connection.js").Connection} connection
-   * @param {{isBusy: () => boolean, isTyping: () => boolean, isPaused: () => boolean}} user
+   * @param {{isBusy: () => boolean, isTyping: () => boolean}} user
    */
   constructor(root, connection, user) {
     this.connection = connection;
@@ -47,7 +47,7 @@ export class Background {
     const isWatched = this.#isOnScreen && !document.hidden && Date.now() - this.#lastInput < AWAY_MS;
     if (!isWatched || this.connection.pending || this.user.isBusy()) return;
     // A paused workbench still asks, to notice a stopped kernel and changes from other windows.
-    void (this.user.isPaused() ? this.connection.send("state") : this.connection.send("act", { action: ["wait", 1] }));
+    void this.connection.send("tick");
   }
 
   async #work() {

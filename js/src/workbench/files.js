@@ -185,7 +185,10 @@ export class FileEditor {
   #showPicker() {
     const paths = [...this.#tabs.keys()];
     this.picker.hidden = paths.length <= MAX_TABS || Boolean(this.#modal);
-    for (const tab of this.#tabs.values()) tab.button.hidden = paths.length > MAX_TABS;
+    for (const tab of this.#tabs.values()) {
+      // A file that a command has opened must not appear twice.
+      tab.button.hidden = paths.length > MAX_TABS || tab.path === this.#modal?.path;
+    }
     // Replacing the options would close the list while it is open.
     if (paths.join() !== [...this.picker.options].map(({ value }) => value).join()) {
       this.picker.replaceChildren(...paths.map((path) => element("option", { value: path }, path)));

@@ -40,8 +40,10 @@ export class ShellTerminal {
   /**
    * @param {HTMLElement} host
    * @param {Record<string, any>} options `send(kind, request)` calls the kernel. `editor` is a FileEditor.
+   *   `onOpen()` is called once the terminal can take the focus, and `onCommand(line)` for each entered line.
    */
-  constructor(host, { libraries, send, editor, storage }) {
+  constructor(host, { libraries, send, editor, storage, onOpen, onCommand }) {
+    this.onCommand = onCommand;
     this.send = send;
     this.editor = editor;
     this.storage = storage;
@@ -65,10 +67,12 @@ export class ShellTerminal {
     // xterm.js measures its font when it opens, so it must wait until the output is visible.
     this.resizeObserver = new ResizeObserver(() => {
       if (!viewport.clientWidth) return;
-      if (!this.xterm.element) this.xterm.open(viewport);
+      const isOpening = !this.xterm.element;
+      if (isOpening) this.xterm.open(viewport);
       this.xterm.options.fontSize = viewport.clientWidth < PHONE_WIDTH ? 11 : 13;
       const size = fit.proposeDimensions();
       if (size?.rows) this.xterm.resize(Math.max(size.cols, MIN_COLUMNS), size.rows);
+      if (isOpening) onOpen();
       void this.#drain();
     });
     this.resizeObserver.observe(viewport);
@@ -84,6 +88,16 @@ export class ShellTerminal {
 
   get isTyping() {
     return Boolean(this.line.text) && Date.now() - this.#lastKeyTime < TYPING_MS;
+  }
+
+  /** Whether a command is partly typed or still running. */
+  get isUnfinished() {
+    return this.#busy || this.line.text !== "";
+  }
+
+  /** Handles text as if its keys were pressed. */
+  type(text) {
+    for (const keys of text.replaceAll("\n", "\r").split(/(\t)/)) this.#input(keys);
   }
 
   /** Runs a command as if it had been typed, and keeps the unfinished line. */
@@ -166,6 +180,7 @@ export class ShellTerminal {
   async #enter() {
     const line = this.line.text;
     const response = line.trim() === "clear" ? null : this.#act("line", line);
+    if (response && line.trim()) this.onCommand(line);
     // Paint the line break and the output of a fast command in one frame.
     await Promise.race([response, delay(ECHO_DELAY_MS)]);
     this.#endLine();

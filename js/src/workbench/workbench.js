@@ -54,8 +54,10 @@ class Workbench {
 
   constructor(model, root, libraries) {
     const initial = model.get("initial");
-    const storage = browserStorage(initial.storage_key);
-    const isDocked = Boolean(root.closest(".k8s-dock"));
+    const dock = root.closest(".k8s-dock");
+    const isDocked = Boolean(dock);
+    // The kernel does not know to which lesson a cluster belongs.
+    const storage = browserStorage(dock?.dataset.k8sStorageKey ?? initial.storage_key);
     this.root = root;
     this.connection = new Connection(model, {
       onState: (state) => this.#show(state),
@@ -81,8 +83,10 @@ class Workbench {
     });
     this.panels = new PanelPane({ model, send });
     this.terminalPane = element("div", { className: "k8s-wb-terminal" });
-    this.terminal = new ShellTerminal(this.terminalPane, { libraries, send, editor: this.editor, storage });
-    this.terminalPane.prepend(this.#terminalBar(send));
+    this.terminal = new ShellTerminal(this.terminalPane, { libraries, send, editor: this.editor, storage,
+ onOpen: () => this.#announceReady(initial), onCommand: (line) => this.#emit("command", line) });
+    const dockedTitle = initial.task ? "Task terminal" : "Lesson terminal";
+    this.terminalPane.prepend(this.#terminalBar(isDocked ? dockedTitle : "Terminal", send));
     const emit = (name, detail) => this.#emit(name, detail);
     this.task = new TaskPane({ send, emit, storage, libraries, isDocked, id: this.connection.channel.view });
     this.notices = element("div", { className: "k8s-wb-notices" });
@@ -94,12 +98,12 @@ class Workbench {
     this.background = new Background(root, this.connection, {
       isBusy: () => this.terminal.isBusy,
       isTyping: () => this.terminal.isTyping,
-      isPaused: () => this.#state.paused,
     });
     this.#show(initial);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());
     // The initial state is that of the widget's creation, which may be long ago.
     void this.connection.send("state");
+    if (!initial.has_terminal) this.#announceReady(initial);
   }
 
   dispose() {
@@ -112,6 +116,19 @@ class Workbench {
         this.connection.close();
         for (const part of [this.editor, this.terminal, this.panels, this.task]) part.dispose();
       });
+  }
+
+  /** Gives the page the means to direct the keyboard here. */
+  #announceReady({ has_terminal }) {
+    this.#emit("ready", {
+      focus: () => {
+        if (!has_terminal) return this.task.body.focus();
+        revealPane(this.root, this.terminalPane);
+        this.terminal.xterm.focus();
+      },
+      type: (text) => this.terminal.type(text),
+      isUnfinished: () => this.terminal.isUnfinished || this.editor.body.contains(document.activeElement),
+    });
   }
 
   #layout({ task, has_terminal }) {
@@ -127,7 +144,7 @@ class Workbench {
     return grid;
   }
 
-  #terminalBar(send) {
+  #terminalBar(title, send) {
     const label = "Virtual time";
     this.clock = element("span", { className: "k8s-wb-clock", role: "timer", "aria-label": label, title: label });
     this.pause = iconButton("", "", () => send("pause", { paused: !this.#state.paused }));
@@ -142,7 +159,7 @@ class Workbench {
     return element(
       "div",
       { className: "k8s-wb-bar" },
-      element("b", {}, "Terminal"),
+      element("b", {}, title),
       group(this.pause, this.clock, ...steps),
       group(this.undo, startOver),
       maximizeButton(this.terminalPane, "terminal"),

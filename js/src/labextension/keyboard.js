@@ -1,0 +1,38 @@
+// Makes sure that what the learner types arrives in the workbench.
+import { MessageLoop } from "@lumino/messaging";
+import { isProtected } from "./protection.js";
+import { sourceOf, taskOf } from "./sources.js";
+
+const HANDLES_TEXT = "input, textarea, select, [contenteditable=true], .jp-Notebook .jupyter-widgets";
+
+/**
+ * After running a cell, JupyterLab scrolls to it and only then takes the focus, even if the learner has meanwhile
+ * started to type in a workbench. Selecting the notebook's tab still works, because that moves the focus first.
+ * @param {import("@jupyterlab/notebook").Notebook} notebook
+ */
+export function preventLateFocus(notebook) {
+  const isAllowed = (_, { type }) => type !== "activate-request" || !document.activeElement?.closest(".k8s-dock");
+  MessageLoop.installMessageHook(notebook, isAllowed);
+}
+
+/**
+ * Sends text that is typed outside any field to the terminal. In a notebook, each letter would be a shortcut.
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export function redirectTyping(navigator) {
+  const onKeyDown = (event) => {
+    const { target, key } = event;
+    if (event.ctrlKey || event.metaKey || event.altKey || target.closest(HANDLES_TEXT)) return;
+    const lesson = target === document.body ? navigator.activeLesson : navigator.lessonAt(target);
+    if (!lesson || (lesson.panel.node.contains(target) && !isProtected(lesson.panel))) return;
+    const cell = lesson.panel.content.activeCell;
+    const entersLockedCell = key === "Enter" && !event.shiftKey && target === cell?.node && cell.readOnly;
+    const isText = key.length === 1 && key !== " "; // The space bar scrolls and presses buttons.
+    if (!isText && !entersLockedCell) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (isText) lesson.type(key);
+    else if (taskOf(sourceOf(cell))) lesson.startTask(taskOf(sourceOf(cell)));
+  };
+  addEventListener("keydown", onKeyDown, { capture: true });
+}

@@ -1,0 +1,79 @@
+import { sourceOf, taskOf } from "./sources.js";
+
+/** How long scrolling must rest, so that passing a card does not open its task. */
+const REST_MS = 150;
+/** A card is being read if this share of it is visible, or if it fills half of the view. */
+const VISIBLE_SHARE = 0.75;
+const SCROLL_KEYS = ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End", " "];
+
+/** Watches which task cards the reader of a notebook has in view. */
+export class Reader {
+  #notebook;
+  #onChange;
+  #timer = 0;
+  #isSteering = true;
+
+  /**
+   * @param {import("@jupyterlab/notebook").Notebook} notebook
+   * @param {(hasMoved: boolean) => void} onChange `hasMoved` is false if the notebook moved and the reader did not.
+   */
+  constructor(notebook, onChange) {
+    this.#notebook = notebook;
+    this.#onChange = onChange;
+    const listen = (type, listener) => notebook.node.addEventListener(type, listener, { capture: true, passive: true });
+    const steer = () => this.follow();
+    listen("scroll", () => this.lookSoon());
+    listen("wheel", steer);
+    listen("touchmove", steer);
+    listen("pointerdown", ({ target }) => {
+      const isScrollbar = target === notebook.outerNode;
+      if (isScrollbar || target.closest(".k8s-task-cell")) steer();
+    });
+    listen("keydown", ({ key, shiftKey }) => {
+      const advances = key === "Enter" && shiftKey;
+      if (notebook.mode === "command" && (advances || SCROLL_KEYS.includes(key))) steer();
+    });
+    // Outputs and the cards themselves appear later, and move what is below them.
+    const observer = new ResizeObserver(() => this.lookSoon());
+    observer.observe(notebook.viewportNode);
+    notebook.disposed.connect(() => {
+      observer.disconnect();
+      clearTimeout(this.#timer);
+    });
+  }
+
+  /** The tasks whose cards are being read, from the top. */
+  get tasksInView() {
+    const view = this.#notebook.node.getBoundingClientRect();
+    const tasks = [];
+    for (const cell of this.#notebook.widgets) {
+      const task = taskOf(sourceOf(cell));
+      if (!task || !cell.node.querySelector(".k8s-task-card")) continue;
+      const card = cell.node.getBoundingClientRect();
+      const visible = Math.min(card.bottom, view.bottom) - Math.max(card.top, view.top);
+      if (visible > Math.min(VISIBLE_SHARE * card.height, view.height / 2)) tasks.push(task);
+    }
+    return tasks;
+  }
+
+  /** Attributes further scrolling to the notebook, as after running a cell, until the reader moves again. */
+  hold() {
+    this.#isSteering = false;
+  }
+
+  /** Attributes further scrolling to the reader. */
+  follow() {
+    this.#isSteering = true;
+    this.lookSoon();
+  }
+
+  lookSoon() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.look(), REST_MS);
+  }
+
+  look() {
+    clearTimeout(this.#timer);
+    if (!this.#notebook.isDisposed) this.#onChange(this.#isSteering);
+  }
+}
