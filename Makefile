@@ -66,6 +66,7 @@ lint: dev
 
 types: dev
 	@$(BIN)/pyright --pythonpath $(BIN)/python
+	@$(BIN)/python tools/lint_js.py --types
 
 format: dev
 	@$(BIN)/ruff check --quiet --fix .
@@ -97,7 +98,7 @@ lite-check: dev
 
 binder-check: dev
 	@tools/replay_binder.sh build/binder
-	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder" $(BIN)/python -m pytest tests/browser/test_journey.py $(PYTEST)
+	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder" $(BIN)/python -m pytest -rP tests/browser/test_journey.py $(PYTEST)
 
 docs:
 	@$(START) --install test,docs
@@ -123,5 +124,5 @@ bench: dev
 
 clean:
 	@$(START) --remove
-	@rm -rf build dist js/node_modules lite/node_modules k8scourse/widgets/static k8scourse/kube/kinds/data/descriptions.json.gz
+	@rm -rf build dist js/node_modules js/lab-types/node_modules lite/node_modules k8scourse/widgets/static k8scourse/kube/kinds/data/descriptions.json.gz
 	@rm -rf .pytest_cache .ruff_cache .import_linter_cache .hypothesis

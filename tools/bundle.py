@@ -56,17 +56,17 @@ def source_hash(root: Path = ROOT) -> str:
 
 def build(root: Path = ROOT) -> None:
     """Install the locked npm packages and write the bundle. Raises BundleError."""
-    install_packages(root)
+    install_packages(root / "js")
     node, _ = find_node()
     _run([node, "build.mjs", str(static_dir(root))], root / "js", _environment(node), "esbuild")
     (static_dir(root) / HASH_FILE).write_text(source_hash(root) + "\n", encoding="ascii")
 
 
-def install_packages(root: Path = ROOT) -> None:
-    """Install the locked npm packages in js/. Raises BundleError."""
+def install_packages(folder: Path) -> None:
+    """Install the locked npm packages in *folder*. Raises BundleError."""
     node, npm = find_node()
     command = [*npm, "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]
-    _run(command, root / "js", _environment(node), "npm ci")
+    _run(command, folder, _environment(node), "npm ci")
 
 
 def _environment(node: str) -> dict[str, str]:

@@ -7,17 +7,21 @@ from __future__ import annotations
 
 import json
 import os
+import random
 import re
 import shutil
+import zipfile
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
 import pytest
-from lab_in_browser import TOKEN, Lab, axe_findings, notebook_of, running_course
+from lab_in_browser import TOKEN, Lab, axe_findings, memory_samples, notebook_of, running_as_installed, running_course
 from playwright.sync_api import Locator, Page, expect
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
+from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -27,6 +31,9 @@ TASK = find_task("concepts/fix-image-and-port")
 EXERCISE = find_task("concepts/zero-downtime-update")
 APP = TASK.variant(SELF_STUDY).values["app"]
 LESSON = "notebooks/01-basics/01-services.ipynb"
+FIRST_LESSON = "01-core-concepts/01-first-application.ipynb"
+MAX_MEMORY_MB = 1000
+"""Half of what a server on mybinder.org has."""
 LESSON_CELLS = (
     "%reload_ext k8scourse\n%lesson basics/services {nodes: 2}",
     "# Services\n\nA Service gives a group of Pods one address. First, create a namespace.",
@@ -49,8 +56,8 @@ def write_notebook(path: Path, cells: tuple[str, ...], **metadata: Any) -> None:
     path.write_text(json.dumps(notebook), encoding="utf-8")
 
 
-@pytest.fixture(autouse=True)
-def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture
+def short_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The real course with a first chapter of one short lesson, so that editing the lessons does not affect this."""
     notebooks = tmp_path / "notebooks"
     first = course_outline().chapters[0].file.partition("/")[0]
@@ -65,7 +72,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 class Learner:
     """Operates the window only through what is visible in it."""
 
-    def __init__(self, page: Page, lab: Lab) -> None:
+    def __init__(self, page: Page, lab: Lab, start_heading: str = "Welcome") -> None:
         self.page = page
         self.lab = lab
         self.panel = page.get_by_role("navigation", name="Course")
@@ -75,7 +82,7 @@ class Learner:
         theme = {"theme": f"JupyterLab {os.environ.get('K8SCOURSE_THEME', 'Light')}"}
         self.api("PUT", "lab/api/settings/@jupyterlab/apputils-extension:themes", {"raw": json.dumps(theme)})
         page.goto(f"{lab.url}/?token={TOKEN}")
-        self.expect_notebook("Welcome")
+        self.expect_notebook(start_heading)
 
     def api(self, method: str, path: str, data: object = None) -> Any:
         headers = {"Authorization": f"token {TOKEN}"}
@@ -117,6 +124,15 @@ class Learner:
         while len(self.api("GET", "api/sessions")) != 1:
             self.page.evaluate("() => new Promise(requestAnimationFrame)")
 
+    def expect_tab(self, name: str) -> None:
+        expect(self.page.locator(".k8s-dock-tab[aria-selected=true]")).to_contain_text(name)
+
+    def scroll_to(self, target: Locator) -> None:
+        """Turn the mouse wheel until *target* is in the upper half of the lesson."""
+        self.page.mouse.move(300, 400)
+        self.page.mouse.wheel(0, target.evaluate("node => node.getBoundingClientRect().top") - 250)
+        expect(target).to_be_in_viewport()
+
     def expect_solved(self) -> None:
         expect(self.dock.get_by_role("button", name="Next")).to_be_in_viewport()
 
@@ -133,6 +149,7 @@ def study_the_lesson(learner: Learner) -> None:
     expect(learner.notebook.get_by_text("%lesson")).to_be_hidden()
     cell = learner.run_cell("kubectl get namespace shop")
     expect(cell).to_contain_text("Active")
+    learner.expect_tab("Lesson cluster")
     learner.type("kubectl get namespaces")
     learner.expect_terminal("shop")
     learner.look("02-lesson")
@@ -190,6 +207,7 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
 
 
 @pytest.mark.journey
+@pytest.mark.usefixtures("short_course")
 def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(page: Page, tmp_path: Path) -> None:
     archive = tmp_path / "work.zip"
     with running_course(tmp_path / "home") as lab:
@@ -221,6 +239,7 @@ def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(p
         expect(learner.panel).to_be_visible()
 
 
+@pytest.mark.usefixtures("short_course")
 def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, tmp_path: Path) -> None:
     trap = "open('ran', 'w')"
     cells = (f"{LESSON_CELLS[0]}\n{trap}", f"%task a/{{{trap}}}", f"%handout {{{trap}}}", "# Trap")
@@ -254,3 +273,91 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         learner.type("kubectl create configmap recorded")
         expect(learner.notebook.locator(".jp-RawCell")).to_contain_text("# typed by hand")
         expect(learner.notebook.locator(".jp-CodeCell", has_text="%%answer")).to_contain_text("configmap recorded")
+
+
+def type_before_the_first_workbench_has_started(learner: Learner) -> None:
+    learner.notebook.get_by_role("button", name="Open the workbench").click()
+    learner.page.keyboard.type("kubectl run hello --image=nginx:1.27\n")
+    learner.look("20-typed-ahead")
+    learner.expect_solved()
+    learner.look("21-first-task")
+
+
+def type_while_a_cell_runs(learner: Learner) -> None:
+    """JupyterLab asks for the focus when it has scrolled to the cell, which is in the middle of this command."""
+    learner.expect_terminal("$")
+    terminal = learner.dock.locator(".xterm-screen").bounding_box()
+    assert terminal is not None
+    learner.run_cell("kubectl create deployment web")
+    learner.page.mouse.click(terminal["x"] + 50, terminal["y"] + 50)
+    learner.page.keyboard.type("kubectl run a-pod-of-my-own --image=nginx:1.27 --labels=typed=by-hand\n", delay=20)
+    learner.expect_terminal("pod/a-pod-of-my-own created")
+    expect(learner.dock.locator(".k8s-wb-panels")).to_contain_text(re.compile(r"a-pod-of-my-own\s*Running"))
+    learner.look("22-time-passes")
+
+
+def read_on_and_let_the_workbench_follow(learner: Learner) -> None:
+    first_card, second_card = learner.notebook.locator(".k8s-task-card").all()
+    learner.scroll_to(first_card)
+    learner.expect_tab("Task")
+    learner.page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4 --replicas=3\n")
+    learner.expect_solved()
+    learner.look("23-followed")
+    expect(learner.run_cell("kubectl delete pods")).to_contain_text("deleted")
+    learner.expect_tab("Lesson cluster")
+    learner.page.keyboard.type("kubectl create configmap")
+    learner.scroll_to(second_card)
+    expect(learner.dock.get_by_role("button", name="Go to the task")).to_be_visible()
+    learner.page.keyboard.type(" misplaced\n")
+    learner.expect_terminal("configmap/misplaced created")
+    learner.expect_tab("Lesson cluster")
+    learner.look("24-offer")
+    learner.dock.get_by_role("button", name="Repeat in the task").click()
+    learner.expect_tab("Task")
+    learner.expect_terminal("configmap/misplaced created")
+    learner.page.reload()
+    learner.expect_terminal("configmap/misplaced created")
+    expect(second_card).to_be_in_viewport()
+
+
+def press_stray_keys(learner: Learner) -> None:
+    keys = [*"abdmrvxyz10M", "Enter", "ArrowLeft", "Control+Backspace", "Control+Shift+M", "Control+Shift+ArrowUp"]
+    places = learner.notebook.locator(".jp-MarkdownCell h2, .k8s-task-card strong").all()
+    chance = random.Random(1)
+    for key in keys:
+        chance.choice(places).dblclick(position={"x": 5, "y": 5})
+        learner.page.keyboard.press(key)
+        learner.page.keyboard.press(key)
+    expect(learner.notebook.locator(".jp-MarkdownCell .cm-content:visible")).to_have_count(0)
+    learner.look("25-stray-keys")
+
+
+def test_a_careless_learner_gets_through_the_real_start_page_and_first_lesson(page: Page, tmp_path: Path) -> None:
+    with running_as_installed(tmp_path / "home") as lab, memory_samples(lab) as memory:
+        learner = Learner(page, lab, "Kubernetes without a cluster")
+        config = json.loads(page.locator("#jupyter-config-data").text_content() or "")
+        assert config["appVersion"] == version("jupyterlab")
+        assert "pyproject.toml" not in [entry["name"] for entry in learner.api("GET", "api/contents")["content"]]
+        type_before_the_first_workbench_has_started(learner)
+        learner.show_panel().get_by_role("button", name=re.compile("^Your first application")).click()
+        learner.expect_notebook("Your first application")
+        type_while_a_cell_runs(learner)
+        read_on_and_let_the_workbench_follow(learner)
+        press_stray_keys(learner)
+
+        expect(page.locator("[title='Download visible']")).to_have_count(0)  # Binder's button for one notebook
+        with page.expect_download() as download:
+            page.get_by_role("button", name="Download").click()
+        with zipfile.ZipFile(download.value.path()) as archive:
+            assert "my-work/concepts/start-a-deployment.jsonl" in archive.namelist()
+        for name in ("00-start.ipynb", FIRST_LESSON):
+            saved = (lab.work / "notebooks" / name).read_bytes()
+            assert cell_sources(saved) == cell_sources((content_dir("notebooks") / name).read_bytes())
+
+        page.get_by_role("menuitem", name="Edit").click()
+        page.get_by_text("Protect this lesson").click()
+        learner.notebook.get_by_role("heading", level=1).dblclick(position={"x": 5, "y": 5})
+        expect(learner.notebook.locator(".jp-MarkdownCell .cm-content:visible")).to_have_count(1)
+    peak_mb = max(memory) / 1e6
+    print(f"JupyterLab {config['appVersion']} and its kernels used at most {peak_mb:.0f} MB.")
+    assert peak_mb < MAX_MEMORY_MB

@@ -53,6 +53,33 @@ def test_a_response_has_the_files_and_the_screen_only_if_the_view_lacks_them() -
     assert "hello" in second.send("state")["screen"]["text"]
 
 
+def test_the_clock_of_a_lesson_runs_for_a_while_after_a_typed_command() -> None:
+    view = View(Workbench(Cluster(workspace=MemoryWorkspace())))
+    assert view.send("tick")["clock"] == "00:00:00"
+    view.run("kubectl run web --image=nginx:1.27")
+    for _ in range(40):
+        view.send("tick")
+    assert (view.state["clock"], view.state["paused"]) == ("00:00:30", True)
+    assert "Running" in view.run("kubectl get pods")["output"]
+
+
+def test_a_cell_or_the_pause_button_stops_the_clock_that_a_command_started() -> None:
+    cluster = Cluster(workspace=MemoryWorkspace())
+    view = View(Workbench(cluster))
+    view.run("kubectl get pods")
+    cluster.kubectl("create namespace shop")
+    assert view.send("tick")["clock"] == "00:00:00"
+    view.send("pause", paused=True)
+    view.run("kubectl get pods")
+    assert view.send("tick")["clock"] == "00:00:00"
+
+
+def test_the_editor_lists_every_file_of_a_project() -> None:
+    files = {f"shop/part-{number}.yaml": "" for number in range(30)}
+    view = View(Workbench(Cluster(workspace=MemoryWorkspace(files)), *files))
+    assert [file["path"] for file in view.state["files"]] == list(files)
+
+
 def test_apply_works_from_another_directory() -> None:
     view = View(Workbench(Cluster(workspace=MemoryWorkspace({"a.yaml": ""})), "a.yaml"))
     assert view.run("mkdir sub; cd sub")["files"][0]["command"] == "kubectl apply -f ../a.yaml"

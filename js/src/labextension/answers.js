@@ -1,3 +1,4 @@
+import { CodeCell } from "@jupyterlab/cells";
 import { sourceOf } from "./sources.js";
 
 const header = (source) => source.trimStart().split("\n")[0].trim().split(/\s+/).join(" ");
@@ -20,7 +21,7 @@ export function writeAnswers(notebook, { cells, starters = [] }, { addsMissing }
     const find = () => notebook.widgets.findLast((cell) => header(sourceOf(cell)) === header(source));
     if (!find() && addsMissing) notebook.model.sharedModel.addCell({ cell_type: "code", source: header(source) });
     const cell = find();
-    if (!cell) continue;
+    if (!(cell instanceof CodeCell)) continue;
     const present = sourceOf(cell);
     const metadata = cell.model.getMetadata("k8scourse") ?? {};
     const isTyped = !isStarter(present) && present.trim() !== header(source) && checksum(present) !== metadata.written;

@@ -43,7 +43,7 @@ export class Course {
   async refresh() {
     if (!this.outline) return;
     this.progress = (await this.#readJson(PathExt.join(this.root, PROGRESS))) ?? this.progress;
-    this.changed.emit();
+    this.changed.emit(undefined);
   }
 
   isSolved = (task) => this.progress[task.id]?.solved === true;

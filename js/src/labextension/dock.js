@@ -26,7 +26,7 @@ export class Dock extends Panel {
     class: "k8s-dock-type-ahead",
     "aria-label": "Commands to run when the cluster has started",
     "data-lm-suppress-shortcuts": "true",
-    placeholder: "You can already type a command.",
+    placeholder: "Commands that you type here run when the cluster has started.",
     spellcheck: "false",
   });
   #lastKeyTime = 0;
@@ -97,7 +97,7 @@ export class Dock extends Panel {
   }
 
   #noteKey(event) {
-    this.#lastKeyTime = Date.now();
+    this.#lastKeyTime = event.key === "Enter" ? 0 : Date.now();
     // As in the terminal, Tab after text asks for a completion and keeps the focus.
     if (event.target === this.#typeAhead && event.key === "Tab" && !event.shiftKey && this.#typeAhead.value) {
       event.preventDefault();

@@ -1,3 +1,4 @@
+import { CodeCellModel } from "@jupyterlab/cells";
 import { EditorExtensionRegistry, IEditorExtensionRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { magicCell } from "./cells.js";
@@ -19,7 +20,7 @@ const cellsPlugin = {
     editors.addExtension({
       name: "k8scourse:cells",
       factory({ model }) {
-        if (model.type !== "code") return null;
+        if (!(model instanceof CodeCellModel)) return null;
         const send = async (kind, request) => {
           // Only the cell that is being edited uses the kernel, so other notebooks are left alone.
           const panel = notebooks.currentWidget;

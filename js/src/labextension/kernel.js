@@ -40,7 +40,7 @@ async function connect(kernel) {
   }).done;
   if (reply.content.status !== "ok") return null;
   const comm = kernel.createComm(COMM_TARGET);
-  comm.onMsg = ({ content }) => pending.get(content.data.id)?.(content.data);
+  comm.onMsg = ({ content }) => pending.get(Number(content.data.id))?.(content.data);
   await comm.open({}).done;
   return comm;
 }

@@ -1,4 +1,4 @@
-import { CodeCell } from "@jupyterlab/cells";
+import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { ToolbarButton, terminalIcon } from "@jupyterlab/ui-components";
 import { writeAnswers } from "./answers.js";
@@ -12,7 +12,7 @@ import { Reader } from "./reader.js";
 import { cardLine, isIndependent, isOnly, isSetup, isTaskTarget, magicLine, sourceOf, taskOf } from "./sources.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
-/** @import {Kernel} from "@jupyterlab/services" */
+/** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
 /** @import {Course} from "./course.js" */
 
 const SAVE_DELAY_MS = 500;
@@ -41,6 +41,7 @@ function queueSaves(context) {
 
 /** An open lesson or exercise: prepares its kernel, owns its docks and saves it. */
 export class Lesson {
+  /** @type {NotebookPanel} */
   panel;
   #course;
   #showDocks;
@@ -97,10 +98,9 @@ export class Lesson {
     const hasCluster = this.#cells.some((cell) => magicLine(sourceOf(cell), "lesson"));
     const task = this.#exercise ?? recall(`task ${this.path}`);
     if (hasCluster && this.path !== this.#course.outline?.start?.path) this.openCluster();
-    if (this.#exercise || this.#taskCell(task)) {
-      this.openTask(task);
-      this.#reader.hold();
-    }
+    const firstStep = this.#codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
+    if (this.#exercise || this.#taskCell(task)) this.openTask(task);
+    else if (taskOf(firstStep)) this.#reader.follow(); // The reader may reach this card without scrolling.
     if (hasCluster || this.#exercise) {
       const button = new ToolbarButton({
         icon: hasCluster ? terminalIcon : taskIcon,
@@ -117,6 +117,21 @@ export class Lesson {
     }
     this.#followKernel();
     this.#saveSoon();
+    this.#returnToPlace();
+  }
+
+  /** Records how far the lesson is scrolled, before the page is reloaded or closed. */
+  rememberPlace() {
+    remember(`place ${this.path}`, this.#reader.middleCell?.model.id ?? null);
+  }
+
+  #returnToPlace() {
+    const id = recall(`place ${this.path}`);
+    const cell = this.#cells.find(({ model }) => model.id === id);
+    if (!cell) return;
+    remember(`place ${this.path}`, null);
+    this.panel.content.activeCellIndex = this.#cells.indexOf(cell);
+    void this.panel.revealed.then(() => this.panel.content.scrollToCell(cell, "center"));
   }
 
   get path() {
@@ -140,6 +155,10 @@ export class Lesson {
     return this.panel.content.widgets;
   }
 
+  get #codeCells() {
+    return this.#cells.filter((cell) => cell instanceof CodeCell);
+  }
+
   /** The task of an exercise notebook or handout, or undefined. */
   get #exercise() {
     const { exercise, variant } = this.panel.model.getMetadata("k8scourse") ?? {};
@@ -160,7 +179,12 @@ export class Lesson {
     const id = target.split(" ")[0];
     const title = this.#titleOf(target);
     remember(`task ${this.path}`, target);
-    this.#open("task", this.#exercise?.split(" ")[0] === id ? this.#exercise : target, title ? `Task: ${title}` : "Task", taskIcon);
+    this.#open(
+      "task",
+      this.#exercise?.split(" ")[0] === id ? this.#exercise : target,
+      title ? `Task: ${title}` : "Task",
+      taskIcon,
+    );
   }
 
   /** Opens a task because the learner asked for it, and types `text` in its terminal. */
@@ -174,6 +198,7 @@ export class Lesson {
   /** Types `text` in the visible terminal or, if there is none, in that of the task in view. */
   type(text) {
     this.#reader.look();
+    this.#showDocks(this);
     if (this.selectedDock) this.selectedDock.focus(text);
     else this.startTask(this.#reader.tasksInView[0] ?? this.#exercise, text);
   }
@@ -186,7 +211,7 @@ export class Lesson {
   /** Shows the unsolved task that the reader has reached. Where switching would disturb, the dock only offers it. */
   #followReader(hasMoved) {
     const dock = this.selectedDock;
-    if (!dock) return; // Opening the first dock would reflow the text that is being read.
+    if (!dock?.isVisible) return; // Showing a dock would reflow or cover the text that is being read.
     const tasks = this.#reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
     this.#declined = this.#declined.filter((target) => tasks.includes(target));
     const [target] = tasks;
@@ -207,13 +232,14 @@ export class Lesson {
     this.#declined = [];
     const { cluster } = this.#docks;
     const isBehind = this.docks.includes(cluster) && cluster !== this.selectedDock;
-    if (isBehind && !this.selectedDock.isTyping) this.openCluster();
+    if (isBehind && this.selectedDock.isVisible && !this.selectedDock.isTyping) this.openCluster();
   }
 
   /** Only the learner's copies are protected, so that authors can edit the sources as usual. */
   #protect() {
     const isHandout = this.#cells.some((cell) => magicLine(sourceOf(cell), "handout"));
-    if (isHandout || this.#course.stepAt(this.path) || this.#course.isReference(this.path)) protectByDefault(this.panel);
+    if (isHandout || this.#course.stepAt(this.path) || this.#course.isReference(this.path))
+      protectByDefault(this.panel);
   }
 
   /** Opens a task and scrolls to its place in the lesson. */
@@ -363,30 +389,27 @@ export class Lesson {
 
   /** Shows each `%task` or `%review` cell as its card, so that the learner need not run it. */
   #showCards() {
-    for (const cell of this.#cells) {
+    for (const cell of this.#codeCells) {
       const code = cardLine(sourceOf(cell));
       if (!code) continue;
       const request = this.#preparedKernel.requestExecute({ code, ...QUIET });
       request.onIOPub = ({ header, content }) => {
         if (!["display_data", "execute_result"].includes(header.msg_type) || cell.isDisposed) return;
+        const { data } = /** @type {KernelMessage.IDisplayDataMsg["content"]} */ (content);
         const { outputs } = cell.model;
-        if (
-          cell.model.trusted &&
-          outputs.length === 1 &&
-          outputs.get(0).data["text/html"] === content.data["text/html"]
-        )
+        if (cell.model.trusted && outputs.length === 1 && outputs.get(0).data["text/html"] === data["text/html"])
           return;
         outputs.clear();
         cell.model.trusted = true; // Its only output is now the course's own.
-        outputs.add({ output_type: "display_data", data: content.data, metadata: {} });
+        outputs.add({ output_type: "display_data", data, metadata: {} });
       };
     }
   }
 
   /** A widget that was saved with the notebook belongs to an earlier kernel, and would show an error. */
   #clearStaleWidgets() {
-    for (const { model } of this.#cells) {
-      if (model.outputs?.toJSON().some(({ data }) => data?.[WIDGET_VIEW])) model.clearExecution();
+    for (const { model } of this.#codeCells) {
+      if (model.outputs.toJSON().some(({ data }) => data?.[WIDGET_VIEW])) model.clearExecution();
     }
   }
 
@@ -404,7 +427,7 @@ export class Lesson {
   /** Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard. */
   #makeTablesFocusable() {
     for (const cell of this.#cells)
-      if (cell.model.type === "markdown" && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
+      if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
   }
 
   /** Running the invisible cell by accident would replace the cluster. */
@@ -423,7 +446,7 @@ export class Lesson {
 
   /**
    * Called just before `cell` is sent to the kernel. Sends the cells that it depends on first.
-   * @param {import("@jupyterlab/cells").Cell} cell
+   * @param {CodeCell} cell
    */
   beforeRunning(cell) {
     this.#prepare();
@@ -441,7 +464,7 @@ export class Lesson {
       clearTimeout(this.#taskTimer); // Run All opens only the last task.
       this.#taskTimer = setTimeout(() => this.openTask(taskOf(source)), 50);
     }
-    const upToCell = this.#cells.slice(0, this.#cells.indexOf(cell) + 1);
+    const upToCell = this.#codeCells.slice(0, this.#codeCells.indexOf(cell) + 1);
     const start = upToCell.findLastIndex((earlier) => isSetup(sourceOf(earlier)));
     if (start < 0 || (isIndependent(source) && !isSetup(source))) return;
     const setup = upToCell[start];

@@ -35,6 +35,9 @@ export class Navigator {
     this.#notebooks.forEach((panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
+    addEventListener("pagehide", () => {
+      for (const lesson of this.lessons) lesson.rememberPlace();
+    });
     // JupyterLab opens a linked notebook only after asking the server, so this comes first.
     this.#app.commands.commandExecuted.connect((_, { id, args }) => {
       const isLink = id === "rendermime:handle-local-link" && args.path?.endsWith(".ipynb");
@@ -104,7 +107,7 @@ export class Navigator {
   #followCurrent() {
     this.#showDocks();
     this.#course.visit(this.currentPath);
-    this.#course.changed.emit();
+    this.#course.changed.emit(undefined);
   }
 
   #showDocks() {

@@ -79,7 +79,8 @@ export class CoursePanel extends Widget {
     this.node.replaceChildren(this.#header(next), list, this.#footer());
     list.scrollTop = scrollTop;
     if (hasMoved) list.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
-    if (focused) this.node.querySelector(`[data-key="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
+    const sameControl = focused && this.node.querySelector(`[data-key="${CSS.escape(focused)}"]`);
+    if (sameControl instanceof HTMLElement) sameControl.focus({ preventScroll: true });
   }
 
   #header(next) {

@@ -11,7 +11,7 @@ export class Reader {
   #notebook;
   #onChange;
   #timer = 0;
-  #isSteering = true;
+  #isSteering = false;
 
   /**
    * @param {import("@jupyterlab/notebook").Notebook} notebook
@@ -54,6 +54,13 @@ export class Reader {
       if (visible > Math.min(VISIBLE_SHARE * card.height, view.height / 2)) tasks.push(task);
     }
     return tasks;
+  }
+
+  /** The cell in the middle of the view, or undefined if the notebook is not scrolled. */
+  get middleCell() {
+    if (this.#notebook.outerNode.scrollTop === 0) return undefined;
+    const { top, height } = this.#notebook.node.getBoundingClientRect();
+    return this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > top + height / 2);
   }
 
   /** Attributes further scrolling to the notebook, as after running a cell, until the reader moves again. */

@@ -1,17 +1,18 @@
 import { ILabShell } from "@jupyterlab/application";
 import { ICommandPalette, Notification } from "@jupyterlab/apputils";
+import { CodeCell } from "@jupyterlab/cells";
 import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
 import { CommandToolbarButton, downloadIcon } from "@jupyterlab/ui-components";
-import { redirectTyping } from "./keyboard.js";
-import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import { Course } from "./course.js";
 import { h } from "./elements.js";
+import { redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import { recall, remember } from "./memory.js";
 import { Navigator } from "./navigator.js";
 import { COMMANDS, CoursePanel, PANEL_ID } from "./panel.js";
 import { predictionOf } from "./predictions.js";
+import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
 import { Transfer } from "./transfer.js";
 
@@ -44,7 +45,7 @@ async function start(app, notebooks, shell, palette, menu) {
   const navigator = new Navigator(app, notebooks, course, layout);
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     const panel = notebooks.find(({ content }) => content === notebook);
-    if (panel) navigator.adopt(panel)?.beforeRunning(cell);
+    if (panel && cell instanceof CodeCell) navigator.adopt(panel)?.beforeRunning(cell);
   });
   listen(course, navigator, layout);
   redirectTyping(navigator);
@@ -117,13 +118,21 @@ function addProtection(commands, navigator, palette, menu) {
  * @param {ILabShell} shell
  */
 function promoteDownload(commands, shell) {
-  const button = new CommandToolbarButton({ commands, id: COMMANDS.download, icon: downloadIcon, label: commands.label(COMMANDS.download) });
+  const button = new CommandToolbarButton({
+    commands,
+    id: COMMANDS.download,
+    icon: downloadIcon,
+    label: commands.label(COMMANDS.download),
+  });
   button.id = "k8scourse-download";
   shell.add(button, "top", { rank: 1000 });
   commands.commandExecuted.connect((_, { id }) => {
     if (!["docmanager:download", "filebrowser:download"].includes(id)) return;
     const action = { label: commands.label(COMMANDS.download), callback: () => commands.execute(COMMANDS.download) };
-    Notification.warning("A single file does not keep your tasks and progress.", { actions: [action], autoClose: 15000 });
+    Notification.warning("A single file does not keep your tasks and progress.", {
+      actions: [action],
+      autoClose: 15000,
+    });
   });
 }
 

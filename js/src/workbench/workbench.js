@@ -83,8 +83,14 @@ class Workbench {
     });
     this.panels = new PanelPane({ model, send });
     this.terminalPane = element("div", { className: "k8s-wb-terminal" });
-    this.terminal = new ShellTerminal(this.terminalPane, { libraries, send, editor: this.editor, storage,
- onOpen: () => this.#announceReady(initial), onCommand: (line) => this.#emit("command", line) });
+    this.terminal = new ShellTerminal(this.terminalPane, {
+      libraries,
+      send,
+      editor: this.editor,
+      storage,
+      onOpen: () => this.#announceReady(initial),
+      onCommand: (line) => this.#emit("command", line),
+    });
     const dockedTitle = initial.task ? "Task terminal" : "Lesson terminal";
     this.terminalPane.prepend(this.#terminalBar(isDocked ? dockedTitle : "Terminal", send));
     const emit = (name, detail) => this.#emit(name, detail);
