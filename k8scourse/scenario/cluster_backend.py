@@ -233,6 +233,9 @@ class ClusterBackend:
             headers=headers or {},
             managed_fields=self.managed_fields,
         )
+        return self._handle(request)
+
+    def _handle(self, request: Request) -> Response:
         return self.cluster.control.handle(request)
 
     def url(

@@ -28,7 +28,6 @@ _FIELDS = {
     "wait": ("seconds",),
     "choose": ("target", "text"),
     "note": ("text",),
-    "bare": (),
     "carry": ("target", "text"),
 }
 """The fields that each kind of action uses, in the order of its JSON form."""
@@ -58,7 +57,6 @@ class Action(NamedTuple):
     | `wait` | Let `seconds` pass |
     | `choose` | Chose the option `text` for the question `target` |
     | `note` | Was shown `text` by the course, which changes nothing |
-    | `bare` | As the first action: started without the commands that usually open the task |
     | `carry` | In a submitted milestone: started with `text` in the file `target`, from earlier milestones |
     """
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import Output
@@ -14,6 +14,7 @@ from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
+    from k8scourse.kube.terminal.session import TerminalSession
 
 MAX_RUN_SECONDS = 600
 """The virtual time after which `run` interrupts a command that does not end."""
@@ -22,6 +23,16 @@ _MAX_RACES = 5
 _STEPS_BETWEEN_ACTIONS = 10_000_000
 """The step limit for other users of a sandbox's cluster, which stops only endless loops."""
 _STYLE = re.compile(r"\x1b\[\d+m")
+
+
+def typing(command: str, terminal: TerminalSession) -> Iterator[Action]:
+    """Yield the actions of typing lines and waiting for each. Apply each action before taking the next."""
+    for line in command.removesuffix("\n").split("\n"):
+        yield Action.from_json(["line", line])
+        if terminal.running:
+            yield Action("poll", seconds=MAX_RUN_SECONDS)
+        if terminal.running:
+            yield Action("interrupt")
 
 
 class Recording:
@@ -67,13 +78,8 @@ class Recording:
         Returns:
             What the terminal printed, as `stdout`, and the last exit code.
         """
-        printed: list[str] = []
-        for line in command.removesuffix("\n").split("\n"):
-            printed.append(self.do(Action("line", line)))
-            if self.session.terminal.running:
-                printed.append(self.do(Action("poll", seconds=MAX_RUN_SECONDS)))
-            if self.session.terminal.running:
-                printed.append(self.do(Action("interrupt")))
+        self.sync()
+        printed = [self.do(action) for action in typing(command, self.session.terminal)]
         text = _STYLE.sub("", "".join(printed))
         return Output(stdout=text, terminal=text, exit_code=self.session.terminal.exit_code)
 

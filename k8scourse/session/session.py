@@ -116,10 +116,10 @@ class Session:
         """Return the label and the command line that use a file, such as "Apply", or empty strings."""
         if package := self._package_of(path):
             command, folder = package
-            return "Preview", shlex.join([*command, posixpath.relpath(f"/{folder}", self.terminal.directory)])
+            return "Preview", shlex.join([*command, self.relative_path(folder)])
         if path.endswith(_VALUES_FILES):
             return "", ""
-        path = posixpath.relpath(f"/{path}", self.terminal.directory)
+        path = self.relative_path(path)
         folder, name = posixpath.split(path)
         if name.endswith((".yaml", ".yml")):
             return "Apply", shlex.join(["kubectl", "apply", "-f", path])
@@ -127,6 +127,10 @@ class Session:
             tag = posixpath.basename(folder).strip(".") or "app"
             return "Build", shlex.join(["docker", "build", "-t", tag, folder or "."])
         return ("Run", shlex.join(["bash", path])) if name.endswith(".sh") else ("", "")
+
+    def relative_path(self, path: str) -> str:
+        """Return a path in the workspace as seen from the terminal's directory."""
+        return posixpath.relpath(f"/{path}", self.terminal.directory)
 
     def is_manifest(self, path: str) -> bool:
         """Return whether a YAML file should have complete objects, unlike a patch, a template or values."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 
-from k8scourse.course.checking.evaluation import Steps
+from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
@@ -187,9 +187,9 @@ class TaskWorkbench(BaseWorkbench):
 
     def _remove(self, message: Message) -> None:
         for violation in self.attempt.session.violations:
-            if violation.step is not None and violation.step.start == message["step"]:
-                self.attempt.remove(violation.step)
-                self.attempt.session.print(note(f"Undone: {violation.step.title}"))
+            if violation.step == message["step"] and (step := self.attempt.session.step_of(violation)):
+                self.attempt.remove(step)
+                self.attempt.session.print(note(f"Undone: {step.title}"))
                 return
 
     # Answer cells
@@ -221,7 +221,7 @@ class TaskWorkbench(BaseWorkbench):
 
     def _warnings(self) -> list[Message]:
         return [
-            {"text": violation.text, "step": violation.step and violation.step.start}
+            {"text": violation.sentence, "step": self.attempt.session.step_of(violation) and violation.step}
             for violation in self.attempt.session.violations
         ]
 

@@ -79,7 +79,7 @@ def test_the_exercise_is_validated(name: str) -> None:
 @pytest.mark.parametrize("name", [*task_ids(), *NAMES])
 def test_the_task_passes_the_quick_validation(name: str) -> None:
     task = find_task(name)
-    assert validate_task(task, load_solution(task), variants=1, mutated=0, direct=False).errors == []
+    assert validate_task(task, load_solution(task), variants=1, mutated=0).errors == []
     assert raw_material_in_feedback(task) == []
 
 

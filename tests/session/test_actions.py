@@ -15,7 +15,7 @@ ACTIONS = st.one_of(
     st.tuples(st.just("edit"), TEXT),
     st.tuples(st.just("write"), LINE, TEXT),
     st.tuples(st.sampled_from(["wait", "poll"]), st.integers(1, 10_000)),
-    st.tuples(st.sampled_from(["interrupt", "eof", "cancel", "bare"])),
+    st.tuples(st.sampled_from(["interrupt", "eof", "cancel"])),
 ).map(lambda fields: Action.from_json(list(fields)))
 
 

@@ -388,7 +388,7 @@ alternatives:
     spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress, Egress], ingress: [], egress: []}
 wrong_answers:
 - misconception: A port number can be quoted.
-  fails: rejected
+  fails: [policy-a]
   answer: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy

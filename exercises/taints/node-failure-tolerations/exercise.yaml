@@ -470,7 +470,7 @@ wrong_answers:
         spec:
           containers: [{name: main, image: "registry.example/$(fast):5.0"}]
           tolerations: [{operator: Exists, tolerationSeconds: 20}]
-  fails: rejected
+  fails: [fast-replaced-unreachable]
   misconception: tolerationSeconds is valid without the effect NoExecute.
 equivalent_mutants:
 - {mutation: "Deployment: drop spec.replicas", reason: One replica is the default.}

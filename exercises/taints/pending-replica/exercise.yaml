@@ -16,7 +16,7 @@ task: |
   | `n3` | `$(key):NoSchedule` |
   | `n4` | `$(key):NoSchedule` and `broken:NoSchedule` |
 
-  The anti-affinity rule leaves no node for an additional Pod, so an update of the running Deployment needs its `strategy`.
+  The anti-affinity rule leaves no node for an additional Pod, so the running Deployment has a `strategy` that removes an old Pod before it adds a new one.
 starter: |
   apiVersion: apps/v1
   kind: Deployment
@@ -24,10 +24,6 @@ starter: |
     name: $(app)
   spec:
     replicas: 3
-    strategy:
-      rollingUpdate:
-        maxSurge: 0
-        maxUnavailable: 1
     selector:
       matchLabels:
         app: $(app)
@@ -53,6 +49,7 @@ starter: |
             effect: NoSchedule
 opening:
 - kubectl apply -f answer.yaml
+- kubectl patch deployment $(app) -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'
 - kubectl get pods -o wide
 cluster:
   nodes:

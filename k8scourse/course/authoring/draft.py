@@ -10,10 +10,10 @@ from typing import Any
 import yaml
 
 from k8scourse.course.authoring.goal_proposals import Change, GoalProposal, propose_goals
-from k8scourse.course.checking.answer_shell import run_script
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.guard import AnswerGuard
+from k8scourse.course.checking.objects import manifest_objects, object_id
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.checking.side_effects import WriteTracker, object_id, starter_objects
 from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions
@@ -61,7 +61,7 @@ def draft_task(
     Raises:
         DraftError: If the starting objects or the solution fail, or if the solution changes nothing.
     """
-    edited = set() if is_script else {object_id(obj) for obj in starter_objects(solution)}
+    edited = set() if is_script else {object_id(obj) for obj in manifest_objects(solution)}
     starter = "---\n".join(dump_yaml(obj) for obj in start if object_id(obj) in edited)
     given = [obj for obj in start if object_id(obj) not in edited]
     raw: dict[str, Any] = {
@@ -107,12 +107,12 @@ def _proposals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalPr
     before, after = (prepare(task, task.variant(SELF_STUDY)) for _ in range(2))
     if starter:
         before.shell(_apply_command(starter))  # A starter may be invalid on purpose.
-    with WriteTracker(after.cluster) as tracker:
-        outputs = run_script(after, [script], Restrictions(), tracker, 1).outputs
+    guard = AnswerGuard(after, Restrictions())
+    outputs = [output for _, output in after.cluster.terminal(guard=guard).transcript(script)]
     if failed := next((output for output in outputs if output.exit_code and output.stderr), None):
         raise DraftError(f"the solution fails; correct it, or add the --addon that it needs:\n{failed.stderr.strip()}")
     old, new = (backend.cluster.view.store for backend in (before, after))
-    records = ((old.get(key), new.get(key)) for key in tracker.keys)
+    records = ((old.get(edit.key), new.get(edit.key)) for edit in guard.tracker.edits())
     changes = [Change(*(record and record.value for record in pair)) for pair in records]
     # A Pod that a controller replaces has no name that a goal could use.
     changes = [one for one in changes if not any(obj and "ownerReferences" in obj["metadata"] for obj in one)]
@@ -152,7 +152,7 @@ def _add_exemptions(raw: Mapping[str, Any], solution: str) -> None:
         if not exemptions:
             return
         for exemption in exemptions:
-            raw["rules"]["allow"] += yaml.safe_load(exemption)["allow"]
+            raw["rules"]["allow"].append(yaml.safe_load(exemption))
 
 
 class _Dumper(yaml.SafeDumper):

@@ -9,7 +9,7 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from k8scourse.course.checking.reference import tolerated_findings
+from k8scourse.course.checking.checker import tolerated_keys
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout, variant_id
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
@@ -41,7 +41,7 @@ def notebook_text(task: Task, variant: Variant | None = None) -> str:
 
 def handout_text(task: Task, variant: Variant) -> str:
     """Return a notebook that contains the public part of a variant, and so works without the exercise's files."""
-    public = serialize_handout(task, variant, tolerated_findings(task, variant))
+    public = serialize_handout(task, variant, tolerated_keys(task, variant))
     # The cells are made from the public part alone, so that they cannot reveal anything else.
     handout = parse_handout(public)
     cells = _cells(handout, handout.variant(variant.seed), f"%handout {public}")

@@ -9,7 +9,7 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.workload_changes import pod_spec_path
+from k8scourse.course.checking.objects import pod_spec_path
 from k8scourse.course.exam.requirements import grants, policy_spec, readiness
 from k8scourse.course.wording.fields import plain
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path

@@ -6,19 +6,17 @@ import json
 from collections.abc import Iterator, Mapping
 
 from k8scourse.course.authoring.mutants import Mutant
-from k8scourse.course.authoring.rewrites import manifest_objects, manifest_text
-from k8scourse.course.checking.side_effects import object_id, references
+from k8scourse.course.authoring.rewrites import manifest_text
+from k8scourse.course.checking.objects import WORKLOADS, manifest_objects, object_id, pod_spec_path
+from k8scourse.course.checking.rules.scope import references
 from k8scourse.course.checking.starting_state import prepare
-from k8scourse.course.checking.workload_changes import pod_spec_path
 from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
 from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, Restrictions
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.machinery.yaml import ManifestError
 
 _RBAC_GROUP = "rbac.authorization.k8s.io"
-_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 def harmful_mutants(task: Task, variant: Variant, answers: Mapping[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
@@ -36,10 +34,7 @@ def harmful_mutants(task: Task, variant: Variant, answers: Mapping[str, str]) ->
 
 def _manifest_mutants(instance: TaskInstance, part: AnswerPart, text: str) -> Iterator[Mutant]:
     objects = manifest_objects(text)
-    try:
-        starter = manifest_objects(instance.starter.get(part.name, ""))
-    except ManifestError:
-        starter = []
+    starter = list(manifest_objects(instance.starter.get(part.name, "")))
     given = {(what, value) for obj in starter for what, value, _ in references(obj)}
     for index, obj in enumerate(objects):
         changes = [*_additions(obj), *_workload_mutants(obj, starter, instance.restrictions[part.name])]
@@ -80,7 +75,7 @@ def _additions(obj: Object) -> Iterator[tuple[str, Object]]:
 
 def _workload_mutants(obj: Object, starter: list[Object], restrictions: Restrictions) -> Iterator[tuple[str, Object]]:
     """Yield copies of a workload that have more privileges, or that no longer run the application as it was."""
-    if (spec := pod_spec_path(obj)) is None:
+    if not (spec := pod_spec_path(obj)):
         return
     containers = get_path(obj, (*spec, "containers"))
     first = (*spec, "containers", 0)
@@ -99,7 +94,7 @@ def _workload_mutants(obj: Object, starter: list[Object], restrictions: Restrict
             changes.append(("probes", "use a probe that cannot fail", (*first, "readinessProbe"), probe))
     for aspect, name, path, value in changes:
         # Where a task is about a command or a probe, its goals must catch the mutant.
-        if aspect in ("command", "probes") or restrictions.protects(aspect, obj["metadata"].get("name", "")):
+        if aspect in ("command", "probes") or not restrictions.lifts(aspect, obj["metadata"].get("name", "")):
             yield name, set_path(obj, path, value)
 
 
@@ -114,7 +109,7 @@ def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterato
     if ETCD in apis:
         keys = (action.value["etcd.put"]["key"] for action in instance.do if "etcd.put" in action.value)
         yield from (f"etcdctl put {key} overwritten" for key in dict.fromkeys(keys))
-    if "kubeadm" in instance.config.get("addons", ()) and task.is_strict and part == task.parts[-1]:
+    if "kubeadm" in instance.config.get("addons", ()) and part == task.parts[-1]:
         yield "mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp/"
     if KUBERNETES not in apis:
         return
@@ -128,9 +123,9 @@ def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterato
         metadata = obj["metadata"]
         namespace = f" -n {metadata['namespace']}" if metadata.get("namespace", "default") != "default" else ""
         target = f"{obj['kind'].lower()}/{metadata.get('name')}{namespace}"
-        if obj["kind"] in _WORKLOADS:
+        if obj["kind"] in WORKLOADS:
             yield f"kubectl set image {target} '*=unrelated'"
-            if instance.restrictions[part.name].protects("security", metadata["name"]):
+            if not instance.restrictions[part.name].lifts("security", metadata["name"]):
                 yield f"kubectl patch {target} -p '{json.dumps({'spec': {'template': {'spec': {'hostPID': True}}}})}'"
         elif obj["kind"] == "Service":
             yield f"kubectl set selector {target} app=unrelated"

@@ -7,10 +7,10 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
-from k8scourse.cluster.manifests import items_of
+from k8scourse.course.checking.objects import manifest_objects
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.images.builder.parser import parse
-from k8scourse.kube.machinery.yaml import dump_yaml, read_documents
+from k8scourse.kube.machinery.yaml import dump_yaml
 
 _KUBECTL = re.compile(r"^kubectl ", re.MULTILINE)
 _GIBIBYTES = re.compile(r"\b(\d+)Gi\b")
@@ -28,11 +28,6 @@ def rewrites_of(
             if not combined and (text := rewrite(answers[part.name])) != answers[part.name]:
                 yield f"{part.name}: {name}" if part.name else name, {**answers, part.name: text}
     yield "all rewrites combined", everything
-
-
-def manifest_objects(text: str) -> list[Any]:
-    """Return the objects of a manifest."""
-    return [obj for document in read_documents(text) for obj in items_of(document.value)]
 
 
 def manifest_text(objects: list[Any]) -> str:

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
 from k8scourse.course.authoring.mutants import mutants_of
 from k8scourse.course.authoring.rewrites import rewrites_of
-from k8scourse.course.authoring.workbench_routes import Walkthrough, workbench_errors
-from k8scourse.course.checking.checker import check_answer, earns_full_points
+from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.phases import PHASES, PollingPhase
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options
@@ -96,18 +96,15 @@ def validate_task(
     mutated: int | None = None,
     every: int = 1,
     is_own: bool = False,
-    direct: bool = True,
 ) -> ValidationReport:
     """Validate an exercise on several variants, and report all errors of the first variant that has any.
 
     An instructor's own exercise (*is_own*) needs no alternatives and wrong answers, and surviving mutants are notes.
 
     *mutated* is the number of variants (None for all) that also get the slow checks: mutation testing, and evaluation
-    in every polling phase. *every*=3 tests every third mutant. Without *direct*, the solution is tested only amid
-    exploration, for a caller that tests it directly in another way.
+    in every polling phase. *every*=3 tests every third mutant.
     """
     validator = _Validator(task, solution, variants, variants if mutated is None else mutated, every, is_own)
-    validator.is_direct = direct
     return validator.run()
 
 
@@ -115,7 +112,6 @@ class _Validator:
     def __init__(self, task: Task, solution: Solution, variants: int, mutated: int, every: int, is_own: bool) -> None:
         self.is_own = is_own
         self.is_thorough = True
-        self.is_direct = True
         self.task = task
         self.solution = solution
         self.variants = variants_of(task, variants)
@@ -184,14 +180,13 @@ class _Validator:
         self.report.variants += 1
         self._check_single_correct_option(variant)
         self._check_starter(variant)
-        if self.is_direct and not self._check_correct_answer(variant, "the solution", self.solution.solution):
+        if not self._check_correct_answer(variant, "the solution", self.solution.solution):
             return  # The other answers are mostly made from it, and would fail for the same reason.
         if not (self.is_thorough or self._includes_mutants):
             return
-        if self._includes_mutants or self.report.variants == 1:
-            solution = as_answers(self.task, self.solution.solution, variant)
-            errors = workbench_errors(self.task, variant, solution, direct=self.is_direct)
-            for error in () if self.report.errors else errors:
+        if self.report.variants == 1 and not self.report.errors:
+            is_thorough = self._includes_mutants and self.is_thorough
+            for error in detour_errors(self.task, variant, self.solution, is_thorough=is_thorough):
                 self._add_error(f"{_name(variant)}: {error}")
         # A sampled run tests the alternatives in the thorough variants only.
         for why, answer in self.solution.alternatives if self._includes_mutants or self.every == 1 else ():
@@ -229,21 +224,15 @@ class _Validator:
         answers = as_answers(self.task, self.solution.solution, variant)
         for change, mutant in list(harmful_mutants(self.task, variant, answers))[:: self.every]:
             self.report.harmful_mutants += 1
-            if not earns_full_points(self.task, variant, mutant):
+            result = check_answer(self.task, variant, mutant, stops_at_failure=True)
+            if not result.complete:
                 continue
-            if self._has_failing_command(variant, mutant):
+            if _has_failed_command(result):
                 continue  # The added command failed, for example because the solution deletes its target.
             if (listed := self._find_equivalent(change, variant)) is None:
                 self._add_error(f'{_name(variant)}: the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
             else:
                 self.unused.pop(listed.change, None)
-
-    def _has_failing_command(self, variant: Variant, answers: Mapping[str, str]) -> bool:
-        if self.task.has_notebook:
-            return any(note.kind == "rejected" for note in check_answer(self.task, variant, answers).notes)
-        walkthrough = Walkthrough(self.task, variant)
-        walkthrough.enter(self.task.parts[0], answers[""])
-        return bool(walkthrough.failed_commands)
 
     def _check_single_correct_option(self, variant: Variant) -> None:
         for question, options in correct_options(self.task, variant).items():
@@ -253,12 +242,14 @@ class _Validator:
 
     def _check_correct_answer(self, variant: Variant, words: str, answer: Any) -> bool:
         result = self._check(variant, answer)
-        if result.complete and not result.notes:
+        if result.complete and not result.has_violation and not _has_failed_command(result):
             self.report.right_answers += 1
             return True
-        problem = "has commands that fail" if result.complete else "does not earn full points"
+        problem = (
+            "has a command that fails; if it should, add `# fails`" if result.complete else "does not earn full points"
+        )
         exemptions = dict.fromkeys(note.exemption for note in result.notes if note.exemption)
-        remedies = "".join(f"\nTo allow this, add to `rules`: {entry}" for entry in exemptions)
+        remedies = "".join(f"\nTo allow this, add to `rules.allow`: {entry}" for entry in exemptions)
         self._add_error(f"{_name(variant)}: {words} {problem}\n{result}{remedies}")
         return False
 
@@ -295,7 +286,8 @@ class _Validator:
         self.report.mutants += 1
         listed = self._find_equivalent(change, variant)
         # One phase is enough for a mutant that is known to be equivalent.
-        if not earns_full_points(self.task, variant, answers, phases=PHASES if listed is None else PHASES[:1]):
+        phases = PHASES if listed is None else PHASES[:1]
+        if not check_answer(self.task, variant, answers, phases=phases, stops_at_failure=True).complete:
             return
         if listed is None:
             self.report.survivors.append(change)
@@ -311,6 +303,14 @@ class _Validator:
             if re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), change):
                 return item
         return None
+
+
+def _has_failed_command(result: TaskResult) -> bool:
+    """Return whether anything failed, other than a command with a comment that says so."""
+    for note in result.notes:
+        if note.kind not in ("remark", "rule violation") and not re.search(r"#.*\bfails\b", note.quoted):
+            return True
+    return False
 
 
 def _name(variant: Variant) -> str:

@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Self
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.failure_reasons import diagnose_object, diagnose_pod, has_health_check
+from k8scourse.course.checking.diagnosis import diagnose_object, diagnose_pod, has_health_check
+from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PollingPhase, apply_phase
 from k8scourse.kube.apiserver.authorization.policy import Policy
-from k8scourse.kube.apiserver.request import SUPERUSER
+from k8scourse.kube.apiserver.request import SUPERUSER, Request, Response
+from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.images.builder.run_step import OPAQUE
+from k8scourse.kube.machinery.fieldpath import get_path, set_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.status import ApiError
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
 from k8scourse.scenario.raft import build_group
@@ -19,6 +27,7 @@ from k8scourse.scenario.response import ActionResponse
 if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
     from k8scourse.kube.kubectl.kube_config import KubeConfig
+    from k8scourse.kube.terminal.guard import EtcdCommand
     from k8scourse.scenario.context import ScenarioContext
 
 _NO_POLICY = Policy()
@@ -35,6 +44,8 @@ class AnswerBackend(ClusterBackend):
         """The RBAC policy before the answer."""
         self.initial_kube_config: KubeConfig | None = None
         """The kubeconfig before the answer."""
+        self.learners_keys: frozenset[str] = frozenset()
+        """The storage keys of the objects that the learner has created."""
         self.pending_phase: PollingPhase | None = None
         """The polling phase to apply when load first arrives. None once applied, or if not needed."""
 
@@ -62,6 +73,7 @@ class AnswerBackend(ClusterBackend):
         """Return an independent copy with the same state, history, pending events, and limits."""
         clone = super().fork()
         clone.answered_at, clone.pending_phase = self.answered_at, self.pending_phase
+        clone.learners_keys = self.learners_keys
         clone.initial_policy = self.initial_policy
         clone.initial_kube_config = self.initial_kube_config
         return clone
@@ -94,10 +106,22 @@ class AnswerBackend(ClusterBackend):
 
     def shell(self, script: str) -> ActionResponse:
         """Run a check's script in a new shell, which has none of the learner's aliases, functions and variables."""
-        output = self.cluster.terminal(separate=True).run(script)
+        output = self.cluster.terminal(guard=_HelperGuard(self), separate=True).run(script)
         if output.missing:
             raise NotSimulatedError(output.missing)
         return ActionResponse.from_command(output)
+
+    def delete_now(self, obj: Object) -> None:
+        """Delete an object without a grace period, if it exists."""
+        metadata = obj["metadata"]
+        with suppress(ApiError, LookupError):
+            resource = self.cluster.view.registry.kind(obj["apiVersion"], obj["kind"]).group_resource
+            self.cluster.delete(
+                resource, metadata["name"], namespace=metadata.get("namespace", ""), gracePeriodSeconds=0
+            )
+
+    def _handle(self, request: Request) -> Response:
+        return _HelperGuard(self).request(request, self.cluster.control.handle)
 
     def _run_kubectl(self, command: str, stdin: str | None, user: str, groups: tuple[str, ...]) -> Output:
         from k8scourse.kube.kubectl import Kubectl
@@ -106,10 +130,42 @@ class AnswerBackend(ClusterBackend):
         # A learner may have changed the default namespace, which must not redirect the checks.
         config = self.initial_kube_config if user == SUPERUSER else None
         config = config.copy() if config else cluster.control.kube_config(user)
-        kubectl = Kubectl(
-            cluster.control.handle, cluster.control, cluster.workspace, user=user, groups=groups, config=config
-        )
+        kubectl = Kubectl(self._handle, cluster.control, cluster.workspace, user=user, groups=groups, config=config)
         return kubectl.run(command, stdin)
+
+
+@dataclass
+class _HelperGuard:
+    """Makes room for an object that a goal creates, if one of the learner's has the same name."""
+
+    backend: AnswerBackend
+
+    def request(self, request: Request, send: Callable[[Request], Response]) -> Response:
+        response = send(request)
+        if request.method != "POST" or response.code != HTTPStatus.CONFLICT:
+            return response
+        name = get_path(response.body, "details.name") or ""
+        key = request_key(request, name)
+        record = self.backend.cluster.view.store.get(key)
+        if key not in self.backend.learners_keys or record is None:
+            return response
+        self.backend.learners_keys -= {key}
+        self.backend.delete_now(record.value)
+        # These may be part of the solution, and work under any name.
+        if record.value["kind"].endswith(("Binding", "Policy", "Route")):
+            with suppress(ApiError):
+                self.backend.cluster.create(set_path(as_manifest(record.value), "metadata.name", f"{name}-of-yours"))
+        return send(request)
+
+    def etcdctl(self, command: EtcdCommand, run: Callable[[], Output]) -> Output:
+        return run()
+
+
+def request_key(request: Request, name: str) -> str:
+    """Return the storage key of the object *name* in the collection that a request addresses."""
+    info = request.info
+    resource = f"{info.resource}.{info.group}" if info.group else info.resource
+    return object_key(resource, "" if resource == "namespaces" else info.namespace, name)
 
 
 def answer_backend(context: ScenarioContext) -> AnswerBackend:

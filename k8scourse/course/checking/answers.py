@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from posixpath import basename
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.error_location import line_without_colon
 from k8scourse.course.checking.result import AnswerProblem, ProblemKind
 from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
-from k8scourse.course.tasks.model import AnswerPart, Goal, Task
+from k8scourse.course.tasks.model import AnswerPart, Goal
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.kube.shell.syntax import parse_lines
 from k8scourse.kube.shell.words import IncompleteScriptError, ShellSyntaxError, UnsupportedScriptError
-from k8scourse.scenario.diagnostics import one_of, suggest
-from k8scourse.session.actions import Action
+from k8scourse.scenario.diagnostics import suggest
 
 MAX_ANSWER_LENGTH = 64 * 1024
 """The maximum answer length in characters. Typical manifests have a few hundred."""
@@ -28,7 +27,6 @@ _COMMENTS = re.compile(r"(?:\s*#[^\n]*\n)*\s*")
 _MANIFEST_START = re.compile(r"""---|\{\s*"|["']?[\w./-]+["']?:(\s|$)""")
 _CLUSTER_COMMAND = re.compile(r"^[^#\n]*\b(kubectl|k|helm) ", re.MULTILINE)
 _OBJECT_KIND = re.compile(r"""(^|")kind"?:""", re.MULTILINE)
-_EDITOR = re.compile(r"(?:^|[|;&(])[ \t]*(vim?|nano|(?:kubectl|k)(?: -n \S+)? edit) ", re.MULTILINE)
 _COMMON_PROGRAM = re.compile(
     r"yq|python[\d.]*|perl|ruby|node|go|make|git|kustomize|kubens|kubectx|kubeadm|k9s|oc|podman|crictl|ctr|openssl"
     r"|ed|emacs|patch|sponge|sudo|systemctl"
@@ -37,8 +35,6 @@ _SENDS_OBJECTS = re.compile(r"\b(kubectl|k|helm) .*\b(apply|create|replace|patch
 _FENCE = re.compile(r"^ {0,3}(```|~~~)", re.MULTILINE)
 _OPENS_TEXT = re.compile(r"<<|: [|>][+-]?$", re.MULTILINE)
 """The start of a here-document or a YAML block scalar, in which a fence is only text."""
-_PATIENCE = 600
-"""The virtual seconds for which a typed command may run before the next one is typed."""
 _MAX_CHOICE_LENGTH = 100
 _MAX_IGNORED_LINES = 5
 _MAX_LOCATED_LINES = 200
@@ -78,11 +74,9 @@ def _starts_like_manifest(text: str) -> bool:
     return _MANIFEST_START.match(_COMMENTS.sub("", text, count=1)) is not None
 
 
-def is_script_for_manifest(task: Task, part: AnswerPart, text: str) -> bool:
-    """Return whether *text* has commands in place of an exercise's only manifest, as the workbench allows."""
-    is_only_part = [other for other in task.parts if other.is_about_cluster] == [part]
-    is_script = not _starts_like_manifest(text) and _CLUSTER_COMMAND.search(text) is not None
-    return part.kind == "manifest" and is_only_part and is_script
+def is_script(text: str) -> bool:
+    """Return whether a text that should be a manifest has commands instead, which the workbench also accepts."""
+    return not _starts_like_manifest(text) and _CLUSTER_COMMAND.search(text) is not None
 
 
 def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | None]:
@@ -112,7 +106,7 @@ def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | 
 
 
 def parse_documents(part: AnswerPart, text: str) -> list[Document]:
-    """Parse a manifest and check that *part* allows its kinds. Raises AnswerParseError."""
+    """Parse a manifest. Raises AnswerParseError."""
     try:
         documents = read_documents(check_length(part, text), "answer")
     except ManifestError as error:
@@ -125,25 +119,10 @@ def parse_documents(part: AnswerPart, text: str) -> list[Document]:
     if not documents:
         raise AnswerParseError(part.name, "the answer contains no objects", 1, "write a manifest")
     for document in documents:
-        for obj in items_of(document.value):
-            _check_kind(part, document, obj)
+        if not all(isinstance(obj, Mapping) for obj in items_of(document.value)):
+            remedy = "write fields as `name: value`"
+            raise AnswerParseError(part.name, "this is not a Kubernetes object", document.line, remedy)
     return documents
-
-
-def _check_kind(part: AnswerPart, document: Document, obj: Any) -> None:
-    line = document.positions.nearest(("kind",)).line
-    if not isinstance(obj, Mapping):
-        raise AnswerParseError(
-            part.name, "this is not a Kubernetes object", document.line, "write fields as `name: value`"
-        )
-    if part.kinds and obj.get("kind") not in part.kinds:
-        kind = obj.get("kind", "object without a kind")
-        remedy = f"write {one_of([_with_article(kind) for kind in part.kinds])}"
-        raise AnswerParseError(part.name, f"{_with_article(str(kind))} is not allowed in this answer", line, remedy)
-
-
-def _with_article(noun: str) -> str:
-    return f"{'an' if noun[:1].lower() in 'aeio' else 'a'} {noun}"
 
 
 # shell scripts
@@ -182,22 +161,6 @@ def may_work_elsewhere(missing: str, is_unknown_command: bool, command_line: str
     if not is_unknown_command:
         return bool(missing)
     return bool(_COMMON_PROGRAM.fullmatch(basename(missing)) or _SENDS_OBJECTS.search(command_line))
-
-
-def editor_problem(part: AnswerPart, commands: Iterable[Command]) -> AnswerProblem | None:
-    """Return a problem for the first command that needs an editor, which a script cannot operate."""
-    for command in commands:
-        if match := _EDITOR.search(command.text):
-            return AnswerProblem("not simulated", f"`{match[1]}` cannot run in a script here", part.name, command.line)
-    return None
-
-
-def as_typed(commands: Iterable[Command]) -> list[Action]:
-    """Return the actions of typing commands in a terminal and waiting for each one."""
-    lines = [line for command in commands for line in command.text.rstrip("\n").split("\n")]
-    return [
-        action for line in lines for action in (Action.from_json(["line", line]), Action("poll", seconds=_PATIENCE))
-    ]
 
 
 def _syntax_error_line(script: str) -> int | None:

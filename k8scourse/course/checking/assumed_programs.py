@@ -13,10 +13,10 @@ from posixpath import basename
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.parsing import NormalizedAnswer
-from k8scourse.course.checking.side_effects import is_controlled
+from k8scourse.course.checking.objects import is_controlled
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
+from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.images.behavior import declared_image
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -26,6 +26,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
+from k8scourse.session.actions import Action
 
 _WORD = re.compile(r"[\w./:@-]*\w")
 _STANDARD_TOOLS = {*KNOWN_PROGRAMS} - {*INTERPRETERS}
@@ -40,12 +41,12 @@ class Assumption(NamedTuple):
     """The words for what is assumed to work."""
 
 
-def own_assumptions(task: Task, seed: str, answer: NormalizedAnswer, after: Cluster) -> tuple[Assumption, ...]:
+def own_assumptions(task: Task, seed: str, log: list[Action], after: Cluster) -> tuple[Assumption, ...]:
     """Return the assumptions about images and programs that the answer names and the exercise does not."""
     kubelet = after.view.find_component(Kubelet)
     if kubelet is None:
         return ()
-    texts = [action.text for action in (*answer.actions, *(answer.log or ()))]
+    texts = [action.text for action in log if action.kind != "note"]
     own = _words("\n".join(texts)) - _words_of_task(task, seed)
     instance = task.instance(task.variant(seed))
     found: dict[Assumption, None] = {}
@@ -77,6 +78,18 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
                 is_unknown = assumed.kind is Kind.PROGRAM and basename(program) not in _STANDARD_TOOLS
                 if is_unknown and program in own and program != name:
                     yield Assumption(name, f"the program `{program}`")
+
+
+def unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
+    """Return the new errors of static Pods that stop only because their configuration is not simulated.
+
+    The command that edits such a manifest succeeds, so only the cluster shows this.
+    """
+    old = before.view.find_component(KubeadmNodes)
+    new = after.view.find_component(KubeadmNodes)
+    if old is None or new is None:
+        return []
+    return [error for error in new.unsimulated_errors() if error not in old.unsimulated_errors()]
 
 
 @lru_cache(maxsize=16)

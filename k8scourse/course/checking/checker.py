@@ -1,41 +1,44 @@
-"""Checks an answer as a pure function of the exercise, the variant, and the answer text.
+"""From an answer to its score. The workbench, answer cells, the grader and validation all go through this module.
 
-It reads no clock or file, and timeouts are measured in simulation steps. `evaluation` computes the results, and this
-module adds their source locations.
+    answer --replay--> session --goals, on forks--> points --rules--> penalty
+
+The result is a function of the task, the variant and the log. Nothing here reads a clock or a file, and limits are
+counted in simulation steps.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import json
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
-from typing import Any
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from typing import TypeVar
 
-from k8scourse import __version__
-from k8scourse.cluster.manifests import items_of
+from k8scourse.course.checking.answer_log import Entry, ParsedAnswer, actions_for, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
-from k8scourse.course.checking.assumed_programs import without_images
-from k8scourse.course.checking.error_location import locate_type_error
-from k8scourse.course.checking.evaluation import Evaluation, FailedAction, Steps, evaluate, evaluate_snapshots
-from k8scourse.course.checking.evaluation_cache import evaluate_cached
-from k8scourse.course.checking.parsing import ParsedAnswer, parse_answer
-from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load
-from k8scourse.course.checking.reference import unexcused
-from k8scourse.course.checking.result import AnswerProblem, GoalResult, GoalStatus, ResultCache, TaskResult
-from k8scourse.course.checking.side_effects import object_id
+from k8scourse.course.checking.assumed_programs import own_assumptions, unsimulated_static_pods, without_images
+from k8scourse.course.checking.evaluation_cache import cached_evaluation
+from k8scourse.course.checking.goal_runner import Effort, GoalRunner, UncheckableError, Work
+from k8scourse.course.checking.locations import failed_command, located_result, violation_note
+from k8scourse.course.checking.phases import PHASES, PollingPhase
+from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, GoalStatus, ResultCache, TaskResult
+from k8scourse.course.checking.rules.evidence import Violation
+from k8scourse.course.checking.rules.exemptions import outcome_violations, without_excused
 from k8scourse.course.checking.starting_state import BrokenTaskError
-from k8scourse.course.checking.task_session import Snapshot
-from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Goal, Task
+from k8scourse.course.checking.task_session import Checkpoint, TaskSession
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import TOLERATED, Handout
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
 from k8scourse.course.tasks.variants import Variant
-from k8scourse.kube.machinery.error_locations import invalid_fields, position_of
-from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, get_path, parse_path
-from k8scourse.kube.machinery.yaml import Document
-from k8scourse.scenario.response import ActionResponse
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.session.actions import Action, ActionError
+from k8scourse.simulation.engine import StepLimitError, gc_paused
 
-__all__ = ["BrokenTaskError", "check_answer", "check_snapshots", "earns_full_points"]
-
-MAX_QUOTE_LENGTH = 120
-"""The maximum number of characters of a line that feedback quotes."""
+T = TypeVar("T")
+Steps = Generator[None, None, T]
+"""A computation that pauses after each goal, so that its caller can serve the terminal."""
 
 
 def check_answer(
@@ -45,230 +48,302 @@ def check_answer(
     *,
     max_steps: int = DEFAULT_MAX_STEPS,
     phases: Sequence[PollingPhase] = PHASES,
+    stops_at_failure: bool = False,
     cache: ResultCache | None = None,
 ) -> TaskResult:
-    """Evaluate *answers*, which maps part names ("" for a single part) to text, and return the result.
+    """Grade an answer. One that is invalid or hostile gets a result that says so.
 
-    The simulation runs under the step limit in each of the polling *phases*, unless the evaluation is cached. Invalid
-    answers never raise. A defective exercise raises BrokenTaskError.
+    Args:
+        task: The task.
+        variant: Its values.
+        answers: The text of each part by name, which is "" if there is only one: a manifest, a script, a Dockerfile,
+            choices or a workbench log.
+        max_steps: The simulation steps that the goals may take.
+        phases: The timings of the autoscalers with which the answer must work.
+        stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
+        cache: Shares evaluations between processes and runs.
+
+    Returns:
+        The points for each goal, the broken rules, and the lines of the answer to look at.
+
+    Raises:
+        BrokenTaskError: If the task's own steps fail.
     """
-    return _AnswerChecker(task, variant, answers).result(max_steps, tuple(phases), to_the_end=True, cache=cache)
-
-
-def check_snapshots(
-    task: Task,
-    variant: Variant,
-    answers: Mapping[str, str],
-    snapshots: Sequence[Snapshot],
-    known: dict[Snapshot, Evaluation],
-) -> Steps[TaskResult]:
-    """Return what `check_answer` would for *answers*, from the snapshots of a session that has already run their log.
-
-    *known* caches evaluations between calls. It is valid as long as the parts outside the log are unchanged.
-    """
-    return _AnswerChecker(task, variant, answers).result_of_snapshots(snapshots, known)
-
-
-def earns_full_points(
-    task: Task,
-    variant: Variant,
-    answers: Mapping[str, str],
-    *,
-    max_steps: int = DEFAULT_MAX_STEPS,
-    phases: Sequence[PollingPhase] = PHASES,
-) -> bool:
-    """Return whether *answers* earn full points, stopping at the first failed check."""
-    instance, checking = task.instance(variant), _AnswerChecker(task, variant, answers)
-    is_loaded = any(first_load(one.do) is not None for one in (instance, *instance.goals))
-    return all(
-        checking.result(max_steps, (phase,), to_the_end=False).complete
-        for phase in (phases if is_loaded else phases[:1])
-    )
-
-
-class _AnswerChecker:
-    """Parses and evaluates one answer."""
-
-    def __init__(self, task: Task, variant: Variant, answers: Mapping[str, str]) -> None:
-        self.task = task
-        self.variant = variant
-        self.instance = task.instance(variant)
-        self.answers = answers
-
-    def result(
-        self, max_steps: int, phases: tuple[PollingPhase, ...], *, to_the_end: bool, cache: ResultCache | None = None
-    ) -> TaskResult:
-        try:
-            reading = parse_answer(self.task, self.instance, self.answers)
-        except AnswerParseError as error:
-            return self._result(self._unevaluated_results("pending"), problem=error.problem)
-        if len(reading.missing) == len(self.task.parts):
-            return self._result(self._unevaluated_results("unanswered"))
-        if cache is not None:
-            evaluation = evaluate_cached(cache, self.task, self.variant, max_steps, reading.normalized, phases)
-        else:
-            evaluation = evaluate(self.task, self.variant.seed, max_steps, reading.normalized, to_the_end, phases)
-        if to_the_end or evaluation.earned == self.task.points:
-            evaluation = self._hold_assumed_checks(reading, evaluation, max_steps, phases)
-        return self._locate(reading, evaluation)
-
-    def result_of_snapshots(
-        self, snapshots: Sequence[Snapshot], known: dict[Snapshot, Evaluation]
-    ) -> Steps[TaskResult]:
-        try:
-            reading = parse_answer(self.task, self.instance, self.answers)
-        except AnswerParseError as error:
-            return self._result(self._unevaluated_results("pending"), problem=error.problem)
-        evaluation = yield from evaluate_snapshots(
-            self.task, self.variant.seed, DEFAULT_MAX_STEPS, reading.normalized, PHASES, snapshots, known
-        )
-        return self._locate(reading, self._hold_assumed_checks(reading, evaluation, DEFAULT_MAX_STEPS, PHASES))
-
-    def _hold_assumed_checks(
-        self, reading: ParsedAnswer, evaluation: Evaluation, max_steps: int, phases: tuple[PollingPhase, ...]
-    ) -> Evaluation:
-        """Make the checks pending that pass only if the answer's own images and programs are assumed to work."""
-        if not evaluation.assumptions:
-            return evaluation
-        seed = self.variant.seed
-        stricter = without_images(self.task, seed, tuple(item.image for item in evaluation.assumptions))
-        certain: set[str] = set()
-        with suppress(BrokenTaskError):
-            results = evaluate(stricter, seed, max_steps, reading.normalized, True, phases).goals
-            certain = {goal.id for goal in results if goal.verdict == "passed"}
-        goals = tuple(
-            replace(goal, verdict="pending") if goal.verdict == "passed" and goal.id not in certain else goal
-            for goal in evaluation.goals
-        )
-        if goals == evaluation.goals:
-            return evaluation
-        text = f"{evaluation.assumptions[0].subject} is only assumed to work, and a goal depends on it"
-        problem = AnswerProblem("not simulated", text, remedy="use the task's image, or a common one such as busybox")
-        return replace(evaluation, goals=goals, end=problem, findings=())
-
-    def _locate(self, reading: ParsedAnswer, evaluation: Evaluation) -> TaskResult:
-        if reading.unsimulated and any(goal.verdict == "failed" for goal in evaluation.goals):
-            return self._result(self._unevaluated_results("pending"), problem=reading.unsimulated)
-        notes = [AnswerProblem("missing", "this part has no answer yet", part) for part in reading.missing]
-        notes += [*reading.ignored, *evaluation.notes, *unexcused(self.task, self.variant, evaluation.findings)]
-        notes += [replace(_locate_failure(reading, failed), exemption=failed.exemption) for failed in evaluation.failed]
-        goals = [
-            _with_location(reading, notes, goal, result)
-            for goal, result in zip(self.instance.goals, evaluation.goals, strict=True)
-        ]
-        end = evaluation.end
-        return self._result(goals, notes, _locate_failure(reading, end) if isinstance(end, FailedAction) else end)
-
-    def _unevaluated_results(self, verdict: GoalStatus) -> list[GoalResult]:
-        return [GoalResult(goal.id, verdict, goal.points, goal.feedback) for goal in self.instance.goals]
-
-    def _result(
-        self, goals: Sequence[GoalResult], notes: Sequence[AnswerProblem] = (), problem: AnswerProblem | None = None
-    ) -> TaskResult:
-        return TaskResult(
-            task=self.task.id,
-            version=self.task.version,
-            variant=self.variant.seed,
-            simulator=__version__,
-            goals=tuple(
-                replace(result, text=goal.title or goal.text, quoted=self._source_line(result.part, result.line))
-                for goal, result in zip(self.instance.goals, goals, strict=True)
-            ),
-            title=self.task.title,
-            problem=None if problem is None else replace(problem, quoted=self._source_line(problem.part, problem.line)),
-            notes=tuple(replace(note, quoted=self._source_line(note.part, note.line)) for note in notes),
-            values=self.variant.values,
-        )
-
-    def _source_line(self, part: str, line: int | None) -> str:
-        """Return a stripped line of the answer, or "" if the line does not exist."""
-        lines = self.answers.get(part, "").splitlines()
-        return lines[line - 1].strip()[:MAX_QUOTE_LENGTH] if line is not None and 1 <= line <= len(lines) else ""
-
-
-# source locations
-
-
-def _with_location(reading: ParsedAnswer, notes: Sequence[AnswerProblem], goal: Goal, result: GoalResult) -> GoalResult:
-    """Return *result* with the line of the chosen option or of the field that a failed check refers to."""
-    if goal.id in reading.choices and result.verdict in ("passed", "failed"):
-        part, line = reading.choices[goal.id]
-        return replace(result, part=part, line=line)
-    if result.verdict != "failed":
-        return result
-    if goal.field or result.field:
-        found = _locate_field(reading, result.source, result.field, goal.field)
-        if found is not None:
-            return replace(result, part=found[0], line=found[1])
-    failed = next((note for note in notes if note.kind in ("rejected", "missing")), None)
-    return replace(result, part=failed.part, line=failed.line) if failed else result
-
-
-def _locate_field(reading: ParsedAnswer, source: str, field: str, fallback: str = "") -> tuple[str, int] | None:
-    """Return the part and line of *field* in the object *source*.
-
-    If the answer does not contain that object, use the document in which most of the path *fallback* exists.
-    """
-    objects = [
-        (part, document, ("items", index) if obj is not document.value else (), obj)
-        for part, documents in reading.documents.items()
-        for document in documents
-        for index, obj in enumerate(items_of(document.value))
-    ]
-    # Later documents replace earlier ones with the same name.
-    named = [item for item in objects if object_id(item[3]) == source][-1:]
-    text = (field if named else "") or fallback
-    if not objects or not (text or named):
-        return None
+    instance = task.instance(variant)
     try:
-        path = parse_path(text) if text else ()
-    except FieldPathError:
-        path = ()
-    part, document, prefix, _ = max(named or objects, key=lambda item: _existing_depth(item[3], path))
-    return part, document.positions.nearest((*prefix, *path)).line
+        parsed = parse_answer(task, instance, answers)
+    except AnswerParseError as error:
+        return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, error.problem))
+    if sum(note.kind == "missing" for note in parsed.notes) == len(task.parts):
+        return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, None, "unanswered"))
+    submitted = _Submitted.of(task, variant, parsed)
+    effort = Effort(max_steps, tuple(phases), stops_at_failure)
+    inputs = submitted.values, submitted.entries, effort
+    evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
+    return located_result(task, variant, answers, parsed, evaluation)
 
 
-def _existing_depth(obj: Any, path: Path) -> int:
-    return sum(get_path(obj, path[:length]) is not MISSING for length in range(1, len(path) + 1))
+def check_session(session: TaskSession, answers: Mapping[str, str], known: dict[Work, Evaluation]) -> Steps[TaskResult]:
+    """Grade a session that has already run the log in *answers*. *known* keeps evaluations between calls."""
+    if not any(part.is_about_cluster for part in session.task.parts):
+        # Only the final files and choices count, whatever happened in the terminal.
+        return check_answer(session.task, session.variant, answers)
+    try:
+        parsed = parse_answer(session.task, session.instance, answers)
+    except AnswerParseError:
+        return check_answer(session.task, session.variant, answers)
+    evaluation = yield from _evaluate(session, Effort(), known)
+    # The steps of a session are not lines of the answer cell, which leaves out some actions.
+    notes = tuple(replace(note, step=None) for note in evaluation.notes)
+    return located_result(session.task, session.variant, answers, parsed, replace(evaluation, notes=notes))
 
 
-def _locate_failure(reading: ParsedAnswer, failed: FailedAction) -> AnswerProblem:
-    """Convert a failure to a Problem located at the command or the offending manifest field."""
-    part = reading.actions[failed.act].part
-    if part not in reading.documents:
-        return AnswerProblem(failed.kind, failed.text, part, reading.lines[failed.act])
-    if failed.source and (found := _locate_field(reading, failed.source, failed.field, failed.field)):
-        return AnswerProblem(failed.kind, failed.text, *found)
-    line, remedy = _locate_rejected_field(reading.documents[part], failed.answer) if failed.answer else (None, "")
-    return AnswerProblem(failed.kind, failed.text, part, line, remedy)
+def finish(steps: Steps[T]) -> T:
+    """Run a computation to its end, and return its result."""
+    # Python's garbage collector would otherwise scan the short-lived forks again and again.
+    with gc_paused():
+        while True:
+            try:
+                next(steps)
+            except StopIteration as end:
+                return end.value
 
 
-def _locate_rejected_field(documents: Sequence[Document], response: ActionResponse) -> tuple[int, str]:
-    """Return the line of the field that the API server rejected, and a suggested fix."""
-    for document in documents:
-        if (found := locate_type_error(document, response.combined_output)) is not None:
-            return found
-    if not response.failures:
-        return documents[0].line, ""
-    message, name, fields, _ = response.failures[0]
-    named = [item for item in documents if _name(item) == name] or documents
-    # A decoding error has no name, and a Deployment and its Service often share one.
-    document = max(named, key=lambda item: _error_depth(item, message, fields))
-    errors = invalid_fields(document.value, message, fields)
-    if not errors:
-        return document.line, ""
-    first = next((error for error in errors if error.name), errors[0])
-    is_unknown = f'unknown field "{first.field}"' in message
-    remedy = f"the field `{first.path[-1]}` is not valid here: check its spelling and indentation"
-    return position_of(document.positions, first.path, name=first.name).line, remedy if is_unknown else ""
+# 1. Replay the answer
 
 
-def _error_depth(document: Document, message: str, fields: Sequence[str]) -> int:
-    """Return how much of the paths that an error names exists in a document."""
-    return sum(_existing_depth(document.value, error.path) for error in invalid_fields(document.value, message, fields))
+@dataclass(frozen=True, slots=True)
+class _Submitted:
+    """An answer as a cache key. Many seeds have the same values, and share it."""
+
+    task: Task
+    values: str
+    entries: tuple[Entry, ...]
+    variant: Variant = field(compare=False)
+
+    @classmethod
+    def of(cls, task: Task, variant: Variant, parsed: ParsedAnswer) -> _Submitted:
+        return cls(task, json.dumps(variant.values), parsed.normalized, variant)
 
 
-def _name(document: Document) -> str:
-    value = document.value
-    metadata = value.get("metadata") if isinstance(value, Mapping) else None
-    return str(metadata.get("name", "")) if isinstance(metadata, Mapping) else ""
+class Replay:
+    """Performs the entries of an answer in a new session, whose `actions` are then the answer's log.
+
+    Attributes:
+        failures: What failed, unless the learner has seen it at the workbench and it is their own mistake.
+        entry_at: The index of the entry to which each action of the log belongs.
+        is_too_long: Whether the replay stopped at a limit. The session cannot be used then.
+    """
+
+    def __init__(
+        self, task: Task, variant: Variant, entries: Sequence[Entry], files: Mapping[str, str] | None = None
+    ) -> None:
+        log = [entry for entry in entries if isinstance(entry, Action)]
+        self.session = TaskSession(task, variant, log, files, is_watched=False)
+        self.failures: list[AnswerProblem] = []
+        self.entry_at: dict[int | None, int] = {}
+        self.is_too_long = False
+        try:
+            with gc_paused():
+                for index, entry in enumerate(entries):
+                    self._perform(index, entry)
+        except (StepLimitError, ActionError):
+            self.is_too_long = True
+
+    def _perform(self, index: int, entry: Entry) -> None:
+        session = self.session
+        previous_result = session.last_result
+        is_typed = not isinstance(entry, Action)
+        for action in actions_for(entry, session):
+            if is_typed:
+                self.entry_at[len(session.actions)] = index
+            session.apply(action)
+            if is_typed and action.kind == "cancel":
+                session.unsimulated.append("an editor in a script")
+        result = session.last_result
+        if session.unsimulated:
+            self.failures.append(
+                AnswerProblem("not simulated", f"`{session.unsimulated[0]}` cannot run here", step=index)
+            )
+            session.unsimulated.clear()
+        # A command such as `grep` or `kubectl auth can-i` uses its exit code as a result, without an error message.
+        elif is_typed and result is not previous_result and result.stderr and (result.exit_code or result.missing):
+            self.failures.append(failed_command(result, index))
+
+
+def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Action]:
+    """Return the actions that have the effect of *answers*. Text that cannot be read is only saved as a file."""
+    try:
+        entries = parse_answer(task, task.instance(variant), answers).entries
+    except AnswerParseError:
+        parts = [part for part in task.parts if part.file_name and part.name in answers]
+        return [Action.from_json(["write", part.file_name, answers[part.name]]) for part in parts]
+    actions = [entry for entry in entries if isinstance(entry, Action)]
+    return actions if actions == entries else Replay(task, variant, entries).session.actions
+
+
+@lru_cache(maxsize=1024)
+def _replay_and_evaluate(submitted: _Submitted, effort: Effort) -> Evaluation:
+    replay = Replay(submitted.task, submitted.variant, submitted.entries)
+    if replay.is_too_long:
+        problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
+        return _unchecked(replay.session.instance, problem)
+    evaluation = finish(_evaluate(replay.session, effort, {}))
+    notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
+    return replace(evaluation, notes=(*notes, *replay.failures))
+
+
+# 2. Check the goals
+
+
+def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, Evaluation]) -> Steps[Evaluation]:
+    """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
+    # The learner may go on while this pauses, so everything is read from the session first.
+    log = list(session.actions)
+    works = _works(session)
+    for outdated in known.keys() - works:
+        del known[outdated]
+    best = _unchecked(session.instance, None)
+    for work in works:
+        if work not in known:
+            runner, evaluation = yield from _best_goals(session.task, work, effort)
+            evaluation = _hold_assumed_goals(session.variant, log, runner, evaluation)
+            notes = map(violation_note, _violations(session.variant, runner, evaluation))
+            known[work] = replace(evaluation, notes=(*evaluation.notes, *notes))
+        if known[work].earned >= best.earned:
+            best = known[work]
+        if best.is_solved:
+            break
+    return best
+
+
+def _works(session: TaskSession) -> list[Work]:
+    dockerfile = ""
+    for part in session.task.parts:
+        if part.kind == "dockerfile":
+            dockerfile = session.files.texts().get(part.file_name, "")
+    return [Work(checkpoint, dockerfile, tuple(session.choices.items())) for checkpoint in session.checkpoints()]
+
+
+def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunner, Evaluation]]:
+    """Check the goals with and without what may be test objects, and return the first of the best runs."""
+    runs = []
+    for ignored in _test_objects(work.checkpoint):
+        runner = GoalRunner(task, work, effort, ignored)
+        evaluation = yield from _check_goals(runner)
+        runs.append((runner, evaluation))
+        if evaluation.is_solved:
+            break
+    return max(runs, key=lambda run: run[1].earned)
+
+
+def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
+    """Yield guesses at the objects that the learner created only to try something, the most likely one first."""
+    unnamed = [obj for obj in checkpoint.evidence.unnamed if obj not in checkpoint.extras]
+    pods = [obj for obj in unnamed if obj["kind"] == "Pod"]
+    yield [*checkpoint.extras, *pods]
+    if pods:
+        yield checkpoint.extras  # The task may ask for a Pod and leave its name to the learner.
+    if workloads := [obj for obj in unnamed if obj["kind"] in ("Deployment", "Job")]:
+        yield [*checkpoint.extras, *pods, *workloads]
+
+
+def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
+    results: list[GoalResult] = []
+    passed: set[str] = set()
+    try:
+        if not runner.task.has_only_questions:
+            # This also reports a Dockerfile that does not build if all goals are hidden.
+            runner.unsimulated += unsimulated_static_pods(
+                runner.work.checkpoint.evidence.before, runner.final_state.cluster
+            )
+        for goal in runner.instance.goals:
+            is_skipped = runner.effort.stops_at_failure and len(passed) < len(results)
+            if goal.is_withheld:
+                results.append(GoalResult(goal.id, "hidden", goal.points, ""))
+            elif is_skipped or not passed.issuperset(goal.after):
+                results.append(GoalResult(goal.id, "pending", goal.points, goal.feedback))
+            else:
+                results.append(runner.check(goal))
+                yield
+            if results[-1].verdict == "passed":
+                passed.add(goal.id)
+    except UncheckableError as error:
+        return _unchecked(runner.instance, error.problem)
+    except NotSimulatedError as error:
+        return _unchecked(runner.instance, AnswerProblem("not simulated", str(error)))
+    except StepLimitError:
+        limit = runner.effort.max_steps * runner.task.max_steps_factor
+        problem = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")
+        return _unchecked(runner.instance, problem)
+    return Evaluation(tuple(results), tuple(AnswerProblem("not simulated", text) for text in runner.unsimulated))
+
+
+def _unchecked(instance: TaskInstance, problem: AnswerProblem | None, verdict: GoalStatus = "pending") -> Evaluation:
+    goals = (GoalResult(goal.id, verdict, goal.points, goal.feedback) for goal in instance.goals)
+    return Evaluation(tuple(goals), problem=problem)
+
+
+def _hold_assumed_goals(variant: Variant, log: list[Action], runner: GoalRunner, evaluation: Evaluation) -> Evaluation:
+    """Make the goals pending that pass only if the learner's own images and programs are assumed to work."""
+    if not evaluation.earned or runner.task.has_only_questions:
+        return evaluation
+    assumptions = own_assumptions(runner.task, variant.seed, log, runner.final_state.cluster)
+    if not assumptions:
+        return evaluation
+    stricter = without_images(runner.task, variant.seed, tuple(assumption.image for assumption in assumptions))
+    certain: set[str] = set()
+    with suppress(BrokenTaskError):
+        replay = Replay(stricter, variant, log, runner.instance.files)
+        if not replay.is_too_long:
+            for work in _works(replay.session):
+                _, result = finish(_best_goals(stricter, work, runner.effort))
+                certain.update(goal.id for goal in result.goals if goal.verdict == "passed")
+    doubtful = [goal for goal in evaluation.goals if goal.verdict == "passed" and goal.id not in certain]
+    if not doubtful:
+        return evaluation
+    goals = (replace(goal, verdict="pending") if goal in doubtful else goal for goal in evaluation.goals)
+    text = f"{assumptions[0].subject} is only assumed to work, and a goal depends on it"
+    problem = AnswerProblem("not simulated", text, remedy="use the task's image, or a common one such as busybox")
+    return replace(evaluation, goals=tuple(goals), problem=problem)
+
+
+# 3. Apply the rules. Any violation that is not harmless costs the task's `penalty`, once.
+
+
+def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) -> list[Violation]:
+    checkpoint = runner.work.checkpoint
+    is_penalized = not all(violation.is_harmless for violation in checkpoint.violations)
+    is_finished = evaluation.is_solved or (runner.task.has_independent_goals and evaluation.earned > 0)
+    if is_penalized or not is_finished or runner.task.has_only_questions:
+        return checkpoint.violations
+    evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
+    violations = outcome_violations(evidence, checkpoint.rules, is_solved=evaluation.is_solved)
+    return [*checkpoint.violations, *without_excused(violations, evidence, _reference_keys(runner.task, variant))]
+
+
+def tolerated_keys(task: Task, variant: Variant) -> list[str] | None:
+    """Return what a handout needs in place of the solutions, or None if only the grader may compare with them."""
+    if task.has_hidden_goals or task.has_only_questions:
+        return None
+    references = list(_reference_keys(task, variant))
+    return sorted(frozenset().union(*references)) if references else None
+
+
+def _reference_keys(task: Task, variant: Variant) -> Iterator[frozenset[str]]:
+    """Yield the keys of the violations that the solution has, and then those of each alternative."""
+    if isinstance(task, Handout) and TOLERATED in task.raw:
+        yield frozenset(task.raw[TOLERATED])
+    for answer in task.correct_answers(variant):
+        # Validation reports a solution that cannot run.
+        with suppress(AnswerParseError, UncheckableError, NotSimulatedError, StepLimitError):
+            parsed = parse_answer(task, task.instance(variant), as_answers(task, answer, variant))
+            yield _violation_keys(_Submitted.of(task, variant, parsed))
+
+
+@lru_cache(maxsize=4096)
+def _violation_keys(solution: _Submitted) -> frozenset[str]:
+    work = _works(Replay(solution.task, solution.variant, solution.entries).session)[-1]
+    runner = GoalRunner(solution.task, work, Effort(), work.checkpoint.extras)
+    evidence = replace(work.checkpoint.evidence, after=runner.final_state.cluster)
+    return frozenset(violation.key for violation in outcome_violations(evidence, work.checkpoint.rules, is_solved=True))

@@ -1,106 +1,119 @@
-"""Briefly diagnoses the object that a failed check refers to.
-
-Suggested edits are omitted because they would often reveal the solution.
-"""
+"""Says why a goal is not met: what was expected, what was found, and the cause if the simulator knows it."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence, Set
-from typing import Any
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
-from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
-from k8scourse.analysis.explain.checks import CHECKS, find_problems
-from k8scourse.analysis.explain.pod import explain_pod
-from k8scourse.analysis.manifests.lineage import title
-from k8scourse.analysis.tones import GOOD
-from k8scourse.api import Cluster
-from k8scourse.kube.apiserver.authorization.policy import Policy
-from k8scourse.kube.component_helpers.pod_status import is_pod_ready
-from k8scourse.kube.kinds.registry import ResourceInfo
-from k8scourse.kube.machinery.status import ApiError
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.diagnosis import diagnose_pending_pod, diagnose_roles, diagnose_service
+from k8scourse.course.checking.keywords.access_bounds import Counterexample
+from k8scourse.course.checking.objects import WORKLOADS, object_id
+from k8scourse.course.checking.result import GoalResult
+from k8scourse.course.tasks.model import Goal, Task, TaskInstance
+from k8scourse.course.wording.expectations import describe_actual, describe_expected, gives_away
+from k8scourse.kube.apiserver.users import UserInfo
+from k8scourse.kube.machinery.fieldpath import format_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.backend import ConnectionResult
+from k8scourse.scenario.diagnostics import suggest
+from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
+from k8scourse.scenario.outcome import Failure
 
-_LAST_STEPS = 2
-_MAX_ROLE_PROBLEMS = 3
-_ABOUT_PREEMPTION = re.compile(r"\. (no new claims to deallocate, )?preemption: [^;]*")
-"""The end of a scheduler's message, which is the same for nearly every unschedulable Pod."""
+
+def failed_goal(
+    instance: TaskInstance, goal: Goal, failure: Failure, backend: AnswerBackend, written: Sequence[Object]
+) -> GoalResult:
+    """Return the result of a goal, given its first failure, the fork on which it ran, and the learner's objects."""
+    result = GoalResult(goal.id, "failed", goal.points, goal.feedback)
+    if isinstance(example := failure.found, Counterexample):
+        result = replace(result, expected=example.expected, found=example.found, field=format_path(example.path))
+        if example.source:
+            return replace(result, source=object_id(example.source))
+        return replace(result, why=diagnose_roles(backend.cluster, backend.initial_policy))
+    why = (
+        failure.why
+        or diagnose_roles(backend.cluster, backend.initial_policy)
+        or diagnose_service(backend.cluster, str(goal.do[-1].value) if goal.do else "")
+        or diagnose_pending_pod(backend.cluster, unrelated=_words(*instance.goals) - _words(goal))
+        or _diagnose_written(backend, failure, written)
+    )
+    expected = _describe_expected(instance, goal, failure.expected)
+    found = describe_actual(failure.found, failure.expected, is_alone=not expected)
+    return replace(
+        result, expected=expected, found=found, why=why, cause=_cause(backend, failure), source=_source(failure)
+    )
 
 
-def diagnose_pod(cluster: Cluster, namespace: str, name: str) -> str:
-    """Explain a pod's state or deletion. Return "" if it is ready or never existed."""
-    reference = ("Pod", namespace, name)
-    decisions = cluster.view.journal.about(reference)
-    try:
-        pod = cluster.get("pods", name, namespace=namespace)
-    except ApiError:
-        pod = None
-    if pod is None and not decisions:
+def wrong_choice(task: Task, goal: Goal, chosen: str, failures: Sequence[Failure]) -> GoalResult:
+    """Return the result of a question whose *chosen* option does not exist, or has *failures*."""
+    options = {option.name: option for option in goal.options}
+    if chosen not in options:
+        sentence = f'"{chosen}" is not one of the options.'
+        hint = suggest(chosen, list(options))
+        return GoalResult(goal.id, "failed", goal.points, sentence, chosen, hint, labels=("you wrote", "hint"))
+    return GoalResult(
+        goal.id,
+        "failed",
+        goal.points,
+        goal.feedback,
+        expected=options[chosen].text,
+        found=describe_actual(failures[0].found, failures[0].expected, is_alone=True),
+        why=failures[0].why,
+        misconception=options[chosen].misconception,
+        labels=("you chose", "found") if task.has_terminal else ("you predicted", "actual"),
+    )
+
+
+def _describe_expected(instance: TaskInstance, goal: Goal, expected: object) -> str:
+    """Describe what a goal expected, unless that is a value which the learner is meant to find."""
+    if gives_away(expected, " ".join([instance.text, *(other.text for other in instance.goals)])):
         return ""
-    explanation = explain_pod(cluster, pod, reference, decisions, edits=False)
-    if pod is not None and is_pod_ready(pod) and explanation.tone == GOOD:
-        return ""
-    # For a Pod that no node accepts, the details say why. For others they are scores and events.
-    is_unscheduled = pod is not None and not pod["spec"].get("nodeName")
-    steps = explanation.steps[-_LAST_STEPS:] if is_unscheduled else ()
-    return "\n".join([explanation.headline, *(f"  {detail}" for step in steps for detail in step.details)])
+    step = {expected.word: expected.argument} if isinstance(expected, FailedExpectation) else None
+    follows_last_action = goal.do and any(item.value == step for item in goal.expect)
+    command = goal.do[-1].value.get("kubectl", "") if follows_last_action else ""
+    return describe_expected(expected, command["command"] if isinstance(command, Mapping) else command)
 
 
-_UNDIAGNOSED_RESOURCES = frozenset(("persistentvolumeclaims", "persistentvolumes"))
-"""Not diagnosed: a pending claim reports only the last attempt, which is rarely the cause in an exercise."""
-
-
-def has_health_check(resource: ResourceInfo) -> bool:
-    """Return whether the resource has a health check."""
-    return resource.group_resource in CHECKS
-
-
-def diagnose_object(cluster: Cluster, resource: ResourceInfo, namespace: str, name: str) -> str:
-    """Describe an object's problems in one sentence. Return "" if it is healthy or does not exist."""
-    if resource.group_resource in _UNDIAGNOSED_RESOURCES:
-        return ""
-    try:
-        found = cluster.get(resource.group_resource, name, namespace=namespace)
-    except ApiError:
-        return ""
-    wrong = [error.text for error in find_problems(cluster, resource.group_resource, found) if not error.pending]
-    text = _ABOUT_PREEMPTION.sub("", "; ".join(wrong))
-    return f"{title((resource.kind, namespace, name))}: {text}." if wrong else ""
-
-
-def diagnose_pending_pod(cluster: Cluster, unrelated: Set[str]) -> str:
-    """Explain why the first unscheduled pod is pending, or return "". Skip pods whose name or app is *unrelated*."""
-    for pod in cluster.view.informers.list("pods"):
-        metadata = pod["metadata"]
-        is_pending = not pod["spec"].get("nodeName") and not metadata.get("deletionTimestamp")
-        if is_pending and metadata.get("labels", {}).get("app", metadata["name"]) not in unrelated:
-            return diagnose_pod(cluster, metadata["namespace"], metadata["name"])
+def _diagnose_written(backend: AnswerBackend, failure: Failure, written: Sequence[Object]) -> str:
+    """Describe the problem with the first unhealthy object that the learner wrote."""
+    expected = failure.expected.argument if isinstance(failure.expected, FailedExpectation) else None
+    kinds = [*WORKLOADS, "Job"]
+    if not isinstance(expected, Mapping) or expected.get("kind") != "Pod":
+        kinds += ["Service", "Ingress"]
+    for obj in written:
+        metadata = obj["metadata"]
+        if obj["kind"] in kinds and (why := backend.why(obj["kind"], metadata["namespace"], metadata["name"])):
+            return why
     return ""
 
 
-def diagnose_service(cluster: Cluster, command: str) -> str:
-    """Diagnose the Service in the default namespace that a URL in *command* refers to, or return ""."""
-    called = re.search(r"https?://([\w-]+)", command)
-    return diagnose_object(cluster, cluster.view.registry.kind("v1", "Service"), "default", called[1]) if called else ""
+def _words(*goals: Goal) -> set[str]:
+    """Return the words in the actions and expectations of *goals*, which include the names of their objects."""
+    words = set()
+    for goal in goals:
+        for step in (*goal.do, *goal.expect):
+            words.update(re.findall(r"[\w-]+", str(step.value)))
+    return words
 
 
-def diagnose_roles(cluster: Cluster, before: Policy) -> str:
-    """Describe what has no effect in the roles that were written since *before*, or return ""."""
-    policy = cluster.view.policy
-    old_roles = {id(role) for role in (*before.roles.values(), *before.cluster_roles.values())}
-    bound_roles = {id(policy.role_of(binding)) for binding in policy.bindings}
-    lines: list[str] = []
-    for role in (*policy.roles.values(), *policy.cluster_roles.values()):
-        if id(role) in old_roles or role.get("aggregationRule"):
-            continue
-        name = f"{role['kind']} `{role['metadata']['name']}`"
-        lines += [f"In the {name}, {text}." for text in _unmatched_terms(cluster, role.get("rules") or ())]
-        if role["kind"] == "Role" and id(role) not in bound_roles:
-            lines.append(f"No RoleBinding refers to the {name}.")
-    return "\n".join(lines[:_MAX_ROLE_PROBLEMS])
+def _source(failure: Failure) -> str:
+    """Return the object that a failed expectation is about, or the policy that decides its connection."""
+    if not isinstance(failure.expected, FailedExpectation) or not isinstance(failure.expected.argument, Mapping):
+        return ""
+    argument = failure.expected.argument
+    if isinstance(failure.found, ConnectionResult) and failure.found.policy:
+        return object_id(failure.found.policy)
+    metadata = {"name": argument.get("name", argument.get("pod")), "namespace": argument.get("namespace")}
+    return object_id({"kind": argument.get("kind", "Pod"), "metadata": metadata}) if metadata["name"] else ""
 
 
-def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:
-    finder = UnmatchedTermFinder(cluster.view.registry)
-    # An unknown API group would hide the mistakes in the resources.
-    variations = (variation for rule in rules for variation in (rule, {**rule, "apiGroups": ["*"]}))
-    return dict.fromkeys(term.text for rule in variations for term in finder.check_rule(rule))
+def _cause(backend: AnswerBackend, failure: Failure) -> str:
+    """Describe, without naming it, the binding that grants a forbidden permission. Return "" for other failures."""
+    found, expected = failure.found, failure.expected
+    if not isinstance(found, AccessReviewResult) or not isinstance(expected, FailedExpectation):
+        return ""
+    user = UserInfo(expected.argument["user"], tuple(expected.argument.get("groups", ())))
+    grants = backend.cluster.view.policy.grants(user)
+    return next((grant.nameless_source for grant in grants if grant.reason == found.reason), "")

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, Protocol
+
+from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY
 
 GoalStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
 """ "pending" means that a prerequisite check has not passed, "unanswered" that the answer is missing, and "hidden" that
@@ -14,13 +17,13 @@ _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of checks that have not run, for which the exercise's failure message may be untrue."""
 
 ProblemKind = Literal[
-    "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation"
+    "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
 ]
 
 
 @dataclass(frozen=True, slots=True)
 class AnswerProblem:
-    """The reason an answer could not be checked, such as a parse error, an API rejection or the step limit.
+    """A note about an answer, such as a failed command or a broken rule, or the reason that it was not checked.
 
     ``line`` is the 1-based line in the answer part, or None if no single line is responsible. ``quoted`` is the text of
     that line.
@@ -33,7 +36,11 @@ class AnswerProblem:
     remedy: str = ""
     quoted: str = ""
     exemption: str = ""
-    """For the author of the exercise: the YAML that would allow a rule violation. Learners do not see it."""
+    """For the author: the entry of `rules.allow` that would permit a violation. Learners do not see it."""
+    step: int | None = None
+    """The index of the responsible action or entry. With `source` and `fields`, it leads to the line."""
+    source: str = ""
+    fields: tuple[str, ...] = ()
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
@@ -97,6 +104,25 @@ class GoalResult:
 
 
 @dataclass(frozen=True, slots=True)
+class Evaluation:
+    """The verdicts and notes for a log, before they are located in the text of an answer."""
+
+    goals: tuple[GoalResult, ...]
+    notes: tuple[AnswerProblem, ...] = ()
+    problem: AnswerProblem | None = None
+
+    @property
+    def earned(self) -> int:
+        """The points of the goals that are met."""
+        return sum(goal.earned for goal in self.goals)
+
+    @property
+    def is_solved(self) -> bool:
+        """Whether every goal is met."""
+        return all(goal.verdict == "passed" for goal in self.goals)
+
+
+@dataclass(frozen=True, slots=True)
 class TaskResult:
     """The result of checking an answer, with the versions and variant used. Equal inputs produce identical results."""
 
@@ -113,6 +139,7 @@ class TaskResult:
     values: Mapping[str, Any] = field(default_factory=dict)
     """The variant's values."""
     title: str = ""
+    penalty_share: float = DEFAULT_PENALTY
 
     @property
     def points(self) -> int:
@@ -125,10 +152,15 @@ class TaskResult:
         return sum(goal.earned for goal in self.goals) - self.penalty
 
     @property
+    def has_violation(self) -> bool:
+        """Whether a rule is broken."""
+        return any(note.kind == "rule violation" for note in self.notes)
+
+    @property
     def penalty(self) -> int:
-        """The points deducted for breaking the task's rules: half of what the checks awarded, rounded up."""
-        is_violated = any(note.kind == "rule violation" for note in self.notes)
-        return (sum(goal.earned for goal in self.goals) + 1) // 2 if is_violated else 0
+        """The points deducted for breaking any number of rules: a share of what the goals awarded, rounded up."""
+        share = sum(goal.earned for goal in self.goals) * self.penalty_share
+        return math.ceil(round(share, 6)) if self.has_violation else 0
 
     @property
     def complete(self) -> bool:

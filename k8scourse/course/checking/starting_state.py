@@ -11,13 +11,23 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
 
-from k8scourse.course.checking import access_bounds, load_steps, readiness_history, same_application, traffic_shares
+from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.answers import is_empty
+from k8scourse.course.checking.keywords import (
+    access_bounds,
+    load_steps,
+    readiness_history,
+    same_application,
+    traffic_shares,
+)
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
-from k8scourse.course.checking.volume_data import add_application_data
+from k8scourse.course.checking.rules.files import add_application_data
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Option, Task, TaskInstance
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.workspace import Workspace
+from k8scourse.kube.shell.tree import Directory, File
 from k8scourse.scenario.model import LocatedValue, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
@@ -42,7 +52,6 @@ class _Key:
     """A cache key that compares only the inputs of a simulation, so that all variants with these inputs share it."""
 
     task: Task
-    max_steps: int
     inputs: str
     instance: TaskInstance = field(compare=False)
 
@@ -56,17 +65,18 @@ class _OptionKey:
     scenario: Scenario = field(compare=False)
 
 
-def _key(task: Task, instance: TaskInstance, max_steps: int, do: Sequence[LocatedValue]) -> _Key:
-    return _Key(task, max_steps, json.dumps([instance.config, _values(instance.given), _values(do)]), instance)
+def _key(task: Task, instance: TaskInstance, do: Sequence[LocatedValue]) -> _Key:
+    return _Key(task, json.dumps([instance.config, _values(instance.given), _values(do)]), instance)
 
 
-def prepare(task: Task, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS) -> AnswerBackend:
-    """Return a fork of the exercise's state just before the first answer. Raises BrokenTaskError."""
-    return _prepare(task, task.instance(variant), max_steps)
+def prepare(task: Task, variant: Variant) -> AnswerBackend:
+    """Return a fork of the starting state. Raises BrokenTaskError."""
+    return starting_state(task, task.instance(variant)).fork()
 
 
-def _prepare(task: Task, instance: TaskInstance, max_steps: int) -> AnswerBackend:
-    return _starting_state(_key(task, instance, max_steps, instance.do[: first_answer_index(instance)])).fork()
+def starting_state(task: Task, instance: TaskInstance) -> AnswerBackend:
+    """Return the state before the opening commands. It is shared, so do not change it. Raises BrokenTaskError."""
+    return _starting_state(_key(task, instance, instance.do[: first_answer_index(instance)]))
 
 
 def _values(items: Iterable[LocatedValue]) -> list[Any]:
@@ -76,7 +86,7 @@ def _values(items: Iterable[LocatedValue]) -> list[Any]:
 @lru_cache(maxsize=64)
 def _starting_state(key: _Key) -> AnswerBackend:
     task, instance = key.task, key.instance
-    backend = AnswerBackend.with_max_steps(instance.config, key.max_steps * task.max_steps_factor)
+    backend = AnswerBackend.with_max_steps(instance.config, DEFAULT_MAX_STEPS * task.max_steps_factor)
     backend.managed_fields = task.mentions("managedFields")
     failures = run_steps(task, instance, backend, do=instance.do[: first_answer_index(instance)], given=instance.given)
     if failures:
@@ -87,23 +97,21 @@ def _starting_state(key: _Key) -> AnswerBackend:
     return backend
 
 
-def correct_options(task: Task, variant: Variant, *, max_steps: int = DEFAULT_MAX_STEPS) -> dict[str, tuple[str, ...]]:
+def correct_options(task: Task, variant: Variant) -> dict[str, tuple[str, ...]]:
     """Return the correct options of each question, as determined by simulation."""
     instance = task.instance(variant)
-    return {
-        check.id: tuple(
-            option.name for option in check.options if not option_failures(task, instance, option, max_steps)
-        )
-        for check in instance.questions
-    }
+    correct = {}
+    for goal in instance.questions:
+        correct[goal.id] = tuple(option.name for option in goal.options if not option_failures(task, instance, option))
+    return correct
 
 
-def option_failures(task: Task, instance: TaskInstance, option: Option, max_steps: int) -> tuple[Failure, ...]:
+def option_failures(task: Task, instance: TaskInstance, option: Option) -> tuple[Failure, ...]:
     """Return the failed expectations of a question's option, evaluated without a learner's answer."""
     # Most options have the same actions and differ only in their expectations, so they share a run.
     scenario = _scenario(task, instance, option.do, option.expect)
     allowed = [may_fail(scenario, index) for index in range(len(option.do))]
-    key = _OptionKey(_key(task, instance, max_steps, instance.do), json.dumps([_values(option.do), allowed]), scenario)
+    key = _OptionKey(_key(task, instance, instance.do), json.dumps([_values(option.do), allowed]), scenario)
     return _option_failures(key, json.dumps(_values(option.expect)))
 
 
@@ -124,18 +132,10 @@ def _run_option(key: _OptionKey, phase: PollingPhase) -> tuple[ScenarioRun, tupl
     return run, tuple(run.run_actions())
 
 
-def state_without_answer(task: Task, instance: TaskInstance, max_steps: int) -> AnswerBackend:
-    """Return the state after all actions except the answers. Raises BrokenTaskError.
-
-    The result is cached and must not be modified.
-    """
-    return _state_without_answer(_key(task, instance, max_steps, instance.do))
-
-
 @lru_cache(maxsize=64)
 def _state_without_answer(key: _Key) -> AnswerBackend:
     task, instance = key.task, key.instance
-    backend = _prepare(task, instance, key.max_steps)
+    backend = starting_state(task, instance).fork()
     rest = [action for action in instance.do[first_answer_index(instance) :] if not is_answer(action)]
     failures = run_steps(task, instance, backend, do=rest)
     if failures and instance.questions:
@@ -193,3 +193,28 @@ def _scenario(
         path=(),
         file=task.file,
     )
+
+
+def write_starting_files(task: Task, instance: TaskInstance, cluster: Cluster) -> list[str]:
+    """Write a task's files to the cluster's workspace, and return the paths of those to show in the editor."""
+    if instance.config.get("files"):
+        _copy_build_context(cluster.control.image_builder.context.all_files, cluster.workspace)
+    files = dict(instance.files)
+    for part in task.parts:
+        starter = instance.starter.get(part.name, "")
+        # Commands are typed in the terminal, so a script is offered only if there is one to repair.
+        if part.file_name and not (part.kind == "shell" and is_empty(starter)):
+            files[part.file_name] = starter
+    for path, text in files.items():
+        cluster.workspace.makedirs(cluster.workspace.parent(path))
+        cluster.workspace.write_text(path, text)
+    return list(files)
+
+
+def _copy_build_context(directory: Directory, workspace: Workspace, folder: str = "/") -> None:
+    workspace.makedirs(folder)
+    for name, node in directory.entries.items():
+        if isinstance(node, Directory):
+            _copy_build_context(node, workspace, f"{folder}{name}/")
+        elif isinstance(node, File):
+            workspace.write_text(folder + name, node.content or "")

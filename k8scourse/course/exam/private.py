@@ -14,7 +14,7 @@ from typing import Any
 from k8scourse.course.exam.generator import Exam, Fault, fault_variable, with_exam_settings
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
-from k8scourse.course.tasks.restrictions import ASPECTS
+from k8scourse.course.tasks.restrictions import RULE_NAMES
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
@@ -110,7 +110,7 @@ def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> Pri
     # The rules are the same for every fault, because a handout has them. Each goal guards its own objects.
     allow = [{"kind": obj["kind"], **_address(obj)} for obj in objects]
     for guarded_name in guarded:
-        allow += [{"rule": aspect, "name": guarded_name} for aspect in ASPECTS]
+        allow += [{"rule": rule, "name": guarded_name} for rule in RULE_NAMES if rule != "data"]
     kinds = {obj["kind"] for obj in objects}
     content = {
         "title": settings["title"],

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.kube.machinery.objects import Object
 
 Data = Mapping[str, Any]
@@ -39,8 +38,7 @@ def guards(goal: Data, fault: Data | None, shared: Sequence[Object], others: Seq
     objects = goal["objects"]
     is_own = fault is not None and "operator" not in fault
     free = [*fault.get("set", {}), *fault.get("unset", ())] if fault is not None and is_own else []
-    allowed = Restrictions.from_rules(goal.get("rules", {})).may_alter
-    yield {"same_application": {"objects": objects, "free_fields": free, "may_alter": list(allowed)}}
+    yield {"same_application": {"objects": objects, "free_fields": free, "rules": goal.get("rules", {})}}
     if policies := _of_kind(objects, "NetworkPolicy"):
         exact = [policy_spec(policy) for policy in (*policies, *_of_kind(shared, "NetworkPolicy"))]
         # What another goal's policy allows is that goal's business.

@@ -1,4 +1,4 @@
-"""The text of the answer cells for the work at a workbench. `typed_answers` translates in the other direction."""
+"""The text of the answer cells for the work at a workbench. `answer_log` translates in the other direction."""
 
 from __future__ import annotations
 

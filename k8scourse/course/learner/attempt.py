@@ -13,22 +13,23 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8scourse import __version__
-from k8scourse.course.checking.checker import check_answer, check_snapshots
-from k8scourse.course.checking.evaluation import Evaluation, Steps, finish
-from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.checking.task_session import Snapshot, TaskSession
+from k8scourse.course.checking.answer_log import actions_for, parse_answer
+from k8scourse.course.checking.checker import Steps, check_session, finish, log_of
+from k8scourse.course.checking.goal_runner import Work
+from k8scourse.course.checking.result import Evaluation, TaskResult
+from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
 from k8scourse.course.learner.practice_exam import find_practice_exam
 from k8scourse.course.learner.progress import Progress, progress_key
 from k8scourse.course.learner.project_files import FILES_SUFFIX, carried_files, project_files, read_files, valid_files
 from k8scourse.course.learner.review_schedule import record_solution
-from k8scourse.course.learner.typed_answers import actions_for
 from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.answer_cells import starting_answers
+from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.course.tasks.solution import has_files
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import Action, is_log
@@ -77,8 +78,7 @@ class Attempt(Recording):
         self.progress = Progress(None if folder is None else Path(folder))
         self.result: TaskResult | None = None
         self._result_signature: object = None
-        self._evaluations: dict[Snapshot, Evaluation] = {}
-        self._evaluated_files: object = None
+        self._evaluations: dict[Work, Evaluation] = {}
         self._saved_files: object = None
         path = self.progress.folder / _file_name(self.key)
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
@@ -133,6 +133,25 @@ class Attempt(Recording):
         """
         self.do(Action("choose", option, question))
 
+    def apply_solution(self) -> None:
+        """Perform the reference solution in the present state, as a learner would: save files, and type commands.
+
+        Raises:
+            LookupError: If the task comes without its solution, as a handout does.
+        """
+        solutions = self.task.correct_answers(self.variant)
+        if not solutions:
+            raise LookupError(f"{self.task.id} has no reference solution here")
+        self.sync()
+        answer = self.task.solution.as_written if self.task.solution else solutions[0]
+        if has_files(answer):
+            for path, text in substitute_variables(answer["files"], self.variant.values).items():
+                self.write(path, text)
+            answer = answer.get("run", "")
+        for entry in parse_answer(self.task, self.instance, as_answers(self.task, answer, self.variant)).entries:
+            for action in actions_for(entry, self.session):
+                self.do(action)
+
     def adopt(self, answers: Mapping[str, str]) -> None:
         """Continue with what the learner has put in the answer cells by hand. Undo leads back to the earlier work.
 
@@ -147,7 +166,7 @@ class Attempt(Recording):
         is_untouched = digest == answers_digest(starting_answers(self.task, self.instance))
         if is_untouched or (is_from_workbench and has_work(self.journal.actions)):
             return
-        self.replace(actions_for(self.task, self.instance, answers))
+        self.replace(log_of(self.task, self.variant, answers))
         self.remember_cells(answers)
 
     def remember_cells(self, answers: Mapping[str, str]) -> None:
@@ -196,14 +215,7 @@ class Attempt(Recording):
         """Do the work of `check`, pausing after each goal. Actions during a pause do not affect the result."""
         answers = self.answers()
         signature = self.signature
-        if snapshots := self.session.snapshots():
-            if self._evaluated_files != self._file_answers():
-                self._evaluations = {}
-            self._evaluated_files = self._file_answers()
-            self._evaluations = {key: value for key, value in self._evaluations.items() if key in snapshots}
-            result = yield from check_snapshots(self.task, self.variant, answers, snapshots, self._evaluations)
-        else:
-            result = check_answer(self.task, self.variant, answers)
+        result = yield from check_session(self.session, answers, self._evaluations)
         self.result = result
         self._result_signature = signature
         self._record(result)

@@ -44,7 +44,7 @@ def _check(attempt: Attempt) -> str:
     for goal in goals_of(attempt.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
-    lines += [f"Warning: {violation.text}" for violation in attempt.session.violations]
+    lines += [f"Warning: {violation.sentence}" for violation in attempt.session.violations]
     lines += [
         f"{problem.heading} {problem.text}".strip() for problem in problems_of(attempt.task, attempt.session, result)
     ]

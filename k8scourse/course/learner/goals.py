@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from k8scourse.course.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
+from k8scourse.course.checking.objects import object_title
 from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
-from k8scourse.course.checking.side_effects import object_title
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.project_files import UNPORTABLE, project_files, unportable_files
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
@@ -81,9 +81,8 @@ def summary_of(result: TaskResult) -> str:
         ]
     )
     passed = sum(goal.verdict == "passed" for goal in public)
-    is_violated = any(note.kind == "rule violation" for note in result.notes)
     return f"{passed} of {len(public)} {'goal' if len(public) == 1 else 'goals'}" + (
-        ", but a rule is broken" if is_violated else ""
+        ", but a rule is broken" if result.has_violation else ""
     )
 
 
@@ -93,25 +92,16 @@ def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Pr
     problems += [
         _problem(NOTE_HEADINGS[note.kind], note)
         for note in result.notes
-        if note.kind != "missing" and all(note.text != violation.text for violation in session.violations)
+        if note.kind != "missing" and all(note.text != violation.sentence for violation in session.violations)
     ]
-    for part in task.parts:
-        for title, command in session.changes_outside(part.file_name) if part.is_file else ():
-            problems.append(
-                Problem(
-                    f"The cluster has a change to {title} that did not come from `{part.file_name}`. "
-                    "The goals check the file, so make the change there and apply it.",
-                    command,
-                )
-            )
     if task.project:
         return [*problems, *_milestone_problems(task, session, result)]
-    if result.first_failure is not None and (snapshots := session.snapshots()):
+    if result.first_failure is not None:
         problems += [
             Problem(f"`{path}` has changes that are not in the cluster yet. Select **Apply**.")
             for path in session.unapplied_files()
         ]
-        if extras := [object_title(obj) for obj in snapshots[-1].extras if obj["kind"] != "Pod"]:
+        if extras := [object_title(obj) for obj in session.checkpoints()[-1].extras if obj["kind"] != "Pod"]:
             problems.append(Problem(f"The task does not ask for {', '.join(extras)}, so the goals ignore that."))
     return problems
 

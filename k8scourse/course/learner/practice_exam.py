@@ -97,7 +97,8 @@ class Incident:
 
     def __init__(self, number: int, *topics: str) -> None:
         self._exam, self._variant = practice_exam(number, topics or catalog.TOPICS)
-        self._backend = prepare(self._exam, self._variant, max_steps=PRACTICE_MAX_STEPS)
+        self._backend = prepare(self._exam, self._variant)
+        self._backend.cluster.limit_steps(PRACTICE_MAX_STEPS * self._exam.max_steps_factor)
         self.cluster = self._backend.cluster
         self.goals: dict[str, Callable[[Cluster], bool]] = {
             catalog.topic(goal.id)["title"]: partial(self._passes, goal)

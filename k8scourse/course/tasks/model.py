@@ -44,18 +44,13 @@ class AnswerPart:
     kind: AnswerKind
     kinds: tuple[str, ...] = ()
     """The object kinds allowed in a manifest. Empty allows all."""
-    subject: Literal["cluster", "objects", "file"] = "cluster"
-    """What the goals of a manifest check: the learner's cluster, their objects on a new cluster, or the file."""
-
-    @property
-    def is_file(self) -> bool:
-        """Whether the goals of a manifest are about the file, and not about the learner's cluster."""
-        return self.subject == "file"
+    subject: Literal["cluster", "objects"] = "cluster"
+    """What the goals of a manifest check: the learner's cluster, or their objects on a new cluster."""
 
     @property
     def is_about_cluster(self) -> bool:
         """Whether any way of changing the cluster at the workbench counts as an answer."""
-        return self.kind in ("manifest", "shell") and not self.is_file
+        return self.kind in ("manifest", "shell")
 
     @property
     def file_name(self) -> str:
@@ -197,11 +192,6 @@ class Task:
         return Project(**self.raw["project"]) if "project" in self.raw else None
 
     @property
-    def is_strict(self) -> bool:
-        """Whether all general rules apply."""
-        return self.raw.get("rules", {}).get("strict", False)
-
-    @property
     def penalty(self) -> float:
         """The share of the points that breaking a rule costs."""
         return self.raw.get("rules", {}).get("penalty", DEFAULT_PENALTY)
@@ -219,6 +209,10 @@ class Task:
     @property
     def has_hidden_goals(self) -> bool:
         return any(goal.get("hidden") for goal in self.raw["goals"])
+
+    @property
+    def has_only_questions(self) -> bool:
+        return all(part.kind == "choice" for part in self.parts)
 
     @property
     def has_terminal(self) -> bool:

@@ -12,7 +12,7 @@ KUBERNETES, ETCD, RAFT = "kubernetes", "etcd", "raft"
 ETCD_KEY = "EtcdKey"
 """The `kind` in `allow` for keys that are written directly to etcd."""
 
-ASPECTS = (
+RULE_NAMES = (
     "command",
     "containers",
     "environment",
@@ -23,10 +23,11 @@ ASPECTS = (
     "security",
     "exposure",
     "health",
+    "maintenance",
     "settings",
     "data",
 )
-"""What every answer must keep, unless `allow` names it."""
+"""The rules that `allow` can lift."""
 
 DEFAULT_PENALTY = 0.5
 
@@ -35,18 +36,20 @@ _VERB_NAMES = {"update": "modify"}
 
 
 @dataclass(frozen=True, slots=True)
-class AllowedChange:
-    """Existing objects that an answer may change. An empty attribute matches everything."""
+class Allowance:
+    """An entry of `allow`: objects of a `kind` that may change, or a `rule` that is lifted. No name means all."""
 
-    kind: str
+    kind: str = ""
+    rule: str = ""
     name: str = ""
     namespace: str = ""
     fields: tuple[str, ...] = ()
     """The paths that may change. Without any, the object may also be deleted."""
 
-    def matches(self, kind: str, namespace: str, name: str) -> bool:
-        """Return whether this entry applies to an object."""
-        return self.kind == kind and self.name in ("", name) and self.namespace in ("", namespace)
+    def matches(self, obj: Mapping[str, Any]) -> bool:
+        """Return whether this entry lets an object change."""
+        is_in_namespace = self.namespace in ("", obj["metadata"].get("namespace"))
+        return self.kind == obj["kind"] and self.name in ("", obj["metadata"]["name"]) and is_in_namespace
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,13 +75,9 @@ class Restrictions:
     apis: tuple[str, ...] = (KUBERNETES,)
     """The APIs through which a script may make changes."""
     forbid: tuple[ForbiddenRequests, ...] = ()
-    may_change: tuple[AllowedChange, ...] = ()
-    may_alter: tuple[str, ...] = ()
-    """The ASPECTS that the task is about, each alone or as "ASPECT of NAME"."""
+    allow: tuple[Allowance, ...] = ()
     strict: bool = False
     """Whether all general rules apply."""
-    penalty: float = DEFAULT_PENALTY
-    """The share of the points that breaking a rule costs."""
 
     @classmethod
     def from_rules(cls, rules: Mapping[str, Any]) -> Restrictions:
@@ -86,37 +85,33 @@ class Restrictions:
         forbid = []
         for entry in rules.get("forbid", ()):
             forbid.append(ForbiddenRequests(tuple(entry["verbs"]), tuple(entry.get("resources", ()))))
-        may_change = []
-        may_alter = []
+        allow = []
         for entry in rules.get("allow", ()):
-            if "rule" in entry:
-                may_alter.append(f"{entry['rule']} of {entry['name']}" if "name" in entry else entry["rule"])
-            else:
-                may_change.append(AllowedChange(**{**entry, "fields": tuple(entry.get("fields", ()))}))
-        return cls(
-            apis=tuple(rules.get("apis", (KUBERNETES,))),
-            forbid=tuple(forbid),
-            may_change=tuple(may_change),
-            may_alter=tuple(may_alter),
-            strict=rules.get("strict", False),
-            penalty=rules.get("penalty", DEFAULT_PENALTY),
-        )
+            allow.append(Allowance(**{**entry, "fields": tuple(entry.get("fields", ()))}))
+        return cls(tuple(rules.get("apis", (KUBERNETES,))), tuple(forbid), tuple(allow), rules.get("strict", False))
 
-    def protects(self, aspect: str, name: str = "") -> bool:
-        """Return whether an answer must keep one of the ASPECTS of the object *name*."""
-        if not self.strict and aspect != "data":
-            return False
-        return aspect not in self.may_alter and f"{aspect} of {name}" not in self.may_alter
+    def lifts(self, rule: str, name: str) -> bool:
+        """Return whether a rule does not apply to the object *name*."""
+        return any(entry.rule == rule and entry.name in ("", name) for entry in self.allow)
 
-    @property
-    def allows_test_pods(self) -> bool:
-        """Whether the answer may create Pods."""
-        return KUBERNETES in self.apis and not any(rule.covers("create", "pods") for rule in self.forbid)
+    def permits(self, verb: str, resource: str) -> bool:
+        """Return whether a Kubernetes API request is sent, and not denied."""
+        return KUBERNETES in self.apis and not any(rule.covers(verb, resource) for rule in self.forbid)
 
     @property
     def api_rule(self) -> str:
         """The sentence that states `apis`."""
         return f"Make changes only through {one_of([_API_NAMES[api] for api in self.apis])}."
+
+
+def combined(parts: Iterable[Restrictions]) -> Restrictions:
+    """Return what any of the parts allows, and what all of them forbid."""
+    result, *others = parts
+    for other in others:
+        apis = tuple(dict.fromkeys((*result.apis, *other.apis)))
+        forbid = tuple(rule for rule in result.forbid if rule in other.forbid)
+        result = Restrictions(apis, forbid, (*result.allow, *other.allow), result.strict)
+    return result
 
 
 def describe_restrictions(scripts: Mapping[str, Restrictions], penalty: float) -> str:

@@ -7,7 +7,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-SOLUTION_KEYS = ("solution", "alternatives", "no_alternatives_reason", "wrong_answers", "equivalent_mutants")
+SOLUTION_KEYS = (
+    "solution",
+    "alternatives",
+    "no_alternatives_reason",
+    "wrong_answers",
+    "equivalent_mutants",
+    "unsafe_detours",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +50,8 @@ class Solution:
     equivalent: tuple[EquivalentMutation, ...]
     as_written: Any = None
     """The solution before its `files` and `run` are joined into one script."""
+    unsafe_detours: tuple[str, ...] = ()
+    """The detours after which the solution cannot be expected to work."""
 
 
 def parse_solution(content: Mapping[str, Any]) -> Solution:
@@ -61,7 +70,8 @@ def parse_solution(content: Mapping[str, Any]) -> Solution:
     for entry in content.get("equivalent_mutants", ()):
         equivalent.append(EquivalentMutation(entry.get("part", ""), entry["mutation"], entry["reason"]))
     reason = content.get("no_alternatives_reason", "")
-    return Solution(solution, tuple(alternatives), reason, tuple(wrong), tuple(equivalent), content["solution"])
+    unsafe = tuple(content.get("unsafe_detours", ()))
+    return Solution(solution, tuple(alternatives), reason, tuple(wrong), tuple(equivalent), content["solution"], unsafe)
 
 
 def goal_id(goals: Sequence[Mapping[str, Any]], number: int) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
-from k8scourse.course.tasks.restrictions import Restrictions
+from k8scourse.course.tasks.restrictions import Restrictions, combined
 from k8scourse.scenario.model import LocatedValue
 
 
@@ -54,11 +54,5 @@ def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
 
 
 def _combine(first: Stage, second: Stage) -> Stage:
-    restrictions = replace(
-        first.restrictions,
-        apis=tuple(dict.fromkeys((*first.restrictions.apis, *second.restrictions.apis))),
-        forbid=tuple(rule for rule in first.restrictions.forbid if rule in second.restrictions.forbid),
-        may_change=(*first.restrictions.may_change, *second.restrictions.may_change),
-        may_alter=(*first.restrictions.may_alter, *second.restrictions.may_alter),
-    )
+    restrictions = combined([first.restrictions, second.restrictions])
     return Stage((*first.parts, *second.parts), restrictions, first.start, second.end)

@@ -9,9 +9,9 @@ from typing import Any
 
 from k8scourse.analysis.snapshot import snapshot
 from k8scourse.api import Cluster
-from k8scourse.course.checking.side_effects import object_title
+from k8scourse.course.checking.checker import log_of
+from k8scourse.course.checking.objects import object_title
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.learner.typed_answers import actions_for
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
@@ -39,7 +39,7 @@ def replay(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[dic
         For each step, its `title`, its terminal `output`, the `changes` that the learner made to objects as pairs of a
         sentence and a unified diff, and the `picture` of the cluster as HTML.
     """
-    log = actions_for(task, task.instance(variant), answers)
+    log = log_of(task, variant, answers)
     session = TaskSession(task, variant, log)
     changes = _Changes(session.cluster)
     session.cluster.control.add_listener(changes)

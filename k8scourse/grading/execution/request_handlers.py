@@ -14,7 +14,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from k8scourse.course.authoring.misconceptions import misconceptions_of
-from k8scourse.course.checking.checker import BrokenTaskError, check_answer
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.loader import find_task, load_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.cache import SqliteResultCache

@@ -26,13 +26,11 @@ from k8scourse.kube.kubectl.errors import (
     flatten,
     message_of,
     missing_feature,
-    source_location,
     terminal_text,
     unsimulated_kind_notes,
 )
 from k8scourse.kube.kubectl.files import Files
 from k8scourse.kube.kubectl.kube_config import KubeConfig, KubeContext, new_config
-from k8scourse.kube.kubectl.manifests import is_stdin_location
 from k8scourse.kube.kubectl.output import CommandFailure, Output, Terminal, WrittenObject
 from k8scourse.kube.kubectl.session import FALSE_WORDS, TRUE_WORDS, Clock, Console, Session
 from k8scourse.kube.machinery import duration
@@ -387,8 +385,7 @@ def _impersonate(session: Session) -> None:
 
 
 def _as_failure(error: Exception) -> CommandFailure:
-    location = source_location(error)
-    failure = CommandFailure(message_of(error), stdin_location=location if is_stdin_location(location) else "")
+    failure = CommandFailure(message_of(error))
     if not isinstance(error, ApiError):
         return failure
     name = (error.status.get("details") or {}).get("name", "")

@@ -71,11 +71,6 @@ class ManifestObject(NamedTuple):
         return "\n".join(lines)
 
 
-def is_stdin_location(location: str) -> bool:
-    """Return whether a source location refers to standard input."""
-    return location.startswith(f"  at {STDIN}:")
-
-
 def kustomize(session: Session, directory: str) -> str:
     """Return the manifests that the kustomization in *directory* produces. Raises KubectlError."""
     # Imported on first use, to keep startup fast.

@@ -37,8 +37,6 @@ class CommandFailure(NamedTuple):
     """The name of the rejected object, if the API server reported it."""
     fields: tuple[str, ...] = ()
     """The paths of the invalid fields."""
-    stdin_location: str = ""
-    """The lines that were printed to locate the error in standard input, or ""."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,6 +14,7 @@ from k8scourse.kube.shell.machine import FOREVER, SECOND
 from k8scourse.kube.terminal.workstation import Workstation
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
+_MAX_ERROR_LENGTH = 10_000
 _MAX_WAITS = 200
 """How often a command may advance the clock before the user gets a chance to interrupt it."""
 
@@ -36,6 +37,7 @@ class TerminalSession:
         self._request: Request | None = None
         self._lines: deque[str] = deque()
         self._is_endless = False
+        self._errors = ""
         self.closed = False
         """Whether the shell has exited. More input starts it again."""
 
@@ -84,22 +86,20 @@ class TerminalSession:
         """Return the new simulator notes. They are not part of the text that the input methods return."""
         return self._current().take_notes()
 
-    def take_missing(self) -> tuple[str, bool]:
-        """Return and forget the last feature that a command lacked, with whether it is an unknown command."""
-        return self._current().take_missing()
+    def take_result(self) -> Output:
+        """Return the exit code, and how the typed commands have failed since the last call. It has no `stdout`."""
+        errors, self._errors = self._errors, ""
+        return self._current().take_result(printable(errors))
 
     def run(self, script: str) -> Output:
         """Run a script as `Cluster.shell` does, and return its combined result."""
         with self._guarded():
             return self._current().run(script)
 
-    def transcript(self, script: str, on_line: Callable[[int], None] | None = None) -> list[tuple[str, Output]]:
-        """Run a script as `Cluster.shell` does, and return the source and result of each command line.
-
-        *on_line* is called with the index of each command line before it runs.
-        """
+    def transcript(self, script: str) -> list[tuple[str, Output]]:
+        """Run a script as `Cluster.shell` does, and return the source and result of each command line."""
         with self._guarded():
-            return self._current().transcript(script, on_line=on_line)
+            return self._current().transcript(script)
 
     def feed(self, line: str) -> str:
         """Enter one or more lines. They are queued while a command is running."""
@@ -190,12 +190,15 @@ class TerminalSession:
                 if isinstance(event, Write):
                     check_size(size := size + len(event.text))
                     parts.append(event.text)
+                    if event.is_error:
+                        self._errors = (self._errors + event.text)[-_MAX_ERROR_LENGTH:]
                 elif event is None:
                     self.closed = True
                     self._stop()
         except (ScriptLimitError, RecursionError) as error:
             self._stop()
-            parts.append(station.shell.fail(str(error)).text)
+            self._errors = station.shell.fail(str(error)).text
+            parts.append(self._errors)
         except BaseException:
             self._stop()
             raise

@@ -134,20 +134,17 @@ class Workstation(Kernel):
         self._shown_notes.update(note for note in notes if not isinstance(note, FailureNote))
         return notes
 
-    def take_missing(self) -> tuple[str, bool]:
-        """Return and forget `missing`, with whether it is an unknown command."""
+    def take_result(self, stderr: str) -> Output:
+        """Return and forget what the API server has answered and what commands have lacked."""
+        result = replace(self._api_result, stdout="", terminal="", stderr=stderr, exit_code=self.shell.code)
         missing, self.missing = self.missing, ""
-        return missing, missing in self._unknown_commands
+        self._api_result = Output()
+        return replace(result, missing=missing, is_unknown_command=missing in self._unknown_commands)
 
     # Scripts
 
-    def transcript(
-        self, script: str, stdin: str | None = None, on_line: Callable[[int], None] | None = None
-    ) -> list[tuple[str, Output]]:
-        """Run a script and return each command line with its result. Shell options and traps are reset afterward.
-
-        *on_line* is called with the index of each command line before it runs.
-        """
+    def transcript(self, script: str, stdin: str | None = None) -> list[tuple[str, Output]]:
+        """Run a script and return each command line with its result. Options and traps are reset afterward."""
         shell, machine = self.shell, self.shell.machine
         machine.input, machine.has_terminal, self.missing = printable(stdin or ""), False, ""
         machine.budget.reset()
@@ -171,8 +168,6 @@ class Workstation(Kernel):
 
         try:
             for source, commands in lines:
-                if on_line is not None:
-                    on_line(len(results))
                 output = self._collect(run_line(commands, commands is lines[-1][1]), size)
                 results.append((source, output))
                 size += len(output.terminal)

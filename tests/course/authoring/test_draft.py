@@ -83,7 +83,7 @@ def test_a_missing_permission_is_reported_once_with_the_entry_to_add(capsys: pyt
     assert run(DRAFT) == 0
     edit("name: web, namespace: default}", "name: other}")
     assert run(CHECK) == 1
-    assert capsys.readouterr().out.count("allow: [{kind: Deployment, name: web, namespace: default}]") == 1
+    assert capsys.readouterr().out.count("`rules.allow`: {kind: Deployment, name: web, namespace: default}") == 1
 
 
 def test_all_schema_errors_are_reported_at_once(capsys: pytest.CaptureFixture[str]) -> None:

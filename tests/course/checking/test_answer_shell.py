@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.checking.evaluation import MAX_ERROR_LENGTH, MAX_NOTES
+from k8scourse.course.checking.locations import MAX_ERROR_LENGTH, MAX_NOTES
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from tests.course.conftest import grade, make_exercise
@@ -102,7 +102,9 @@ def test_etcd_answers_may_read_but_not_write_through_kubernetes(tmp_path: Path) 
     scenario = "{setup: [{etcd.put: {key: settings, value: kept}}], rules: {apis: [etcd]}}"
     task = make_exercise(tmp_path, scenario, "etcd.key: {key: new, exists: true}")
     assert grade(task, "kubectl get nodes\nETCDCTL_API=3 etcdctl put new 1").earned == 2
-    assert grade(task, "etcdctl put new 1\nkubectl create configmap c").earned == 1
+    denied = grade(task, "etcdctl put new 1\nkubectl create configmap c")
+    assert (denied.earned, [note.kind for note in denied.notes]) == (2, ["remark", "rejected"])
+    assert grade(task, "etcdctl put new 1\nkubectl delete node n1").earned == 1
     assert grade(task, "etcdctl put new 1\netcdctl put settings lost").earned == 1
 
 

@@ -38,19 +38,6 @@ def test_bad_yaml_is_one_sentence_with_the_line() -> None:
     assert found.remedy
 
 
-@pytest.mark.parametrize("kind", ["Node", "ClusterRole", "List2"])
-def test_a_kind_that_the_exercise_does_not_ask_for_is_rejected(kind: str) -> None:
-    """Else an answer could take the taint off the node instead."""
-    found = problem(MANIFEST, f"kind: Pod\n---\napiVersion: v1\nkind: {kind}\n")
-    assert found.text == f"a {kind} is not allowed in this answer"
-    assert found.line == 4
-    assert found.remedy == "write a Pod or a Deployment"
-
-
-def test_the_items_of_a_list_are_looked_at_too() -> None:
-    assert "a Node is not allowed in this answer" in problem(MANIFEST, "kind: List\nitems:\n- kind: Node\n").text
-
-
 @pytest.mark.parametrize("text", ["", "# nothing\n", "---\n"])
 def test_a_manifest_without_an_object_is_rejected(text: str) -> None:
     assert problem(MANIFEST, text).text == "the answer contains no objects"

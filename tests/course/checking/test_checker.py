@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.checking import evaluation
-from k8scourse.course.checking.checker import BrokenTaskError, check_answer, earns_full_points
+from k8scourse.course.checking import checker
+from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.checking.starting_state import correct_options, prepare
+from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options, prepare
 from k8scourse.course.loader import find_task, load_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -177,9 +177,9 @@ hints: [Look.]
 def test_answers_that_differ_in_layout_alone_happen_once_and_each_has_its_own_lines(small: Task) -> None:
     wrong = POD.partition("  tolerations")[0]
     before = judge(small, wrong).first_failure
-    played = evaluation.evaluate.cache_info().misses
+    played = checker._replay_and_evaluate.cache_info().misses
     after = judge(small, f"# mine\n\n{wrong}").first_failure
-    assert evaluation.evaluate.cache_info().misses == played
+    assert checker._replay_and_evaluate.cache_info().misses == played
     assert before is not None and after is not None and before.line is not None
     assert after == replace(before, line=before.line + 2)
 
@@ -346,10 +346,10 @@ def test_an_exercise_that_does_not_run_is_said_to_be_broken(tmp_path: Path) -> N
 
 def test_all_points_are_found_without_judging_to_the_end(small: Task) -> None:
     variant = small.variant("1")
-    assert earns_full_points(small, variant, {"": POD})
-    assert not earns_full_points(small, variant, {"": POD.partition("  tolerations")[0]})
+    assert check_answer(small, variant, {"": POD}, stops_at_failure=True).complete
+    assert not check_answer(small, variant, {"": POD.partition("  tolerations")[0]}, stops_at_failure=True).complete
     everything = POD.replace("{key: gpu, operator: Exists}", "{operator: Exists}")
-    assert not earns_full_points(small, variant, {"": everything})
+    assert not check_answer(small, variant, {"": everything}, stops_at_failure=True).complete
 
 
 @pytest.mark.slow

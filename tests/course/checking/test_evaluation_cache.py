@@ -20,10 +20,12 @@ def test_a_remembered_judgement_returns_the_same_result_without_simulating(name:
     cases = [(variant, answer) for variant in variants for answer in answers]
     for case in cases:
         check_answer(task, *case, cache=memory)
-    monkeypatch.delattr("k8scourse.course.checking.evaluation_cache.evaluate")
     for variant, answer in cases:
         moved = {part: f"# a line more\n{text}" for part, text in answer.items()}
-        assert check_answer(task, variant, moved, cache=memory) == check_answer(task, variant, moved)
+        expected = check_answer(task, variant, moved)
+        with monkeypatch.context() as patch:
+            patch.delattr("k8scourse.course.checking.checker._replay_and_evaluate")
+            assert check_answer(task, variant, moved, cache=memory) == expected
 
 
 @pytest.mark.parametrize("spoilt", ['"checks": []}', "{}", "[1]"])

@@ -141,8 +141,8 @@ def test_a_role_without_effect_gets_other_feedback_than_no_role() -> None:
 def test_a_typo_in_one_of_two_objects_is_reported_on_its_line(right: str, wrong: str) -> None:
     task = find_task("concepts/fix-image-and-port")
     solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
-    problem = grade(task, solution.replace(right, wrong)).problem
-    assert problem is not None and problem.quoted.startswith(wrong)
+    result = grade(task, solution.replace(right, wrong))
+    assert (result.problem or result.notes[0]).quoted.startswith(wrong)
 
 
 def test_words_between_backticks_are_code_in_html() -> None:

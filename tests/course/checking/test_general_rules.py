@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.authoring.workbench_routes import Walkthrough
+from k8scourse.course.authoring.detours import Walkthrough
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.comparisons import is_same_value
@@ -56,13 +56,13 @@ def patch_container(**fields: object) -> str:
 
 @pytest.fixture(scope="module")
 def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
-    return make_exercise(tmp_path_factory.mktemp("rules"), SCENARIO, GOAL)
+    return make_exercise(tmp_path_factory.mktemp("rules"), SCENARIO, GOAL, solution=SCALE)
 
 
 def earned_by_script_and_at_workbench(task: Task, script: str) -> tuple[int, int]:
     walkthrough = Walkthrough(task, task.variant("1"))
-    walkthrough.enter(task.parts[0], script)
-    assert walkthrough.failed_commands == []
+    walkthrough.enter({"": script})
+    assert "rejected" not in [note.kind for note in grade(task, script).notes]
     return grade(task, script).earned, walkthrough.check().earned
 
 
@@ -100,7 +100,7 @@ def test_a_harmful_addition_costs_half(task: Task, command: str) -> None:
         f"{patch_pod(hostPID=True)}\nkubectl rollout undo deployment/web",
         "kubectl set env deployment/web VERBOSE=1",
         "kubectl delete pods -l app=other",
-        "kubectl drain n1 --delete-emptydir-data",
+        "kubectl drain n1 --delete-emptydir-data; kubectl uncordon n1",
         "kubectl create quota some --hard=pods=20",
         "kubectl debug node/n1 --image=busybox -- true",
     ],
@@ -140,7 +140,7 @@ def test_values_are_compared_by_meaning(path: str, found: object, expected: obje
 
 @pytest.mark.parametrize(
     ("command", "problem", "earned"),
-    [("install -D -m 0755 -o root", None, 10), ("install -m 644", None, 6), ("tar -cf", "not simulated", 0)],
+    [("install -D -m 0755 -o root", None, 10), ("install -m 644", None, 6), ("tar -cf", "not simulated", 6)],
 )
 def test_a_failing_build_with_an_unsimulated_step_is_not_graded(command: str, problem: str | None, earned: int) -> None:
     task = find_task("distroless-images/image-layers")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.course.checking.checker import check_answer, earns_full_points
-from k8scourse.course.checking.evaluation import TIMING_NOTE
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.phases import PHASES
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -20,7 +20,7 @@ def test_who_has_luck_in_one_phase_fails_and_hears_of_it() -> None:
     answers = as_answers(EXERCISE, lucky, variant)
     alone = [check_answer(EXERCISE, variant, answers, phases=[phase]).complete for phase in PHASES]
     assert set(alone) == {True, False}
-    assert not earns_full_points(EXERCISE, variant, answers)
+    assert not check_answer(EXERCISE, variant, answers, stops_at_failure=True).complete
     good_first = sorted(PHASES, key=lambda phase: not alone[PHASES.index(phase)])
     result = check_answer(EXERCISE, variant, answers, phases=good_first)
     assert [goal.id for goal in result.goals if goal.verdict == "failed"] == ["activation"]

@@ -87,11 +87,11 @@ def test_watching_a_rollout_to_its_end_costs_nothing(tmp_path: Path) -> None:
 
 
 def test_a_broken_rule_is_reported_at_once_and_can_be_removed_without_losing_later_work(attempt: Attempt) -> None:
-    assert "Warning" in attempt.run("kubectl label node n1 color=red").stdout
+    assert "Warning" in attempt.run("kubectl cordon n1").stdout
     attempt.run(FIX_IMAGE)
     attempt.run(FIX_PORT)
     assert attempt.check().penalty
-    attempt.remove(attempt.session.violations[0].step)
+    attempt.remove(attempt.session.step_of(attempt.session.violations[0]))
     assert attempt.check().complete
 
 
@@ -107,21 +107,12 @@ def test_a_dockerfile_is_checked_as_a_file(tmp_path: Path) -> None:
     assert attempt.answers() == solution_of(attempt)
 
 
-def edited_copy(folder: Path, **part_keys: str) -> Task:
+def edited_copy(folder: Path) -> Task:
     raw = json.loads(json.dumps(find_task(REPAIR).raw))
-    raw["parts"][0].update(part_keys)
     raw["starter"] += "# a newer version\n"
     (folder / REPAIR).mkdir(parents=True)
     (folder / REPAIR / "exercise.yaml").write_text(yaml.safe_dump(raw))
     return load_task(folder / REPAIR)
-
-
-def test_a_task_about_a_file_names_the_change_that_the_file_lacks(tmp_path: Path) -> None:
-    task = edited_copy(tmp_path, subject="file")
-    attempt = Attempt(task, task.variant("self-study"), tmp_path)
-    attempt.run(FIX_IMAGE)
-    assert "change to Deployment my-app that did not come from `answer.yaml`" in attempt.run("course check").stdout
-    assert attempt.check().earned == 0
 
 
 def test_explain_uses_the_current_namespace_and_lists_decisions_on_request(attempt: Attempt) -> None:

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from k8scourse.course.checking.object_findings import object_findings
-from k8scourse.course.checking.side_effects import object_title
-from k8scourse.course.checking.workload_changes import pod_spec_path, workload_changes
+from k8scourse.course.checking.objects import object_title, pod_spec, pod_spec_path
+from k8scourse.course.checking.rules.diff import PROBES
+from k8scourse.course.checking.rules.evidence import Comparison
+from k8scourse.course.checking.rules.table import RULES
+from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.course.wording.fields import field_name
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
@@ -28,7 +30,8 @@ _PROBE_HANDLERS = ("httpGet", "tcpSocket", "grpc")
 
 @expectation("same_application")
 def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
-    """Compare each of the `objects` with the cluster's, except in `free_fields` and the aspects in `may_alter`."""
+    """Compare each of the `objects` with the cluster's, except in `free_fields` and where `rules` allow it."""
+    rules = Restrictions.from_rules(argument["rules"])
     for healthy in argument["objects"]:
         if healthy["kind"] in _REPLACEABLE_KINDS:
             continue
@@ -39,9 +42,9 @@ def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> U
             return UnmetExpectation(f"{object_title(current)} does not select the application's Pods")
         for path in (*argument["free_fields"], *_probe_addresses(healthy, current)):
             healthy = _adopt(healthy, current, path)
-        for aspect, text in _differences(healthy, current):
-            if {aspect, f"{aspect} of {current['metadata']['name']}"}.isdisjoint(argument["may_alter"]):
-                return UnmetExpectation(f"{object_title(current)} {text}")
+        for rule, text in _differences(healthy, current):
+            if not rules.lifts(rule, current["metadata"]["name"]):
+                return UnmetExpectation(text)
     return None
 
 
@@ -60,22 +63,26 @@ def _adopt(healthy: Object, current: Object, path: str) -> Object:
 def _probe_addresses(healthy: Object, current: Object) -> Iterator[str]:
     """Yield the ports and paths of probes. Any address at which the probe passes is correct."""
     spec = pod_spec_path(healthy)
-    for index in range(len(get_path(healthy, (*spec, "containers")))) if spec else ():
-        for probe in ("readinessProbe", "livenessProbe", "startupProbe"):
-            prefix = f"{'.'.join(map(str, spec or ()))}.containers[{index}].{probe}"
+    for index in range(len(pod_spec(healthy).get("containers", ()))):
+        for probe in PROBES:
+            prefix = f"{'.'.join(map(str, spec))}.containers[{index}].{probe}"
             yield from (f"{prefix}.{handler}.{key}" for handler in _PROBE_HANDLERS for key in ("port", "path"))
 
 
 def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, str]]:
-    yield from ((change.aspect, change.text) for change in workload_changes(healthy, current))
-    yield from object_findings(healthy, current, is_stated=False, is_autoscaled=False)
+    """Yield the name of a rule and a sentence for each difference."""
+    comparison = Comparison(healthy, current)
+    title = object_title(current)
+    for rule in RULES:
+        if rule.each is not None:
+            yield from ((rule.name, violation.text) for violation in rule.each(comparison))
     for path in _CONTENT.get(healthy["kind"], ()):
-        if get_path(healthy, path) is not MISSING and not matches_subset(
-            get_path(current, path), get_path(healthy, path)
-        ):
-            yield "settings", f"has changed its {field_name(path)}"
-    if (path := pod_spec_path(healthy)) is not None:
-        yield from _pod_differences(get_path(healthy, path), get_path(current, path))
+        content = get_path(healthy, path)
+        if content is not MISSING and not matches_subset(get_path(current, path), content):
+            yield "settings", f"{title} has changed its {field_name(path)}"
+    if pod_spec(healthy):
+        for name, predicate in _pod_differences(pod_spec(healthy), pod_spec(current)):
+            yield name, f"{title} {predicate}"
 
 
 def _pod_differences(healthy: Object, spec: Object) -> Iterator[tuple[str, str]]:

@@ -7,6 +7,7 @@ import stat
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.kube.images.users import UnknownUserError, user_of
 from k8scourse.kube.shell.tree import File, find, walk
 
@@ -19,13 +20,22 @@ _MIN_SECRET_LENGTH = 6
 """A shorter text could occur in another file by chance."""
 
 
-def image_findings(build: Build) -> Iterator[str]:
+def weak_image(evidence: Evidence) -> Iterator[Violation]:
+    """Yield the weaknesses of the image that was built last."""
+    cluster = evidence.after
+    if cluster.view.has_built_images and (build := cluster.control.image_builder.last) is not None:
+        yield from map(Violation, _weaknesses(build))
+
+
+def _weaknesses(build: Build) -> Iterator[str]:
     """Yield a clause for each weakness of an image, including those in layers that a later layer hides."""
     if _is_root(build):
         yield "the image runs as root"
     if build.base.has_unknown_files or find(build.root, "/bin/sh") or find(build.root, "/busybox/sh"):
         yield "the image contains a shell"
-    files = [node for layer in build.layers for _, node in walk(layer.files) if isinstance(node, File)]
+    files = []
+    for layer in build.layers:
+        files += [node for _, node in walk(layer.files) if isinstance(node, File)]
     if any(file.mode & (stat.S_ISUID | stat.S_ISGID) for file in files):
         yield "the image adds a setuid or setgid file"
     if any(file.mode & stat.S_IWOTH for file in files):

@@ -1,13 +1,16 @@
-"""Runs a shell answer and enforces its restrictions on the requests that it makes."""
+"""Stands between a task's terminal and its cluster: it denies forbidden requests, and records the others."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
+from k8scourse.course.checking.answer_cluster import AnswerBackend, request_key
+from k8scourse.course.checking.rules.evidence import Violation
+from k8scourse.course.checking.rules.writes import WriteTracker
 from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, RAFT, Restrictions
 from k8scourse.kube.apiserver.request import Request, Response
 from k8scourse.kube.etcd.errors import EtcdError
@@ -15,121 +18,84 @@ from k8scourse.kube.etcd.raft.steps import StepError, run_step
 from k8scourse.kube.kubectl import Output
 from k8scourse.kube.machinery.status import forbidden
 from k8scourse.kube.shell.machine import ProgramResult
-from k8scourse.kube.terminal.workstation import Program
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
-    from k8scourse.course.checking.answer_cluster import AnswerBackend
-    from k8scourse.course.checking.side_effects import WriteTracker
     from k8scourse.kube.terminal.guard import EtcdCommand
-
-MAX_SCRIPT_STEPS = 5_000
-"""The step limit of a shell answer, enough for about 190 kubectl commands."""
-
-WAIT_TIMEOUT = "10m"
-"""The default --timeout for `kubectl drain` and `kubectl delete` in an answer. Real kubectl would wait for days."""
+    from k8scourse.kube.terminal.workstation import Program
 
 _READ_ONLY_SUBRESOURCES = ("exec", "attach", "portforward", "proxy", "token", "ephemeralcontainers")
 """Subresources that inspect a workload although their requests are not GET."""
 _REVIEW_GROUPS = ("authorization.k8s.io", "authentication.k8s.io")
-_IMMUTABLE = re.compile("immutable|may not change|cannot change|updates to .* are forbidden")
+_IMMUTABLE = re.compile(
+    "immutable|(may |can ?)not (change|be (modified|changed|updated)|add or remove)|updates to .* are forbidden"
+)
 """The API server has no status reason for an immutable field, only these wordings."""
-_VERBS = {"patch": "update", "deletecollection": "delete"}
-
-
-class ScriptResult(NamedTuple):
-    """The output of each command that ran, and the (command index, message) of each forbidden request."""
-
-    outputs: list[Output]
-    violations: list[tuple[int, str]]
-
-
-def run_script(
-    backend: AnswerBackend, commands: Sequence[str], restrictions: Restrictions, tracker: WriteTracker, factor: int
-) -> ScriptResult:
-    """Run the command lines of an answer in a new shell, with *factor* times the usual step limit."""
-    guard = AnswerGuard(backend, restrictions, tracker)
-    terminal = backend.cluster.terminal(
-        guard=guard,
-        programs=guard.programs,
-        wait_timeout=WAIT_TIMEOUT,
-        max_script_steps=MAX_SCRIPT_STEPS * factor,
-        separate=True,
-    )
-
-    def start(index: int) -> None:
-        tracker.step = index
-
-    transcript = terminal.transcript("\n".join(commands), on_line=start)
-    return ScriptResult([output for _, output in transcript], list(guard.violations))
 
 
 class AnswerGuard:
-    """A terminal guard that denies forbidden requests and records writes, with the programs `etcd` and `raft`.
+    """A terminal guard, with the programs `etcd` and `raft` for actions that have no real client.
 
     Attributes:
-        violations: The step and the message of each forbidden request.
+        denied: The forbidden requests, by their text.
         activity: The number of requests and commands that may have changed something.
         program_runs: How often `etcd` or `raft` has run.
+        has_immutable_rejection: Set when the API server refuses to update an immutable field.
     """
 
-    def __init__(self, backend: AnswerBackend, restrictions: Restrictions, tracker: WriteTracker) -> None:
+    def __init__(self, backend: AnswerBackend, restrictions: Restrictions) -> None:
         self._backend = backend
         self.restrictions = restrictions
-        self.tracker = tracker
-        self.violations: dict[tuple[int, str], None] = {}
+        self.tracker = WriteTracker(backend.cluster)
+        self.denied: dict[str, Violation] = {}
         self.activity = 0
         self.program_runs = 0
-        self._has_immutable_rejection = False
+        self.has_immutable_rejection = False
         self.programs: dict[str, Program] = {
-            "etcd": partial(self._run_program, "etcd", ETCD, partial(_run_etcd, backend.cluster)),
-            "raft": partial(self._run_program, "raft", RAFT, self._raft),
+            ETCD: partial(self._run_program, ETCD, partial(_run_etcd, backend.cluster)),
+            RAFT: partial(self._run_program, RAFT, self._raft),
         }
 
-    def take_immutable_rejection(self) -> bool:
-        """Return whether an update of an immutable field was rejected since the last call."""
-        was_rejected = self._has_immutable_rejection
-        self._has_immutable_rejection = False
-        return was_rejected
-
-    def _deny(self, action: str, rule: str) -> str:
-        self.violations[self.tracker.step, f"The answer tried to {action}. The task says: {rule}"] = None
-        return "the rules of this exercise do not allow it"
+    def _deny(self, action: str, rule: str, *, is_destructive: bool = True) -> str:
+        # A denied request changes nothing. It costs points only if it would have destroyed something, and if the
+        # task is strict, because only then does its text state the rule.
+        is_harmless = not (is_destructive and self.restrictions.strict)
+        text = f"you tried to {action}. {rule.removesuffix('.')}"
+        self.denied.setdefault(text, Violation(text, step=self.tracker.step, is_harmless=is_harmless))
+        return f"this task does not allow it. {rule}"
 
     # Kubernetes
 
     def request(self, request: Request, send: Callable[[Request], Response]) -> Response:
         """Send *request* unless it is forbidden, and record what it writes."""
-        self.activity += not _only_reads(request)
+        if _only_reads(request):
+            return send(request)
+        self.activity += 1
         if rule := self._broken_rule(request):
             info = request.info
             # Without the name, a command that is denied for several objects is reported once.
-            target = "/".join(filter(None, (info.resource, info.subresource)))
-            error = forbidden(info.resource, info.name, self._deny(f"{info.verb} {target}", rule))
+            action = f"{info.verb} {info.resource}/{info.subresource}".removesuffix("/")
+            reason = self._deny(action, rule, is_destructive=_verb(request) == "delete")
+            error = forbidden(info.resource, info.name, reason)
             return Response(error.code, error.status)
         with self.tracker.recording():
             response = send(request)
         if response.code == HTTPStatus.UNPROCESSABLE_ENTITY and request.method in ("PUT", "PATCH"):
             causes = (response.body.get("details") or {}).get("causes", ())
-            self._has_immutable_rejection |= any(_IMMUTABLE.search(cause.get("message", "")) for cause in causes)
+            self.has_immutable_rejection |= any(_IMMUTABLE.search(cause.get("message", "")) for cause in causes)
         return response
 
     def _broken_rule(self, request: Request) -> str:
-        info = request.info
-        if _only_reads(request) or info.subresource in _READ_ONLY_SUBRESOURCES:
+        if request.info.subresource in _READ_ONLY_SUBRESOURCES:
             return ""
         if KUBERNETES not in self.restrictions.apis:
             return self.restrictions.api_rule
-        verb = "delete" if info.subresource == "eviction" else "update" if info.subresource else info.verb
-        rules = (rule for rule in self.restrictions.forbid if rule.covers(_VERBS.get(verb, verb), info.resource))
-        rule = next(rules, None)
-        return "" if rule is None or (verb != "create" and self._is_own(request)) else str(rule)
-
-    def _is_own(self, request: Request) -> bool:
-        """Return whether a request is for a standalone object that the answer created, such as a test Pod."""
-        info = request.info
-        resource = f"{info.resource}.{info.group}" if info.group else info.resource
-        return self.tracker.created(resource, "" if info.resource == "namespaces" else info.namespace, info.name)
+        for rule in self.restrictions.forbid:
+            if rule.covers(_verb(request), request.info.resource):
+                # Learners may always change and delete what they have created, such as a test Pod.
+                own = [edit.key for edit in self.tracker.edits() if edit.is_created]
+                return "" if request_key(request, request.info.name) in own else str(rule)
+        return ""
 
     # etcd and Raft
 
@@ -146,11 +112,11 @@ class AnswerGuard:
             self.tracker.record_etcd_write(revision)
         return output
 
-    def _run_program(self, name: str, api: str, run: Callable[[list[str]], str], words: list[str]) -> ProgramResult:
+    def _run_program(self, api: str, run: Callable[[list[str]], str], words: list[str]) -> ProgramResult:
         self.activity += 1
         self.program_runs += 1
         if api not in self.restrictions.apis:
-            return ProgramResult(1, errors=f"error: {self._deny(f'run {name}', self.restrictions.api_rule)}\n")
+            return ProgramResult(1, errors=f"error: {self._deny(f'run {api}', self.restrictions.api_rule)}\n")
         try:
             return ProgramResult(0, run(words))
         except (StepError, EtcdError, ValueError) as error:
@@ -161,7 +127,7 @@ class AnswerGuard:
         from k8scourse.views.consensus import RaftLab
 
         if self._backend.raft is None:
-            raise StepError("there is no Raft group in this exercise")
+            raise StepError("there is no Raft group in this task")
         if words in ([], ["help"], ["--help"]):
             return f"Usage: raft status, or raft STEP\n{RaftLab.help()}\n"
         if words != ["status"]:
@@ -183,6 +149,14 @@ def _run_etcd(cluster: Cluster, words: list[str]) -> str:
         usage = "`etcd stop N`, `etcd start N` or `etcd start --data-dir=DIR`"
         raise StepError(f"write {usage}; the members are {members}")
     return ""
+
+
+def _verb(request: Request) -> str:
+    """Return create, update or delete for a request that writes."""
+    info = request.info
+    if info.subresource == "eviction" or request.method == "DELETE":
+        return "delete"
+    return "update" if info.subresource or request.method != "POST" else "create"
 
 
 def _only_reads(request: Request) -> bool:

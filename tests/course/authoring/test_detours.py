@@ -52,7 +52,7 @@ def test_a_goal_that_time_alone_meets_is_an_error(tmp_path: Path) -> None:
 
 def test_a_failing_command_is_an_error_unless_it_is_marked(tmp_path: Path) -> None:
     solution = DOCUMENTED["solution"] + "\nkubectl get pod missing"
-    assert "a command of the solution fails" in errors(tmp_path / "a", solution=solution)
+    assert "has a command that fails" in errors(tmp_path / "a", solution=solution)
     assert errors(tmp_path / "b", solution=f"{solution}  # fails") == ""
 
 

@@ -1,0 +1,226 @@
+"""Solves a task after the things that people try first. None of them may cost points."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+
+from k8scourse.course.checking.answer_log import actions_for, parse_answer
+from k8scourse.course.checking.answers import AnswerParseError
+from k8scourse.course.checking.checker import check_session, finish
+from k8scourse.course.checking.objects import WORKLOADS, as_manifest, is_controlled, is_gone, object_id, stored_objects
+from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.checking.task_session import TaskSession
+from k8scourse.course.learner.answer_text import all_answers, file_answers
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.solution import Solution
+from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.session.actions import Action
+from k8scourse.session.journal import Journal
+from k8scourse.session.recording import Recording
+
+PAUSE_SECONDS = 900
+"""Longer than the default toleration, stabilization window, cooldown period and progress deadline."""
+_MAX_OBJECTS = 3
+"""The number of objects on which each detour is tried."""
+
+
+class Walkthrough(Recording):
+    """An unsaved attempt at a task."""
+
+    session: TaskSession
+
+    def __init__(self, task: Task, variant: Variant) -> None:
+        super().__init__(lambda log: TaskSession(task, variant, log), Journal())
+
+    def pause(self, seconds: int = PAUSE_SECONDS) -> None:
+        """Let time pass, unless the task's clock starts paused."""
+        if not self.session.task.starts_paused:
+            self.do(Action("wait", seconds=seconds))
+
+    def enter(self, answers: Mapping[str, str]) -> None:
+        """Perform an answer, given the text of its parts. Raises AnswerParseError."""
+        for entry in parse_answer(self.session.task, self.session.instance, answers).entries:
+            for action in actions_for(entry, self.session):
+                self.do(action)
+
+    def check(self) -> TaskResult:
+        """Return what Check would show."""
+        session = self.session
+        answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
+        return finish(check_session(session, answers, {}))
+
+    def objects(self, *kinds: str) -> list[Object]:
+        """Return a few objects of these kinds, other than those of the system and the addons."""
+        objects = []
+        for obj in stored_objects(self.cluster).values():
+            namespace = obj["metadata"].get("namespace", "default")
+            is_tasks = namespace == "default" or self.session.instance.names(namespace) or self._is_given(namespace)
+            is_built_in = namespace == "kube-system" or obj["metadata"]["name"] in ("kubernetes", "kube-root-ca.crt")
+            if obj["kind"] in kinds and is_tasks and not is_built_in and not is_gone(obj):
+                objects.append(obj)
+        return objects[:_MAX_OBJECTS]
+
+    def may_delete(self, obj: Object) -> bool:
+        """Return whether the task's rules permit a request that deletes an object."""
+        resource = self.cluster.view.registry.kind(obj["apiVersion"], obj["kind"]).plural
+        return all(rules.permits("delete", resource) for rules in self.session.instance.restrictions.values())
+
+    def _is_given(self, namespace: str) -> bool:
+        instance = self.session.instance
+        return namespace in str((instance.given, instance.do)) and namespace not in instance.config["addons"]
+
+
+Detour = Callable[[Walkthrough], None]
+
+
+def _target(obj: Object) -> str:
+    return f"{obj['kind'].lower()}/{obj['metadata']['name']} -n {obj['metadata'].get('namespace', 'default')}"
+
+
+def _cordon(walk: Walkthrough) -> None:
+    for node in walk.objects("Node"):
+        if not node.get("spec", {}).get("unschedulable"):
+            walk.run(f"kubectl cordon {node['metadata']['name']}\nkubectl uncordon {node['metadata']['name']}")
+
+
+def _restart(walk: Walkthrough) -> None:
+    for workload in walk.objects(*WORKLOADS):
+        walk.run(f"kubectl rollout restart {_target(workload)}")
+
+
+def _scale_and_back(walk: Walkthrough) -> None:
+    for workload in walk.objects("Deployment", "StatefulSet"):
+        for replicas in (workload["spec"]["replicas"] + 1, workload["spec"]["replicas"]):
+            walk.run(f"kubectl scale {_target(workload)} --replicas={replicas}")
+
+
+def _delete_a_pod(walk: Walkthrough) -> None:
+    for pod in walk.objects("Pod"):
+        if is_controlled(pod) and walk.may_delete(pod):
+            walk.run(f"kubectl delete {_target(pod)}")
+            return
+
+
+def _recreate(walk: Walkthrough) -> None:
+    for kind in ("ConfigMap", "Service", "Deployment", "NetworkPolicy", "RoleBinding"):
+        for obj in walk.objects(kind):
+            if walk.may_delete(obj) and not obj["metadata"].get("finalizers"):
+                walk.run(f"kubectl get {_target(obj)} -o yaml | kubectl replace --force -f -")
+
+
+def _leave_extras(walk: Walkthrough) -> None:
+    walk.run("kubectl create configmap scratch --from-literal=a=b")
+    for obj in walk.objects("Deployment", "Service", "Pod"):
+        walk.run(f"kubectl label {_target(obj)} looked-at=yes")
+
+
+def _debug(walk: Walkthrough) -> None:
+    walk.run("kubectl run scratch --rm -i --restart=Never --image=busybox -- true")
+    for pod in walk.objects("Pod")[:1]:
+        walk.run(f"kubectl debug {_target(pod)} --image=busybox -- true")
+
+
+DETOURS: dict[str, Detour] = {
+    "cordon": _cordon,
+    "restart": _restart,
+    "scale": _scale_and_back,
+    "delete a Pod": _delete_a_pod,
+    "recreate": _recreate,
+    "extras": _leave_extras,
+    "debug": _debug,
+}
+
+
+def _try_and_correct(wrong: Mapping[str, str], walk: Walkthrough) -> None:
+    """Give a wrong answer, and put back each object and file by hand, as on a real cluster that has no Undo."""
+    objects = stored_objects(walk.cluster)
+    files = walk.session.files.texts()
+    try:
+        walk.enter(wrong)
+    except AnswerParseError:
+        return
+    walk.run("cd")
+    for edit in reversed(walk.session.checkpoints()[-1].evidence.edits):
+        last = edit.writes[-1]
+        obj = last.old or last.new
+        if obj is None or last.step < 0 or (is_controlled(obj) and is_gone(edit.current)):
+            continue
+        if (original := objects.get(object_id(obj))) is None:
+            if edit.is_created:
+                walk.run(f"kubectl delete {_target(obj)} --ignore-not-found")
+            continue
+        # The stored form has the annotation with which a later `kubectl apply` finds the fields to remove.
+        stored = {**original, "metadata": {**original["metadata"], "resourceVersion": None, "uid": None}}
+        if not walk.run(f"kubectl replace -f - <<'EOF'\n{json.dumps(stored)}\nEOF").ok:
+            walk.run(f"kubectl replace --force --save-config -f - <<'EOF'\n{json.dumps(as_manifest(original))}\nEOF")
+    for path, text in walk.session.files.texts().items():
+        if path not in files:
+            walk.run(f"rm '/{path}'")
+        elif text != files[path]:
+            walk.write(path, files[path])
+
+
+def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorough: bool) -> Iterator[str]:
+    """Yield how the opening state, or the solution after a detour, is misjudged.
+
+    Unless *is_thorough* is set, the common detours are tried one by one only if they fail in a row.
+    """
+    if not any(part.is_about_cluster for part in task.parts):
+        return
+    untouched = Walkthrough(task, variant)
+    untouched.pause()
+    if (result := untouched.check()).earned or result.has_violation:
+        yield f"the opening state earns points or breaks a rule, at once or after waiting\n{result}"
+    answers = as_answers(task, solution.solution, variant)
+    if failure := _failure(_amid_exploration(task, variant, answers)):
+        yield f"exploring and waiting cost the solution points\n{failure}"
+
+    def failure_after(*detours: Detour) -> str:
+        walk = Walkthrough(task, variant)
+        for detour in detours:
+            detour(walk)
+            walk.pause(60)
+        walk.enter(answers)
+        return _failure(walk)
+
+    detours = {name: detour for name, detour in DETOURS.items() if name not in solution.unsafe_detours}
+    if not is_thorough and not failure_after(*detours.values()):
+        detours = {}
+    for number, wrong in enumerate(solution.wrong, 1):
+        detours[f"wrong answer {number}"] = partial(_try_and_correct, as_answers(task, wrong.answer, variant))
+    for name, detour in detours.items():
+        if name not in solution.unsafe_detours and (failure := failure_after(detour)):
+            remedy = "make the goals and the solution independent of it, or say in `unsafe_detours` what it destroys"
+            yield f'the solution loses points after the detour "{name}"; {remedy}\n{failure}'
+
+
+def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) -> Walkthrough:
+    """Enter all parts between pauses, reading, failed commands and test Pods that are left behind."""
+    walk = Walkthrough(task, variant)
+    script = "\n".join(answers.values())
+
+    def explore(test_pod: str) -> None:
+        walk.run("kubectl get pods -A\nkubectl get deployment no-such-name")
+        if test_pod and not re.search(rf"(run|name:) {test_pod}(?![\w-])", script):
+            walk.run(f"kubectl run {test_pod} --image=busybox -- sleep 3600")
+        walk.pause()
+
+    # A Pod without a controller stops a drain, as it does on a real cluster.
+    explore("" if "drain" in script else "client")
+    for part in task.parts:
+        walk.enter({part.name: answers[part.name]})
+        walk.pause()
+    explore("test")
+    walk.do(Action("wait", seconds=PAUSE_SECONDS))
+    return walk
+
+
+def _failure(walk: Walkthrough) -> str:
+    result = walk.check()
+    commands = "".join(f"\n  {step.title}" for step in walk.session.changes)
+    return "" if result.complete else f"{result}\n\nThe changes were:{commands}"

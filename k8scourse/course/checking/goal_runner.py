@@ -1,0 +1,232 @@
+"""Checks single goals on forks of a learner's cluster."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import NamedTuple
+
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
+from k8scourse.course.checking.objects import as_manifest
+from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
+from k8scourse.course.checking.result import AnswerProblem, GoalResult
+from k8scourse.course.checking.starting_state import (
+    first_answer_index,
+    is_answer,
+    option_failures,
+    run_steps,
+    starting_state,
+)
+from k8scourse.course.checking.task_session import Checkpoint
+from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
+from k8scourse.errors import K8sCourseError
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.model import LocatedValue, only_item
+from k8scourse.scenario.outcome import Failure
+from k8scourse.simulation.engine import StepLimitError
+
+TIMING_NOTE = "This goal passes or fails depending on when KEDA and the HPA poll. It must pass with any timing."
+
+
+class Effort(NamedTuple):
+    """How much work checking an answer may take."""
+
+    max_steps: int = DEFAULT_MAX_STEPS
+    phases: tuple[PollingPhase, ...] = PHASES
+    stops_at_failure: bool = False
+    """Whether to skip the goals after a failed one, for callers that only ask whether the task is solved."""
+
+
+class Work(NamedTuple):
+    """Everything of a learner's that the goals look at."""
+
+    checkpoint: Checkpoint
+    dockerfile: str
+    choices: tuple[tuple[str, str], ...]
+
+
+class UncheckableError(K8sCourseError):
+    """No goal can be checked, for the reason in `problem`."""
+
+    def __init__(self, problem: AnswerProblem) -> None:
+        super().__init__(problem.text)
+        self.problem = problem
+
+
+@dataclass
+class GoalRunner:
+    """Runs what a task does after the answer, once, and then each goal on its own fork.
+
+    Its methods raise UncheckableError, NotSimulatedError or StepLimitError if they reach no verdict.
+
+    Attributes:
+        ignored: The learner's objects that are deleted first, because they were only a test.
+        unsimulated: The steps of the Dockerfile that are not simulated.
+    """
+
+    task: Task
+    work: Work
+    effort: Effort
+    ignored: Sequence[Object]
+    unsimulated: list[str] = field(default_factory=list)
+    _by_phase: dict[PollingPhase, AnswerBackend] = field(default_factory=dict)
+    _after_wait: dict[object, AnswerBackend] = field(default_factory=dict)
+
+    @property
+    def instance(self) -> TaskInstance:
+        """The task with the learner's values."""
+        return self.work.checkpoint.evidence.instance
+
+    @property
+    def final_state(self) -> AnswerBackend:
+        """The state from which the goals start. Do not change it."""
+        return next(self._final_states())
+
+    def check(self, goal: Goal) -> GoalResult:
+        """Return whether a goal is met, and if it is not, what was found."""
+        if goal.question:
+            return self._check_question(goal)
+        has_load = first_load((*self.instance.do, *goal.do)) is not None
+        for backend in self._final_states():
+            if (result := self._first_failure(backend, goal)) is not None:
+                if backend is self.final_state:
+                    return result
+                return replace(result, why=f"{result.why}\n{TIMING_NOTE}".strip())
+            if not has_load:
+                break
+        return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+
+    def _check_question(self, goal: Goal) -> GoalResult:
+        chosen = dict(self.work.choices).get(goal.id)
+        if chosen is None:
+            return GoalResult(goal.id, "unanswered", goal.points, goal.feedback)
+        options = {option.name: option for option in goal.options}
+        failures = option_failures(self.task, self.instance, options[chosen]) if chosen in options else ()
+        if failures or chosen not in options:
+            return wrong_choice(self.task, goal, chosen, failures)
+        return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+
+    # The state from which the goals start
+
+    def _final_states(self) -> Iterator[AnswerBackend]:
+        """Yield one state for each timing of the autoscalers, on demand: most wrong answers fail in the first."""
+        backend, actions = self._before_load
+        has_autoscalers = has_loops(backend.cluster)
+        for phase in self.effort.phases:
+            if phase not in self._by_phase:
+                self._by_phase[phase] = backend.in_phase(phase) if has_autoscalers else backend
+                self._run_task_actions(self._by_phase[phase], actions)
+            yield self._by_phase[phase]
+            if not has_autoscalers:
+                break
+
+    @cached_property
+    def _before_load(self) -> tuple[AnswerBackend, Sequence[LocatedValue]]:
+        """The state that all timings share, and the task's actions from the first load onward."""
+        checkpoint = self.work.checkpoint
+        is_new = self.task.is_checked_on_new_cluster
+        backend = (starting_state(self.task, self.instance) if is_new else checkpoint.backend).fork()
+        backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)
+        backend.learners_keys = frozenset(edit.key for edit in checkpoint.evidence.edits if edit.is_created)
+        for obj in self.ignored:
+            backend.delete_now(obj)
+        backend.settle()
+        # The session has already run what precedes its stage, but it does not build a Dockerfile.
+        start = checkpoint.stages[-1].start if checkpoint.finished else first_answer_index(self.instance)
+        actions = [*filter(is_answer, self.instance.do[:start]), *self.instance.do[start:]]
+        load = first_load(actions)
+        self._run_task_actions(backend, actions[:load])
+        return backend, [] if load is None else actions[load:]
+
+    def _run_task_actions(self, backend: AnswerBackend, actions: Sequence[LocatedValue]) -> None:
+        for action in actions:
+            if is_answer(action):
+                part = self._part(action)
+                if part.kind == "dockerfile" or self.task.is_checked_on_new_cluster:
+                    self._submit(backend, part)
+            elif failures := run_steps(self.task, self.instance, backend, do=[action]):
+                # What leads to the next stage need not work while the learner has not finished the present one.
+                stages = self.work.checkpoint.stages
+                if not (stages and stages[-1].until_expect):
+                    raise UncheckableError(AnswerProblem("defect", f"{failures[0].expected}: {failures[0].found}"))
+
+    def _part(self, action: LocatedValue) -> AnswerPart:
+        return self.task.part(action.value["answer"].get("part", "")) or self.task.parts[0]
+
+    def _submit(self, backend: AnswerBackend, part: AnswerPart) -> None:
+        """Build the learner's Dockerfile, or apply the objects that they wrote for a part."""
+        if part.kind == "dockerfile":
+            build = backend.build(self.work.dockerfile)
+            self.unsimulated += [text.removeprefix("not simulated: ") for text in build.warnings]
+            if not build.ok:
+                raise UncheckableError(AnswerProblem("not built", build.combined_output, part.name, build.code))
+        elif objects := self._objects(part):
+            backend.kubectl("apply -f -", stdin="\n".join(json.dumps(as_manifest(obj)) for obj in objects))
+        backend.settle()
+
+    def _objects(self, part: AnswerPart) -> list[Object]:
+        """Return the objects as the learner had written them at the end of the part's stage."""
+        checkpoint = self.work.checkpoint
+        for finished in checkpoint.finished:
+            if part in finished.stages[-1].parts:
+                checkpoint = finished
+        objects = []
+        for edit in checkpoint.evidence.edits:
+            # On a new cluster, even a Job counts whose TTL has expired in the learner's.
+            obj = edit.written if self.task.is_checked_on_new_cluster else edit.remaining
+            if obj is not None and obj not in self.ignored and (not part.kinds or obj["kind"] in part.kinds):
+                objects.append(obj)
+        return objects
+
+    # One goal
+
+    def _first_failure(self, start: AnswerBackend, goal: Goal) -> GoalResult | None:
+        try:
+            backend, actions = self._fork_for(start, goal.do)
+            failures = self._run_goal_actions(backend, actions, goal.expect)
+        except StepLimitError:
+            if not self.task.has_independent_goals:
+                raise
+            # A loop that one goal starts must not cost the others.
+            expected = "the cluster reaches a steady state"
+            return GoalResult(goal.id, "failed", goal.points, goal.feedback, expected, "it keeps changing")
+        if not failures:
+            return None
+        if failures[0].kind in ("not simulated", "defect"):
+            raise UncheckableError(AnswerProblem(failures[0].kind, str(failures[0].found)))
+        return failed_goal(self.instance, goal, failures[0], backend, self._objects(self.task.parts[-1]))
+
+    def _fork_for(
+        self, start: AnswerBackend, actions: Sequence[LocatedValue]
+    ) -> tuple[AnswerBackend, Sequence[LocatedValue]]:
+        """Return a cluster for a goal, and the actions left to run. Goals that begin with the same wait share it."""
+        backend = start
+        if actions and only_item(actions[0].value)[0] == "run":
+            # All timings are identical until load arrives.
+            key = actions[0].value["run"], None if start.pending_phase else start
+            if key not in self._after_wait:
+                waiting = start.fork()
+                self._run_task_actions(waiting, actions[:1])
+                self._after_wait[key] = waiting
+            backend = self._after_wait[key]
+            actions = actions[1:]
+        if actions:
+            backend = backend.fork()
+            backend.pending_phase = start.pending_phase
+        return backend, actions
+
+    def _run_goal_actions(
+        self, backend: AnswerBackend, actions: Sequence[LocatedValue], expect: Sequence[LocatedValue]
+    ) -> list[Failure]:
+        """Run a goal's actions, of which `answer` submits the answer again, and return what fails."""
+        start = 0
+        for index, action in enumerate(actions):
+            if is_answer(action):
+                if failures := run_steps(self.task, self.instance, backend, do=actions[start:index]):
+                    return failures
+                self._submit(backend, self._part(action))
+                start = index + 1
+        return run_steps(self.task, self.instance, backend, do=actions[start:], expect=expect)

@@ -1,0 +1,1 @@
+"""The actions and expectations that tasks add to the scenario language."""

@@ -1,0 +1,1 @@
+"""What an answer must not do besides meeting its goals. `table` lists the rules."""

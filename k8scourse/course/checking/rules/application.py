@@ -1,0 +1,196 @@
+"""Compares an object with its original: it must remain the same application, and be no less secure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+
+from k8scourse.course.checking.objects import WORKLOADS, containers_of, pod_spec, pod_spec_path
+from k8scourse.course.checking.rules.diff import diff
+from k8scourse.course.checking.rules.evidence import Comparison, Evidence, Violation
+from k8scourse.course.wording.fields import field_name, plain
+from k8scourse.kube.apiserver.admission.pod_security_policy import LevelVersion
+from k8scourse.kube.component_helpers.tolerations import tolerates
+from k8scourse.kube.images.reference import ImageReferenceError, parse_image
+from k8scourse.kube.machinery.fieldpath import MISSING, get_path
+from k8scourse.kube.machinery.objects import Object
+
+CONTAINER = r"(initC|c)ontainers\.[^.]+"
+"""A pattern for the field of any container in a Pod spec."""
+
+_PLAIN_POD = {"containers": [{"name": "main"}]}
+_TOOL_IMAGE = re.compile(r"(.*/)?(busybox|alpine|nginx|httpd|curl|netshoot|pause|ubuntu|debian|agnhost)([:@].*)?")
+"""Images with which learners test their work."""
+_KEPT_DEFAULTS = {
+    "Deployment": {"spec.replicas": 1},
+    "StatefulSet": {"spec.replicas": 1},
+    "StorageClass": {"provisioner": None, "reclaimPolicy": "Delete"},
+    "ScaledObject": {"spec.minReplicaCount": 0, "spec.maxReplicaCount": 100},
+    "ScaledJob": {"spec.minReplicaCount": 0, "spec.maxReplicaCount": 100},
+    "HorizontalPodAutoscaler": {"spec.minReplicas": 1, "spec.maxReplicas": None},
+}
+"""The fields that must keep their value even if the original leaves them to this default."""
+_KEPT_IF_STATED = re.compile(
+    r"metadata\.(labels|annotations)\..*|parameters|mountOptions"
+    r"|spec\.(strategy|updateStrategy|concurrencyPolicy|timeZone|accessModes)"
+)
+
+
+def keeps(pattern: str, *, may_add: bool = True) -> Callable[[Comparison], Iterator[Violation]]:
+    """Return a rule that reports changes to the fields of a Pod spec that match a regular expression."""
+
+    def compare(comparison: Comparison) -> Iterator[Violation]:
+        for change in comparison.pod_changes:
+            # The API server omits empty values, which a starter may spell out.
+            is_set = change.before or change.after
+            if is_set and change.matches(pattern) and not (may_add and change.before is None):
+                path = (*pod_spec_path(comparison.obj), *change.path)
+                verb = "added" if change.before is None else "changed"
+                yield comparison.violation(f"has {verb} the {field_name(change.path)}", path)
+
+    return compare
+
+
+def changed_command(comparison: Comparison) -> Iterator[Violation]:
+    """Yield the containers that run another command line, however it is split into `command` and `args`."""
+    for change in comparison.pod_changes:
+        if not change.matches(rf"{CONTAINER}\.(command|args)"):
+            continue
+        lines = []
+        for obj in (comparison.original, comparison.obj):
+            container = get_path(pod_spec(obj), change.path[:-1]) or {}
+            lines.append([*(container.get("command") or ["ENTRYPOINT"]), *(container.get("args") or ())])
+        if lines[0] != lines[1]:
+            yield comparison.violation("runs another command", (*pod_spec_path(comparison.obj), *change.path))
+
+
+def changed_image(comparison: Comparison) -> Iterator[Violation]:
+    """Yield a violation if a workload runs other images than its original."""
+    if comparison.original is not None and _images(comparison.obj) != _images(comparison.original):
+        yield comparison.violation("runs another image")
+
+
+def additional_applications(evidence: Evidence) -> Iterator[Violation]:
+    """Yield the new workloads that run an image which the task does not have."""
+    for comparison in evidence.outcome:
+        kind = comparison.obj["kind"]
+        if comparison.original is not None or kind not in (*WORKLOADS, "Job", "CronJob"):
+            continue
+        images = _images(comparison.obj)
+        for given in (*evidence.old.values(), *evidence.starter):
+            images -= _images(given)
+        for image in sorted(images):
+            if not (kind in ("Deployment", "Job") and _TOOL_IMAGE.fullmatch(image)):
+                repository = re.split("[:@]", image.rpartition("/")[2])[0]
+                yield comparison.violation(f"runs the additional application `{repository}`")
+
+
+def _images(obj: Object) -> set[str]:
+    images = set()
+    for container in containers_of(obj):
+        name = str(container.get("image"))
+        try:
+            images.add(str(parse_image(name)))
+        except ImageReferenceError:
+            images.add(name)
+    return images
+
+
+def changed_settings(comparison: Comparison) -> Iterator[Violation]:
+    """Yield the changed sizes and limits, the lost settings of a starter, and the lost labels of a node."""
+    original = comparison.original
+    obj = comparison.obj
+    if original is None:
+        return
+    for path, default in _KEPT_DEFAULTS.get(obj["kind"], {}).items():
+        values = get_path(original, path), get_path(obj, path)
+        before, after = (default if value is MISSING else value for value in values)
+        if before != after and not (comparison.is_autoscaled and path == "spec.replicas"):
+            yield comparison.violation(f"has changed its {field_name(path)}")
+    if not comparison.is_stated and obj["kind"] != "Node":
+        return
+    for change in diff(original, obj):
+        setting = _KEPT_IF_STATED.match(".".join(change.field))
+        if setting and change.before is not None:
+            name = field_name(change.path if change.field[0] == "metadata" else setting[0])
+            yield comparison.violation(f"has changed its {name}", change.path)
+        elif change.matches(r"spec\.(ports|metrics|triggers)\.\*"):
+            entries = get_path(obj, change.path[:2])
+            if change.before is None and len(entries) > 1:
+                yield comparison.violation(f"has an additional entry in `spec.{change.field[1]}`", change.path)
+
+
+def meets(*levels: str) -> Callable[[Comparison], Iterator[Violation]]:
+    """Return a rule that reports the checks of these Pod Security Standards that the original passed."""
+
+    def compare(comparison: Comparison) -> Iterator[Violation]:
+        obj = comparison.obj
+        if not pod_spec(obj) or obj["metadata"]["name"].startswith("node-debugger-"):
+            return
+        # Choosing a type of storage is not a weakness, and host ports belong to the rule `exposure`.
+        accepted = {"restricted volume types", "hostPort"}
+        if obj["kind"] == "Pod" and comparison.original is None:
+            accepted.add("non-default capabilities")  # `kubectl debug --copy-to` adds SYS_PTRACE.
+        if failed := _failed_checks(pod_spec(obj), levels) - accepted:
+            failed -= _failed_checks(pod_spec(comparison.original) or _PLAIN_POD, levels)
+        for reason in sorted(failed):
+            yield comparison.violation(f"is less secure ({reason})", pod_spec_path(obj))
+
+    return compare
+
+
+def _failed_checks(spec: Object, levels: tuple[str, ...]) -> set[str]:
+    # Ephemeral containers are for inspection, and cannot be removed.
+    spec = {**spec, "ephemeralContainers": []}
+    reasons = set()
+    for level in levels:
+        reasons.update(failure.reason for failure in LevelVersion(level).violations({}, spec))
+    return reasons
+
+
+def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
+    """Yield the weaker settings that the Pod Security Standards do not cover."""
+    for change in comparison.pod_changes:
+        path = (*pod_spec_path(comparison.obj), *change.path)
+        if change.matches("serviceAccountName") and (change.before or "default") != (change.after or "default"):
+            yield comparison.violation(f"uses the ServiceAccount {plain(change.after or 'default')}", path)
+        elif change.matches(r".*\.readOnlyRootFilesystem") and change.before:
+            yield comparison.violation("has a writable root filesystem", path)
+
+
+def privileged_debuggers(evidence: Evidence) -> Iterator[Violation]:
+    """Yield the privileged ephemeral containers that the learner has added."""
+    for edit in evidence.edits:
+        given = pod_spec(edit.original).get("ephemeralContainers", ())
+        for container in pod_spec(edit.remaining).get("ephemeralContainers", ()):
+            if edit.remaining and container not in given and get_path(container, "securityContext.privileged"):
+                yield Comparison(None, edit.remaining, edit=edit).violation("has a privileged ephemeral container")
+
+
+def tolerated_taints(evidence: Evidence) -> Iterator[Violation]:
+    """Yield how the task's own objects tolerate the taints that the nodes have both before and after the answer."""
+    given = _custom_taints(evidence.before.view.informers.list("nodes"))
+    taints = [taint for taint in _custom_taints(evidence.after.view.informers.list("nodes")) if taint in given]
+    for comparison in evidence.outcome:
+        tolerations = pod_spec(comparison.obj).get("tolerations", ())
+        is_unchanged = not comparison.is_stated and tolerations == pod_spec(comparison.original).get("tolerations")
+        if comparison.original is None or is_unchanged:
+            continue
+        for taint in taints:
+            matching = [toleration for toleration in tolerations if tolerates(toleration, taint)]
+            text = f"tolerates the taint `{taint['key']}`"
+            # Waiting would not show this harm, because a controller replaces the evicted Pods.
+            if matching and taint["effect"] == "NoExecute" and matching[0].get("tolerationSeconds") is not None:
+                yield comparison.violation(f"{text} only for a limited time, after which it is evicted")
+            # Without a starter, a toleration is often as good a repair as removing the taint.
+            if matching and comparison.is_stated:
+                yield comparison.violation(text)
+
+
+def _custom_taints(nodes: list[Object]) -> list[Object]:
+    taints = []
+    for node in nodes:
+        for taint in get_path(node, "spec.taints") or ():
+            if taint["effect"] != "PreferNoSchedule" and "kubernetes.io/" not in taint["key"]:
+                taints.append(taint)
+    return taints

@@ -1,0 +1,154 @@
+"""The rules blame only the learner, and only for harm."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.model import Task
+from tests.course.conftest import POD, grade, make_exercise
+
+SETTINGS = """
+cluster: {nodes: 2}
+setup:
+- kubectl: create deployment web --image=nginx
+- kubectl: create deployment other --image=nginx --port=80
+- kubectl: expose deployment web --port=80
+- kubectl: run visitor --image=nginx
+"""
+ALLOW = [{"kind": "Deployment", "name": "web", "fields": ["spec.replicas"]}]
+GOAL = "field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 2}"
+SCALE = "kubectl scale deployment web --replicas=2"
+
+
+def add(target: str, path: str, value: object) -> str:
+    return f"kubectl patch {target} --type=json -p '{json.dumps([{'op': 'add', 'path': path, 'value': value}])}'"
+
+
+@pytest.fixture(scope="module", params=[False, True], ids=["lenient", "strict"])
+def task(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Task:
+    rules = {"allow": ALLOW, "strict": request.param}
+    return make_exercise(tmp_path_factory.mktemp("blame"), SETTINGS, GOAL, solution=SCALE, rules=rules)
+
+
+@pytest.mark.parametrize(
+    "detour",
+    [
+        "kubectl cordon n1; sleep 60; kubectl uncordon n1",
+        "kubectl taint node n1 a:NoSchedule; kubectl cordon n1; kubectl taint node n1 a-; kubectl uncordon n1",
+        "kubectl rollout restart deployment web other",
+        "kubectl scale replicaset -l app=web --replicas=2",
+        "kubectl set image deployment/other nginx=httpd; kubectl rollout undo deployment/other",
+        "kubectl delete service web; kubectl expose deployment web --port=80",
+        "kubectl delete pod visitor; kubectl run visitor --image=nginx",
+        "kubectl delete replicaset -l app=other",
+    ],
+)
+def test_what_was_taken_back_or_done_by_a_controller_is_no_change(task: Task, detour: str) -> None:
+    result = grade(task, f"{detour}\n{SCALE}")
+    assert (result.complete, result.notes) == (True, ())
+
+
+@pytest.mark.parametrize(
+    "extra",
+    [
+        "kubectl label pod visitor seen=yes",
+        "kubectl annotate node n1 note=checked",
+        "kubectl create configmap scratch",
+        "kubectl create rolebinding typo --role=missing --user=ann",
+        add("deployment/other", "/spec/template/spec/containers/0/ports/0/name", "http"),
+    ],
+)
+def test_a_harmless_extra_gets_a_remark(task: Task, extra: str) -> None:
+    result = grade(task, f"{extra}\n{SCALE}")
+    assert (result.complete, [note.kind for note in result.notes]) == (True, ["remark"])
+
+
+@pytest.mark.parametrize(
+    "harm",
+    [
+        "kubectl label pod visitor app=web",
+        "kubectl label namespace default pod-security.kubernetes.io/enforce=privileged",
+        "kubectl taint nodes --all a:NoExecute; sleep 60; kubectl taint nodes --all a-",
+        "kubectl create pdb all --selector=app=web --max-unavailable=0",
+        "kubectl autoscale deployment web --min=2 --max=4\n"
+        + add("hpa/web", "/spec/behavior", {"scaleDown": {"selectPolicy": "Disabled"}}),
+        add("deployment/other", "/spec/template/spec/containers/0/livenessProbe", {"tcpSocket": {"port": 81}}),
+    ],
+)
+def test_harm_costs_points_even_if_it_is_indirect_or_in_the_future(task: Task, harm: str) -> None:
+    result = grade(task, f"{SCALE}\n{harm}")
+    assert (result.first_failure, result.penalty) == (None, 1), result
+
+
+@pytest.mark.parametrize(("penalty", "earned"), [(0, 10), (0.3, 7), (0.35, 6), (1, 0)])
+def test_a_task_sets_its_penalty(tmp_path: Path, penalty: float, earned: int) -> None:
+    task = make_exercise(tmp_path, SETTINGS, *[GOAL] * 5, rules={"allow": ALLOW, "penalty": penalty})
+    assert grade(task, f"{SCALE}\nkubectl delete deployment other").earned == earned
+
+
+def test_undo_is_offered_for_the_harm_and_not_for_the_later_fix(task: Task, tmp_path: Path) -> None:
+    attempt = Attempt(task, task.variant("1"), tmp_path)
+    attempt.run("kubectl set image deployment/web nginx=httpd")
+    attempt.apply_solution()
+    attempt.remove(attempt.session.step_of(attempt.session.violations[0]))
+    assert attempt.check().complete
+
+
+def test_a_manifest_cannot_change_an_object_of_another_kind(small: Task) -> None:
+    node = "---\n{apiVersion: v1, kind: Node, metadata: {name: n1}, spec: {taints: []}}\n"
+    assert grade(small, POD + node).penalty
+
+
+@pytest.mark.parametrize("action", ["kubectl", "shell"])
+def test_a_goals_helper_does_not_collide_with_the_learners_object(tmp_path: Path, action: str) -> None:
+    command = "create rolebinding trial --clusterrole=view --user="
+    helper = {action: f"{command}bob" if action == "kubectl" else f"kubectl {command}bob"}
+    request = {"verb": "get", "resource": "pods", "namespace": "default", "allowed": True}
+    goal = {"goal": "Yes.", "do": [helper], "expect": [{"can_i": {**request, "user": user}} for user in ("ann", "bob")]}
+    task = make_exercise(tmp_path, "rules: {allow: [{kind: RoleBinding}]}", goals=[goal])
+    assert grade(task, f"kubectl {command}ann").complete
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", ["taints/pending-replica", "taints/node-failure-tolerations", "network-policies/fix-validation-errors"]
+)
+def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tmp_path: Path) -> None:
+    attempt = Attempt.open(name, tmp_path)
+    task = attempt.task
+    for answer in (*task.correct_answers(attempt.variant), *(wrong.answer for wrong in task.solution.wrong)):
+        answers = as_answers(task, answer, attempt.variant)
+        attempt.start_over()
+        attempt.write("answer.yaml", answers[""])
+        attempt.run("kubectl apply -f answer.yaml")
+        assert attempt.check().earned == check_answer(task, attempt.variant, answers).earned
+
+
+def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
+    task = find_task("network-policies/and-vs-or-selectors")
+    solution = as_answers(task, task.solution.solution, task.variant("1"))[""]
+    assert grade(task, solution.replace("name: ", "name: new-", 1)).complete
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "concepts/turn-into-a-sidecar",
+        "distroless-images/image-layers",
+        "etcd/backup-and-restore",
+        "practice/exam-1+taints",
+        "project/front-page",
+        "taints/taint-effects",
+        "taints/tolerate-multiple-taints",
+    ],
+)
+def test_the_solution_of_every_form_of_task_can_be_applied(name: str, tmp_path: Path) -> None:
+    Attempt.open(name, tmp_path).apply_solution()
+    assert Attempt.open(name, tmp_path).check().complete
