@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from k8scourse.playground.action_log import ActionLog
+from k8scourse.session.actions import Action
 
 
 class Example(NamedTuple):
@@ -34,7 +35,7 @@ def default_example() -> Example:
 
 
 def _example(item: dict[str, Any]) -> Example:
-    applied = [{"apply": item["text"]}] if item["about"] else []
-    do = (*item.get("do", ()), *applied, *item.get("after", ()))
-    log = ActionLog(item["cluster"], do, item["text"], item["about"])
+    saves = [Action("write", text, path) for path, text in item["files"].items()]
+    commands = [Action("line", command) for command in item.get("opening", ())]
+    log = ActionLog(item["cluster"], (*saves, *commands), about=item.get("about", ""))
     return Example(item["name"], item["title"], item["chapter"], log)

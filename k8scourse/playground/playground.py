@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import shlex
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from textwrap import dedent
 from typing import Any
@@ -13,6 +12,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.playground.action_log import PATH, ActionLog, ActionLogError
 from k8scourse.playground.examples import default_example, examples
 from k8scourse.playground.explainer import Explainer
+from k8scourse.playground.scenario_export import export_scenario
 from k8scourse.session.actions import Action
 from k8scourse.session.journal import Journal
 from k8scourse.session.recording import Recording
@@ -51,7 +51,7 @@ class Playground:
         return {
             "link": log.to_link(),
             "new": log == default_example().action_log,
-            "example": next((name for name, item in examples().items() if item.action_log.text == log.text), ""),
+            "example": next((name for name, item in examples().items() if item.action_log.opening == log.opening), ""),
             "workbench": self.workbench.model_id,
             **response,
         }
@@ -77,9 +77,8 @@ class PlaygroundWorkbench(BaseWorkbench):
 
     def __init__(self, log: ActionLog) -> None:
         self._log = log
-        self._origin = log.replay()
         journal = Journal()
-        for action in log.events:
+        for action in log.actions:
             journal.append(action.to_json())
         recording = Recording(self._new_session, journal)
         if recording.notices:
@@ -94,13 +93,11 @@ class PlaygroundWorkbench(BaseWorkbench):
         """Return the log that reproduces this workbench. Time that has passed since the last action is left out."""
         actions = self.recording.journal.actions
         is_waiting = bool(actions) and actions[-1].kind == "wait"
-        return replace(self._log, about=self._about, events=tuple(actions[:-1] if is_waiting else actions))
+        return replace(self._log, about=self._about, actions=tuple(actions[:-1] if is_waiting else actions))
 
     def to_scenario(self) -> str:
         """Export the setup and the user's changes as a scenario."""
-        return replace(
-            self._log, actions=(*self._log.actions, *_as_scenario(self.recording.session, self._log.text))
-        ).to_scenario(self.cluster)
+        return export_scenario(self._log, self.recording.session)
 
     @property
     def _about(self) -> str:
@@ -111,38 +108,10 @@ class PlaygroundWorkbench(BaseWorkbench):
         return Explainer(cluster, self._log.about)
 
     def _new_session(self, _log: list[Action]) -> Session:
-        origin, transcript = self._origin
-        cluster = origin.fork()
-        cluster.workspace.write_text(PATH, self._log.text)
-        session = Session(cluster, [PATH])
-        for command, output in transcript:
-            session.print(f"$ kubectl {command}\n{output}")
+        session = self._log.open_session()
+        session.forget_history([PATH])
+        session.started_at = session.cluster.now
         return session
-
-
-def _as_scenario(session: Session, manifest: str) -> Iterator[dict[str, str]]:
-    """Yield the scenario actions that repeat the changes of a session. Raises ActionLogError."""
-    yield {"shell": _here_document(PATH, manifest)}
-    changes = {step.start: step for step in session.changes}
-    for index, action in enumerate(session.actions):
-        if action.kind in ("wait", "poll"):
-            yield {"run": f"{action.seconds}s"}
-        elif action.kind == "write":
-            yield {"shell": _here_document(action.target, action.text)}
-        elif index in changes:
-            step = [later for later in session.actions[index : changes[index].end] if later.kind != "wait"]
-            if any(later.kind in ("edit", "eof") for later in step):
-                raise ActionLogError(f"a scenario cannot repeat `{changes[index].title}`; share the link instead")
-            if all(later.kind == "line" for later in step):
-                yield {"shell": "{ " + "\n".join(later.text for later in step) + "\n} || true"}
-
-
-def _here_document(path: str, text: str) -> str:
-    """Return a command that saves a file."""
-    delimiter = "EOF"
-    while delimiter in text:
-        delimiter += "_"
-    return "\n".join([f"cat > {shlex.quote(path)} <<'{delimiter}'", *text.splitlines(), delimiter])
 
 
 def _task(about: str) -> str:

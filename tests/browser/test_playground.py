@@ -65,7 +65,7 @@ def test_work_typed_during_the_download_is_run_and_stored_in_the_url(site: Site,
         # Under the other host name, JupyterLite's service worker would bypass the route.
         page.goto(f"{site.url.replace('127.0.0.1', 'localhost')}playground/")
         expect(bench.editor).to_contain_text("apiVersion")
-        bench.write(examples()["taints"].action_log.text.replace("True", "true"))
+        bench.write(examples()["taints"].action_log.opening[0].text.replace("True", "true"))
         bench.click("Apply")
         bench.click("+5 min")
         expect(page.get_by_role("progressbar")).to_have_attribute("value", re.compile(r"0\.\d+"))
@@ -87,7 +87,7 @@ def test_text_tools_run_in_the_browser(page: Page) -> None:
 def test_an_example_shows_its_reason_and_leads_to_its_chapter(page: Page, name: str) -> None:
     example = examples()[name]
     choose(page, example.name)
-    cluster, _ = example.action_log.replay()
+    cluster = example.action_log.open_session().cluster
     if example.action_log.about:
         expect(why(page)).to_contain_text(cluster.explain(example.action_log.about).headline)
     else:

@@ -26,6 +26,7 @@ from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.playground.action_log import ActionLog
+from k8scourse.session.actions import Action
 
 pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
 ROOT = Path(__file__).resolve().parents[2]
@@ -194,14 +195,13 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
 def attacked(site: Site, browser: BrowserContext) -> Iterator[Page]:
     """The playground, opened with a link that plants a module named re2 and then makes the simulator import re2."""
     actions = (
-        {"kubectl": "run p --image=busybox -- sleep 3600"},
-        {"run": "30s"},
-        {"kubectl": """exec p -- sh -c 'echo "import js; js.compromised = True" > /tmp/x' """},
-        {"kubectl": "cp p:/tmp/x re2.py"},
-        *(
-            {"kubectl": {"command": "apply -f -", "stdin": CRD_WITH_PATTERN.replace("PATTERN", pattern)}}
-            for pattern in ("(a", r"^\pL+$")
-        ),
+        Action("line", "kubectl run p --image=busybox -- sleep 3600"),
+        Action("wait", seconds=30),
+        Action("line", """kubectl exec p -- sh -c 'echo "import js; js.compromised = True" > /tmp/x' """),
+        Action("line", "kubectl cp p:/tmp/x re2.py"),
+        Action("write", CRD_WITH_PATTERN.replace("PATTERN", "(a"), "invalid.yaml"),
+        Action("write", CRD_WITH_PATTERN.replace("PATTERN", r"^\pL+$"), "valid.yaml"),
+        Action("line", "kubectl apply -f invalid.yaml; kubectl apply -f valid.yaml"),
     )
     page = browser.new_page()
     page.route("**/pyodide.mjs", lambda route: route.fulfill(body=EXPOSE_PYTHON, content_type="text/javascript"))

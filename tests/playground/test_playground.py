@@ -30,14 +30,16 @@ def act(playground: Playground, *action: str) -> None:
 
 @pytest.mark.parametrize("example", examples().values(), ids=lambda example: example.name)
 def test_an_example_is_broken_and_its_reason_is_on_the_page(example: Example) -> None:
-    cluster, _ = example.action_log.replay()
+    session = example.action_log.open_session()
+    cluster = session.cluster
+    assert session.terminal.idle and "error" not in session.scrollback.lower()
     assert (ROOT / "notebooks" / example.chapter).is_file()
     if example.action_log.about:
         explained = cluster.explain(example.action_log.about)
         assert explained.tone != "good"
         assert explained.headline in Explainer(cluster, example.action_log.about).describe()
     else:
-        judged = check_manifest(cluster, example.action_log.text)
+        judged = check_manifest(cluster, cluster.workspace.read_text("manifest.yaml"))
         assert judged["status"] == REJECTED and judged["diagnostics"]
 
 
@@ -57,6 +59,13 @@ def test_a_link_reproduces_the_cluster_files_and_terminal(playground: Playground
     assert copy.cluster.list("pods") == original.cluster.list("pods")
     assert copy.initial["clock"] == "00:05:00"
     assert copy.initial["versions"] == original.describe_state({})["versions"]
+
+
+def test_undo_keeps_the_opening_of_an_example(playground: Playground) -> None:
+    act(playground, "line", "kubectl delete deployment train")
+    assert playground.workbench.recording.undo()
+    assert not playground.workbench.recording.undo()
+    assert playground.workbench.cluster.get("deployment", "train")
 
 
 def test_a_link_includes_the_effects_of_a_failed_command(playground: Playground) -> None:
@@ -95,7 +104,7 @@ def test_a_damaged_link_is_reported_in_one_sentence(link: str, words: str, playg
 def test_what_cannot_be_is_answered_not_raised(playground: Playground) -> None:
     assert "error" in playground.ask({"kind": "open", "example": "missing"})
     assert "error" in playground.ask(
-        {"kind": "open", "link": ActionLog({}, events=(Action("wait", seconds=-1),)).to_link()}
+        {"kind": "open", "link": ActionLog({}, actions=(Action("wait", seconds=-1),)).to_link()}
     )
     with pytest.raises(ActionLogError, match="cannot recreate"):
-        ActionLog({"nodes": 1}, ({"run": "soon"},)).replay()
+        ActionLog({"nodez": 1}).open_session()

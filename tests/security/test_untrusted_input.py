@@ -161,11 +161,14 @@ def test_a_playground_link_cannot_reach_the_host(tmp_path: Path) -> None:
     playground = Playground()
     with watch(tmp_path) as canary:
         for target in canary.targets:
-            for story in (ActionLog(CONFIG, ({"apply": target},)), ActionLog(CONFIG, text=target, about=target)):
-                playground.ask({"kind": "open", "link": story.to_link()})
+            opening = (Action("line", f"kubectl apply -f {target}"), Action("write", target, "manifest.yaml"))
+            playground.ask({"kind": "open", "link": ActionLog(CONFIG, opening, about=target).to_link()})
         saves = tuple(Action("write", "overwritten", target) for target in canary.targets)
-        actions = [{"kubectl": command} for command in (*kubectl_commands(canary), FINISH)]
-        playground.ask({"kind": "open", "link": ActionLog(CONFIG, (*SETUP, *actions), events=saves).to_link()})
+        actions = [Action("write", json.dumps(POD), "pod.json"), Action("line", "kubectl apply -f pod.json; sleep 30")]
+        for command in (*kubectl_commands(canary), FINISH):
+            # A command that waits for input must not take the next one as its input.
+            actions += [Action("line", f"kubectl {command}"), Action("cancel"), Action("interrupt")]
+        playground.ask({"kind": "open", "link": ActionLog(CONFIG, tuple(actions), saves).to_link()})
     playground.close()
     assert canary.accesses == set()
     assert "configmap/finished created" in playground.workbench.describe()
@@ -178,7 +181,7 @@ def test_terminal_input_in_a_link_cannot_reach_the_host(addons: list[str], tmp_p
     with watch(tmp_path) as canary:
         lines = [f"{command} {target}" for command in commands for target in canary.targets]
         events = tuple(Action("line", line) for line in (*lines, f"kubectl {FINISH}"))
-        playground.ask({"kind": "open", "link": ActionLog({**CONFIG, "addons": addons}, events=events).to_link()})
+        playground.ask({"kind": "open", "link": ActionLog({**CONFIG, "addons": addons}, actions=events).to_link()})
     playground.close()
     assert canary.accesses == set()
     assert "configmap/finished created" in playground.workbench.describe()

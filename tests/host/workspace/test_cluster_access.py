@@ -10,9 +10,10 @@ from k8scourse.cli.main import main
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import find_task
-from k8scourse.playground.action_log import ActionLog, ActionLogError
+from k8scourse.playground.action_log import ActionLog
 from k8scourse.playground.explainer import Explainer
 from k8scourse.scenario.cluster_backend import ClusterBackend
+from k8scourse.session.actions import Action
 
 SECRET = "class-secret"
 MANIFEST = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {SECRET}}}\n"
@@ -41,19 +42,19 @@ def test_the_kubectl_prefix_grants_neither_files_nor_permissions():
 
 
 def test_a_playground_link_writes_to_memory(canary: Path):
-    link = ActionLog({"nodes": 1}, tuple({"kubectl": line} for line in OVERWRITE)).to_link()
-    cluster, _ = ActionLog.from_link(link).replay()
+    link = ActionLog({"nodes": 1}, tuple(Action("line", f"kubectl {line}") for line in OVERWRITE)).to_link()
+    cluster = ActionLog.from_link(link).open_session().cluster
     assert canary.read_text() == MANIFEST
     assert cluster.workspace.read_text("canary.yaml") == "changed\n"
 
 
 def test_a_playground_link_cannot_apply_a_host_file():
-    with pytest.raises(ActionLogError):
-        ActionLog({"nodes": 0}, ({"apply": "canary.yaml"},)).replay()
+    log = ActionLog({"nodes": 0}, (Action("line", "kubectl apply -f canary.yaml"),))
+    assert "does not exist" in log.open_session().scrollback
 
 
 def test_a_playground_link_cannot_explain_a_host_file():
-    cluster, _ = ActionLog({"nodes": 0}).replay()
+    cluster = ActionLog({"nodes": 0}).open_session().cluster
     explainer = Explainer(cluster, "./canary.yaml")
     shown = str(explainer.get_state())
     explainer.close()
