@@ -12,7 +12,7 @@ from sqlalchemy.exc import ArgumentError, NoSuchModuleError, SQLAlchemyError
 
 from k8scourse.errors import K8sCourseError
 
-LATEST_REVISION = "0004"
+LATEST_REVISION = "0001"
 """The latest migration revision."""
 
 _SIGNATURE = {"grades": {"learner", "exercise", "variant", "simulator"}, "checks": {"verdict", "misconception"}}
@@ -130,6 +130,4 @@ def _migrate(connection: Connection) -> None:
     config = Config()
     config.set_main_option("script_location", "k8scourse.grading.gradebook:migrations")
     config.attributes["connection"] = connection
-    if known is None and "grades" in tables:
-        command.stamp(config, "0001")  # the first schema did not record its revision
     command.upgrade(config, "head")

@@ -10,7 +10,6 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-from alembic import command
 from alembic.config import Config
 from alembic.script import ScriptDirectory
 from sqlalchemy import create_engine, inspect, text
@@ -166,26 +165,6 @@ def test_what_the_gradebook_does_not_have_is_reported_with_the_nearest(group) ->
 
 
 # migrations
-
-
-def test_a_gradebook_of_the_first_version_is_brought_up_to_date(tmp_path, root) -> None:
-    path = tmp_path / "old.db"
-    old = create_engine(f"sqlite:///{path}")
-    config = Config()
-    config.set_main_option("script_location", "k8scourse.grading.gradebook:migrations")
-    with old.begin() as connection:
-        config.attributes["connection"] = connection
-        command.upgrade(config, "0001")
-        connection.execute(text("DROP TABLE alembic_version"))
-    old.dispose()
-    database = sqlite3.connect(path)
-    database.execute("INSERT INTO learners VALUES ('ada', 'Ada', '')")
-    database.commit()
-    database.close()
-    found = Class(f"sqlite:///{path}", root)
-    found.grade(graded("ada", 2))
-    assert found.mark("ada") == 2
-    found.book.close()
 
 
 def test_migrations_end_with_the_tables_that_the_code_knows(url) -> None:
