@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Snapshot:
+class NodesAndPods:
     """Nodes and pods at *revision*; *elapsed* is the virtual time since the cluster's start in nanoseconds."""
 
     revision: int
@@ -22,7 +22,7 @@ class Snapshot:
     pods: tuple[Object, ...]
 
 
-def snapshot(cluster: BaseCluster, revision: int | None = None) -> Snapshot:
+def snapshot(cluster: BaseCluster, revision: int | None = None) -> NodesAndPods:
     """Return a snapshot of the cluster's current state, or of its state at *revision*.
 
     Raises RevisionCompactedError for a compacted revision and ValueError for a future one.
@@ -30,7 +30,7 @@ def snapshot(cluster: BaseCluster, revision: int | None = None) -> Snapshot:
     source = cluster if revision is None or revision == cluster.revision else cluster.at(revision)
     at = cluster.revision if revision is None else revision
     elapsed = cluster.now - cluster.view.config.clock if revision is None else elapsed_at(cluster, revision)
-    return Snapshot(at, elapsed, tuple(source.list("nodes")), tuple(source.list("pods", namespace=None)))
+    return NodesAndPods(at, elapsed, tuple(source.list("nodes")), tuple(source.list("pods", namespace=None)))
 
 
 def elapsed_at(cluster: BaseCluster, revision: int) -> int:

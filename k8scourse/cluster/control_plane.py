@@ -45,7 +45,7 @@ from k8scourse.kube.machinery.yaml import Document
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
-from k8scourse.simulation.journal import Journal
+from k8scourse.simulation.journal import DecisionJournal
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
@@ -218,7 +218,7 @@ class ControlPlane:
         return self._times[revision]
 
     @property
-    def journal(self) -> Journal:
+    def journal(self) -> DecisionJournal:
         """The decisions of all components, with their reasons."""
         return self.engine.journal
 

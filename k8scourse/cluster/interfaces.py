@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.machinery.yaml import Document
     from k8scourse.kube.networking.policies.network import ClusterNetwork
     from k8scourse.kube.scheduler.replay import Scheduling
-    from k8scourse.simulation.journal import Journal
+    from k8scourse.simulation.journal import DecisionJournal
     from k8scourse.simulation.locking import YieldingLock
 
 ComponentT = TypeVar("ComponentT", bound="Component")
@@ -52,7 +52,7 @@ class ClusterView(Protocol):
         ...
 
     @property
-    def journal(self) -> Journal:
+    def journal(self) -> DecisionJournal:
         """The decisions of all components, with their reasons."""
         ...
 

@@ -133,12 +133,12 @@ class Backend(Protocol):
         """Return the path of a collection, object or subresource. Cluster-scoped kinds ignore *namespace*.
 
         Raises:
-            UnknownKind: If the kind is not served.
+            KindNotServedError: If the kind is not served.
         """
         ...
 
     def resource_word(self, kind: str, api_version: str | None = None) -> str:
-        """Return the fully qualified resource name for kubectl. Raises UnknownKind."""
+        """Return the fully qualified resource name for kubectl. Raises KindNotServedError."""
         ...
 
     def argv(self, pod: Mapping[str, Any], container: str) -> list[str]:

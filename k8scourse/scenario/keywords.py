@@ -43,7 +43,7 @@ ExpectationHandler = Callable[["ScenarioContext", Any], "UnmetExpectation | None
 
 
 @dataclass(frozen=True, slots=True)
-class Action:
+class ActionKeyword:
     """A keyword allowed in ``do``."""
 
     act: ActionHandler
@@ -61,7 +61,7 @@ class Expectation:
     """Whether it checks the most recent response when ``of`` is omitted."""
 
 
-ACTIONS: dict[str, Action] = {}
+ACTIONS: dict[str, ActionKeyword] = {}
 EXPECTATIONS: dict[str, Expectation] = {}
 
 
@@ -70,7 +70,7 @@ def action(*names: str, has_response: bool = False, fills: bool = True) -> Calla
 
     def register(act: ActionHandler) -> ActionHandler:
         for name in names:
-            ACTIONS[name] = Action(act, has_response, fills)
+            ACTIONS[name] = ActionKeyword(act, has_response, fills)
         return act
 
     return register

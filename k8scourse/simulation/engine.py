@@ -13,7 +13,7 @@ from heapq import heappop, heappush
 from typing import Any
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.simulation.journal import Journal, Subject
+from k8scourse.simulation.journal import DecisionJournal, Subject
 from k8scourse.simulation.names import NameGenerator
 from k8scourse.simulation.services import Services
 
@@ -79,7 +79,7 @@ class Engine:
         self.names = NameGenerator(seed)
         self.secret = str(seed)
         """The signing key. Deriving it from the seed is safe only for in-process use."""
-        self.journal = Journal()
+        self.journal = DecisionJournal()
         self.components: dict[str, Any] = {}
         self.running = ""
         """The name of the running component, used to attribute writes. Empty between calls."""

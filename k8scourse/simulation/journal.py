@@ -49,7 +49,7 @@ MAX_FIELD_READS = 50_000
 """Maximum number of (object, field, reader) records. The oldest is evicted first."""
 
 
-class Journal:
+class DecisionJournal:
     """A chronological log that retains at least the last *limit* decisions.
 
     It also records each component's most recent read of optional fields.
@@ -108,10 +108,10 @@ class Journal:
                 return decision
         return None
 
-    def fork(self) -> Journal:
+    def fork(self) -> DecisionJournal:
         """Return an independent copy of the journal."""
         # The forked log carries over the limit.
-        clone = Journal()
+        clone = DecisionJournal()
         clone._log = self._log.fork()
         clone._readings = self._readings.copy()
         return clone

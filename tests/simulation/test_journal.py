@@ -1,6 +1,6 @@
 """The journal keeps decisions in order and forks with the cluster."""
 
-from k8scourse.simulation.journal import Decision, FieldRead, Journal
+from k8scourse.simulation.journal import Decision, DecisionJournal, FieldRead
 
 POD, NODE = ("Pod", "default", "p"), ("Node", "", "n1")
 
@@ -10,7 +10,7 @@ def decision(subject: tuple[str, str, str], verdict: str, component: str = "kube
 
 
 def test_about_returns_the_decisions_on_one_object_in_order():
-    journal = Journal()
+    journal = DecisionJournal()
     for subject, verdict in ((POD, "A"), (NODE, "B"), (POD, "C")):
         journal.record(decision(subject, verdict))
     assert [entry.verdict for entry in journal.about(POD)] == ["A", "C"]
@@ -18,7 +18,7 @@ def test_about_returns_the_decisions_on_one_object_in_order():
 
 
 def test_last_returns_the_newest_decision():
-    journal = Journal()
+    journal = DecisionJournal()
     journal.record(decision(POD, "A"))
     journal.record(decision(POD, "B", "kubelet"))
     assert (journal.last(POD) or decision(POD, "")).verdict == "B"
@@ -27,7 +27,7 @@ def test_last_returns_the_newest_decision():
 
 
 def test_a_fork_and_its_origin_go_their_own_ways():
-    journal = Journal()
+    journal = DecisionJournal()
     journal.record(decision(POD, "A"))
     twin = journal.fork()
     twin.record(decision(POD, "B"))
@@ -37,7 +37,7 @@ def test_a_fork_and_its_origin_go_their_own_ways():
 
 
 def test_readings_are_kept_once_for_each_reader_and_fork_along():
-    journal = Journal()
+    journal = DecisionJournal()
     for time in (1, 2):
         journal.record_read(POD, "metadata.x", "kubelet", time)
     twin = journal.fork()

@@ -302,7 +302,7 @@ class GarbageCollector(Controller):
     def _owner(self, obj: Object, reference: Object) -> Object | None:
         """The owner that *reference* names, None if it does not exist (isDangling).
 
-        Raises UnknownKind, ClusterScopedDependentError or ApiError if that cannot be found out.
+        Raises NoKindMatchError, ClusterScopedDependentError or ApiError if that cannot be found out.
         """
         namespace = graphs.namespace_of(obj)
         known = self._graph.get(reference["uid"])

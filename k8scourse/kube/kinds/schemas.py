@@ -134,7 +134,7 @@ class Schemas:
         return self
 
     def for_kind(self, api_version: str, kind: str) -> TypeSchema:
-        """The type of a kind; UnknownKind if Kubernetes 1.36 has no such kind in that version."""
+        """The type of a kind; SchemaNotFoundError if Kubernetes 1.36 has no such kind in that version."""
         found = self.find_kind(api_version, kind)
         if found is None:
             raise SchemaNotFoundError(f"no schema for kind {kind!r} in version {api_version!r}")
@@ -149,7 +149,7 @@ class Schemas:
         return None if name is None else type_schema(name)
 
     def type(self, name: str) -> TypeSchema:
-        """The type of that name, such as 'core/v1.PodSpec'; UnknownKind if there is none."""
+        """The type of that name, such as 'core/v1.PodSpec'; SchemaNotFoundError if there is none."""
         return type_schema(name)
 
     def kinds(self, api_version: str) -> tuple[str, ...]:
@@ -160,7 +160,7 @@ class Schemas:
 # For the whole process: the schemas are those of one release and never change.
 @cache
 def type_schema(name: str) -> TypeSchema:
-    """The type of that name, built on first use; raises UnknownKind if the data has none."""
+    """The type of that name, built on first use; raises SchemaNotFoundError if the data has none."""
     entry = _data()["types"].get(name)
     if entry is None:
         raise SchemaNotFoundError(f"no type {name!r} in the schemas of Kubernetes {RELEASE}")

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from k8scourse.analysis.clock import format_elapsed
-from k8scourse.analysis.snapshot import Snapshot, pod_key, workload_name
+from k8scourse.analysis.snapshot import NodesAndPods, pod_key, workload_name
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.taints import taint_text
@@ -53,7 +53,7 @@ Data = Mapping[str, Any]
 """The map as JSON."""
 
 
-def cluster_map(snapshot: Snapshot, selected: str = "", verdicts: NodeVerdicts | None = None) -> dict[str, Any]:
+def cluster_map(snapshot: NodesAndPods, selected: str = "", verdicts: NodeVerdicts | None = None) -> dict[str, Any]:
     """Return the map as JSON data.
 
     *selected* is a pod's "namespace/name", and *verdicts* maps each node to its reasons for rejecting that pod.

@@ -3,7 +3,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from k8scourse.analysis.snapshot import Snapshot
+from k8scourse.analysis.snapshot import NodesAndPods
 from k8scourse.views.scheduling.cluster_map import MAX_CHIPS, cluster_map, to_html, to_text
 
 
@@ -27,7 +27,7 @@ def pod(name: str, on: str = "", phase: str = "Running", ready: bool = True, **m
 
 
 GPU = {"key": "gpu", "value": "true", "effect": "NoSchedule"}
-SMALL = Snapshot(57, 90_000_000_000, (node("n1", GPU), node("n2")), (pod("a", "n1"), pod("b", phase="Pending")))
+SMALL = NodesAndPods(57, 90_000_000_000, (node("n1", GPU), node("n2")), (pod("a", "n1"), pod("b", phase="Pending")))
 
 
 def test_pods_stand_on_their_nodes_and_the_others_apart() -> None:
@@ -38,7 +38,7 @@ def test_pods_stand_on_their_nodes_and_the_others_apart() -> None:
 
 def test_a_taint_reads_as_kubectl_writes_it() -> None:
     bare = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
-    data = cluster_map(Snapshot(1, 0, (node("n1", GPU, bare),), ()))
+    data = cluster_map(NodesAndPods(1, 0, (node("n1", GPU, bare),), ()))
     assert data["nodes"][0]["taints"] == ["gpu=true:NoSchedule", "node-role.kubernetes.io/control-plane:NoSchedule"]
 
 
@@ -51,7 +51,7 @@ def test_state_is_shown_by_shape_and_text_not_by_color_alone() -> None:
         pod("bad", "n1", phase="Failed"),
         pod("leaving", "n1", deletionTimestamp="2026-01-01T00:00:00Z"),
     )
-    chips = cluster_map(Snapshot(1, 0, (node("n1"),), pods))["nodes"][0]["pods"]
+    chips = cluster_map(NodesAndPods(1, 0, (node("n1"),), pods))["nodes"][0]["pods"]
     assert len({chip["shape"]["shape"] for chip in chips}) == len(pods)
     assert [chip["status"] for chip in chips][-1] == "Terminating"
 
@@ -71,15 +71,15 @@ def test_a_chosen_pod_that_has_a_node_is_reported_to_run_there() -> None:
     assert "default/a runs on n1 and could run on n2, too." in html
     assert "    runs here\n    would not be scheduled here now: node(s) had untolerated taint(s)" in text
     assert "no: " not in text
-    alone = cluster_map(Snapshot(1, 0, (node("n1"),), (pod("a", "n1"),)), "default/a", {"n1": []})
+    alone = cluster_map(NodesAndPods(1, 0, (node("n1"),), (pod("a", "n1"),)), "default/a", {"n1": []})
     assert "default/a runs on n1." in to_html(alone)
-    ended = cluster_map(Snapshot(1, 0, (node("n1"),), (pod("a", "n1", "Succeeded"),)), "default/a", {"n1": []})
+    ended = cluster_map(NodesAndPods(1, 0, (node("n1"),), (pod("a", "n1", "Succeeded"),)), "default/a", {"n1": []})
     assert "default/a ran on n1." in to_html(ended) and "    ran here" in to_text(ended)
 
 
 def test_text_and_table_have_every_pod_even_where_the_picture_stops() -> None:
     many = tuple(pod(f"p{number}", "n1") for number in range(MAX_CHIPS + 5))
-    data = cluster_map(Snapshot(1, 0, (node("n1"),), many))
+    data = cluster_map(NodesAndPods(1, 0, (node("n1"),), many))
     html = to_html(data)
     assert "and 5 more" in html
     assert html.count('<th scope="row">') == len(many) == to_text(data).count("  Running")
@@ -92,7 +92,7 @@ def test_static_html_has_no_dead_buttons_and_the_live_one_has_them() -> None:
 
 
 def test_names_cannot_carry_markup() -> None:
-    data = cluster_map(Snapshot(1, 0, (node("<b>&\"'"),), (pod("<script>", "<b>&\"'"),)))
+    data = cluster_map(NodesAndPods(1, 0, (node("<b>&\"'"),), (pod("<script>", "<b>&\"'"),)))
     assert not re.search(r"<script|<b>", to_html(data, interactive=True))
 
 
