@@ -29,7 +29,6 @@ validation:
 nav:
 - Home: index.md
 - Learners:
-  - Self-study: self-check.md
   - Cells and the workbench: workbench.md
   - Widget gallery: widgets.md
   - The shell: shell.md

@@ -27,7 +27,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.batch import grade_class
 from k8scourse.grading.execution.dask_pool import DaskPool
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 
 LEARNERS = int(os.environ.get("LEARNERS", "40"))
 GOAL = 0.8
@@ -61,11 +61,11 @@ def run(folder: Path, exercises: list[Task], workers: int, *, kill: bool = False
     with cluster, Client(cluster) as client:
         crew = DaskPool(cluster.scheduler_address, workers)
 
-        def graded(own: Personalizer, journal: Journal) -> Iterator[GradingEntry]:
+        def graded(own: Personalizer, journal: GradeJournal) -> Iterator[GradingEntry]:
             entries = list(write_class(folder, exercises, LEARNERS, SECRET, own))
             return grade_class(grader, entries, journal, crew, 2 * workers, keep=True)
 
-        first, journal = (Journal(folder / name, resume=False) for name in ("first", "journal"))
+        first, journal = (GradeJournal(folder / name, resume=False) for name in ("first", "journal"))
         for _ in graded(with_unique_comment, first):
             pass
         before, begin, here = run_on_workers(client, time.process_time), time.perf_counter(), time.process_time()

@@ -107,7 +107,12 @@ def write_autograder(
     with output.rebuild() as staging:
         _populate(staging, exercises, roster, secret)
         ids = [one.id for one in exercises]
-        settings = {"exercises": ids, "regrade": sorted(regrade), "known": sorted({*ids, *exercise_ids(), *known})}
+        settings = {
+            "exercises": ids,
+            "penalties": {one.id: one.assigned_penalty for one in exercises},
+            "regrade": sorted(regrade),
+            "known": sorted({*ids, *exercise_ids(), *known}),
+        }
         (staging / SETTINGS).write_text(json.dumps(settings) + "\n", "utf-8")
     with (
         atomic_write_binary(archive) as file,
@@ -158,7 +163,7 @@ def grade_submission(home: Path) -> dict[str, Any]:
     source = home / "source"
     settings = json.loads((source / SETTINGS).read_text("utf-8"))
     secret = read_secret(source / SECRET) if (source / SECRET).is_file() else None
-    exercises = [find_task(name) for name in settings["exercises"]]
+    exercises = [find_task(name).with_penalty(settings["penalties"][name]) for name in settings["exercises"]]
     grader = Grader(exercises, settings["known"], secret, regrade=frozenset(settings["regrade"]))
     worker = Worker()
     try:

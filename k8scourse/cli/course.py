@@ -132,8 +132,11 @@ def _copy(args: argparse.Namespace) -> int:
         raise UsageError(f'"{args.target}" is not of the form FOLDER/SLUG; {NAME_RULE}')
     if args.target in course.exercise_ids:
         raise UsageError(f"the exercise {args.target} already exists; choose another name")
+    source = find_task(args.source)
+    if source.project:
+        raise UsageError(f"{source.id} is a milestone, which needs its project; assign it under `tasks` instead")
     folder = course.folder / EXERCISES_FOLDER / args.target
-    copy_exercise(find_task(args.source), folder)
+    copy_exercise(source, folder)
     print(f"Created {folder}. The original's solution is public, so change the task before you use it for credit.")
     return 0
 

@@ -30,7 +30,7 @@ from k8scourse.grading.execution.batch import GradingPool, entries_of, grade_cla
 from k8scourse.grading.execution.cache import FILE as RESULTS
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import FILE, Journal
+from k8scourse.grading.execution.journal import FILE, GradeJournal
 from k8scourse.grading.execution.lock import GradingLockError, grading_lock
 from k8scourse.grading.execution.workers import RequestExecutor, WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.gradebook.book import Gradebook
@@ -189,7 +189,7 @@ def _grade_entries(
     results = SqliteResultCache(job.out / RESULTS, resume=resume)
     job = replace(job, grader=replace(job.grader, results=results, memory=job.out / RESULTS))
     gradebook = Gradebook(job.gradebook, job.overrides)
-    journal = Journal(job.out / FILE, resume=resume)
+    journal = GradeJournal(job.out / FILE, resume=resume)
     pool, jobs = _create_pool(args, len(entries))
     try:
         _grade_with_progress(job.grader, entries, journal, pool, jobs)
@@ -248,7 +248,7 @@ def _graded_before(job: GradingJob) -> bool:
 
 
 def _grade_with_progress(
-    grader: Grader, entries: Sequence[GradingEntry], journal: Journal, pool: GradingPool, jobs: int
+    grader: Grader, entries: Sequence[GradingEntry], journal: GradeJournal, pool: GradingPool, jobs: int
 ) -> None:
     working = grade_class(grader, entries, journal, pool, jobs, keep=True)
     try:
@@ -274,7 +274,7 @@ def _create_pool(args: argparse.Namespace, learners: int) -> tuple[GradingPool, 
 def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: int | None = None) -> int:
     """Poll the submissions folder until interrupted, or for *rounds* iterations."""
     open_output(job.out).claim([FILE, PAGE])
-    lab, journal = LabProgress(), Journal(job.out / FILE, resume=True)
+    lab, journal = LabProgress(), GradeJournal(job.out / FILE, resume=True)
     pool, shown = WorkerPool(args.jobs), ""
     print(f"watching {job.submissions}; live report: {job.out / PAGE}; press Ctrl-C to stop", file=out)
     try:

@@ -163,4 +163,4 @@ PANELS: Mapping[str, Panel] = {
     "Traffic": _traffic,
     "Shop": _shop,
 }
-"""The pictures by title, as named under `panels` in an exercise."""
+"""The pictures by title, as named under `panels` in a task."""

@@ -1,4 +1,4 @@
-"""The workbench of a task, an exercise or an exam: a view of an attempt."""
+"""The workbench of a task: a view of an attempt."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class TaskWorkbench(BaseWorkbench):
     """A task with its goals, hints, files, terminal and picture. Everything that the learner does is saved.
 
     Args:
-        task: The ID of a task or an exercise, as chapter/slug, or an attempt.
+        task: The ID of a task, as chapter/slug, or an attempt.
 
     Raises:
         TaskNotFoundError: If the task does not exist.

@@ -13,7 +13,7 @@ from k8scourse.cli.autograder import grade_submission
 from k8scourse.cli.main import main
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.loader import load_solution
+from k8scourse.course.loader import find_task, load_solution
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
@@ -52,6 +52,12 @@ def solution(learner: str) -> str:
 def test_the_example_is_valid(capsys) -> None:
     assert main(["course", "check", "--variants", "1"]) == 0
     assert "2 tasks: 2 passed" in capsys.readouterr().out
+
+
+def test_a_lesson_task_can_be_copied_but_not_a_milestone(course) -> None:
+    assert main(["course", "copy", "concepts/first-pod", "own/pod"]) == 0
+    assert main(["course", "copy", "project/routing", "own/routing"]) == 2
+    assert load_course(course).own_exercises["own/pod"].has_notebook
 
 
 def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
@@ -188,7 +194,7 @@ def test_a_remote_worker_needs_no_access_to_the_course(course) -> None:
     assert handle_request(task)["result"]["earned"] == 10
 
 
-def test_the_autograder_runs_hidden_checks_and_hides_their_results(course, monkeypatch) -> None:
+def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkeypatch) -> None:
     assert main(["course", "assign", "homework"]) == 0
     edit(f"exercises/{OWN}/exercise.yaml", "nodes: 2", "nodes: 3")
     edit("course.yaml", "  midterm:", f"    regrade: [{OWN}]\n  midterm:")
@@ -198,9 +204,44 @@ def test_the_autograder_runs_hidden_checks_and_hides_their_results(course, monke
     fill_in(shutil.copytree("handouts/homework/ada", home / "submission") / f"{OWN}.ipynb", solution("ada"))
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
     monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
+    find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
     results = grade_submission(home)
     assert results["score"] == 10
     assert {test["visibility"] for test in results["tests"]} == {"after_published"}
+
+
+def break_a_rule(handouts: str, target: Path) -> None:
+    answer = f"{solution('ada')}\nk set image deployment --all nginx=httpd"
+    fill_in(shutil.copytree(handouts, target) / f"{OWN}.ipynb", answer)
+
+
+@pytest.mark.slow
+def test_the_penalty_of_a_course_is_stated_and_can_change_after_handing_out() -> None:
+    def earned(*options: str) -> int:
+        main(["course", "grade", "homework", *options])
+        return json.loads(Path("grades/homework/grades.jsonl").read_text().splitlines()[0])["grades"][0]["earned"]
+
+    edit("course.yaml", "time_zone:", "penalty: 0.2\ntime_zone:")
+    assert main(["course", "assign", "homework"]) == 0
+    assert "20% of the points" in Path(f"handouts/homework/ada/{OWN}.ipynb").read_text()
+    break_a_rule("handouts/homework/ada", Path("submissions/homework/ada"))
+    assert earned() == 8
+    edit("course.yaml", "  homework:\n", "  homework:\n    penalty: 0\n")
+    assert earned("--resume") == 10
+
+
+@pytest.mark.slow
+def test_the_autograder_uses_the_penalty_of_the_course(course, monkeypatch) -> None:
+    edit("course.yaml", "time_zone:", "penalty: 0.3\ntime_zone:")
+    assert main(["course", "assign", "homework"]) == 0
+    assert main(["course", "autograder", "homework"]) == 0
+    home = course / "home"
+    shutil.move("autograders/homework", home / "source")
+    break_a_rule("handouts/homework/ada", home / "submission")
+    (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
+    monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
+    find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
+    assert grade_submission(home)["score"] == 7
 
 
 def test_an_override_goes_to_the_gradebook_that_the_course_names() -> None:

@@ -19,7 +19,8 @@ GUIDES = (
     "for-instructors",
     "private-exams",
     "learning-systems",
-    "self-check",
+    "workbench",
+    "first-exercise",
     "architecture",
     "very-large-classes",
 )

@@ -1,1 +1,1 @@
-"""Tools for exercise authors: validation, mutation testing and notebook generation."""
+"""Tools for task authors: validation, mutation testing and notebook generation."""

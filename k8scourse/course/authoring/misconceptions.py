@@ -23,7 +23,7 @@ _GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])
 """The random suffix of a generated name, which has no vowels (apimachinery: pkg/util/rand)."""
 
 Failures = frozenset[tuple[str, str, str]]
-"""The (ID, expected, actual) of each failed check. The names of bindings are ignored."""
+"""The (ID, expected, actual) of each failed goal. The names of bindings are ignored."""
 
 
 def misconceptions_of(
@@ -31,7 +31,7 @@ def misconceptions_of(
 ) -> tuple[str, ...]:
     """Return the misconceptions of the task's wrong answers that match *result*, in check order.
 
-    Each question is matched separately, and all other checks as a group. Checks that already carry a misconception from
+    Each question is matched separately, and all other goals as a group. Checks that already carry a misconception from
     the chosen option are skipped.
     """
     solution = task.solution
@@ -107,7 +107,7 @@ def _known_failures(task: Task, seed: str, index: int | None, max_steps: int, ca
     """Return the failures of a known wrong answer, or of the starter answer if *index* is None."""
     variant, solution = task.variant(seed), task.solution
     if index is None or solution is None:
-        # A script of only comments counts as unanswered and would fail no check.
+        # A script of only comments counts as unanswered and would fail no goal.
         starter = task.instance(variant).starter
         scripts = {part.name: f"{starter.get(part.name, '')}\ntrue" for part in task.parts if part.kind == "shell"}
         answers = {**starter, **scripts}

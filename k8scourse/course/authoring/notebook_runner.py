@@ -42,7 +42,7 @@ class NotebookRun:
 
     @property
     def passed(self) -> bool:
-        """Whether every cell ran and every answer passed all checks that are not hidden."""
+        """Whether every cell ran and every answer passed all goals that are not hidden."""
         return not self.errors and all(
             not result.first_failure and not result.penalty and not result.problem for result in self.results.values()
         )

@@ -20,7 +20,7 @@ from k8scourse.host.installation import install_hint
 
 FOLDER = "work"
 COPY_PATTERNS = {"notebooks": "**/*", "exercises": "**/*.ipynb"}
-"""The folders copied for a learner, with a glob pattern for each. Exercise checks and solutions are excluded.
+"""The folders copied for a learner, with a glob pattern for each. Task files, with their solutions, are excluded.
 
 The layout is preserved so that relative links between chapters and exercises still work.
 """

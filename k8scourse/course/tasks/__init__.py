@@ -1,1 +1,1 @@
-"""Exercise definitions: the data model, the loader and variants."""
+"""The task format: its schema, its data model, variants and handouts."""

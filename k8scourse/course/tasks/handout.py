@@ -17,7 +17,7 @@ TOLERATED = "tolerated"
 
 _PUBLIC_KEYS = (
     *("title", "kind", "minutes", "objectives", "task", "hints"),
-    *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "rules", "wait"),
+    *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "wait"),
     *("clock", "panels", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
 )
 """Only these keys are handed out, so that a new or misspelled key cannot reveal a solution."""
@@ -54,6 +54,7 @@ def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | N
             goals.append(written)
     public: dict[str, Any] = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
     public |= {key: definition[key] for key in _PUBLIC_KEYS if key in definition}
+    public["rules"] = {**definition.get("rules", {}), "penalty": task.penalty}
     if tolerated is not None:
         public[TOLERATED] = tolerated
     return json.dumps({**public, "goals": goals}, separators=(",", ":"))

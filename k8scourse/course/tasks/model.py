@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from pathlib import Path as FilePath
 from typing import Any, Literal
@@ -162,6 +162,8 @@ class Task:
     solution: Solution | None = field(default=None, repr=False)
     has_notebook: bool = True
     """Whether this is an exercise, with a notebook for each variant. Other tasks are done in a lesson."""
+    assigned_penalty: float | None = None
+    """The penalty that a course sets in place of the file's. It does not change the version."""
 
     @property
     def title(self) -> str:
@@ -194,6 +196,8 @@ class Task:
     @property
     def penalty(self) -> float:
         """The share of the points that breaking a rule costs."""
+        if self.assigned_penalty is not None:
+            return self.assigned_penalty
         return self.raw.get("rules", {}).get("penalty", DEFAULT_PENALTY)
 
     @property
@@ -230,10 +234,19 @@ class Task:
 
     @cached_property
     def version(self) -> str:
-        """A 12-digit hexadecimal hash of everything that affects grading."""
+        """A 12-digit hexadecimal hash of the starting state, the goals and the rules."""
         graded_fields = {key: value for key, value in self.raw.items() if key not in _PRESENTATION_KEYS}
         text = json.dumps(graded_fields, sort_keys=True, separators=(",", ":"))
         return hashlib.sha256(text.encode()).hexdigest()[:12]
+
+    @cached_property
+    def grading_digest(self) -> str:
+        """A key for cached grades. Besides the version, it covers what can change without making a handout invalid."""
+        return hashlib.sha256(ascii([self.version, self.penalty, self.solution]).encode()).hexdigest()
+
+    def with_penalty(self, penalty: float | None) -> Task:
+        """Return the task with a course's penalty, or unchanged for None."""
+        return self if penalty is None else replace(self, assigned_penalty=penalty)
 
     @cached_property
     def parts(self) -> tuple[AnswerPart, ...]:
@@ -294,7 +307,9 @@ def _instance(task: Task, seed: str) -> TaskInstance:
     goals = tuple(_parse_goal(raw["goals"], index) for index in range(len(raw["goals"])))
     restrictions = {}
     for part in raw.get("parts", DEFAULT_PARTS):
-        restrictions[part.get("name", "")] = Restrictions.from_rules({**raw.get("rules", {}), **part.get("rules", {})})
+        restrictions[part.get("name", "")] = Restrictions.from_rules(
+            {**raw.get("rules", {}), **part.get("rules", {}), "penalty": task.penalty}
+        )
     starter = raw.get("starter", "")
     return TaskInstance(
         text=_full_text(task, raw["task"], goals, restrictions),

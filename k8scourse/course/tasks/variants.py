@@ -1,6 +1,6 @@
-"""Derives an exercise's variable values from a seed and substitutes `$(name)` references.
+"""Derives a task's variable values from a seed and substitutes `$(name)` references.
 
-Each value depends only on the seed, the exercise and the variable, not on other variables or their order.
+Each value depends only on the seed, the task and the variable, not on other variables or their order.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ Argument = Mapping[str, Any]
 
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([^:]+):([^:]+)")
 _ANY = "any"
-"""The placeholder that exercises use when an object's name is irrelevant."""
+"""The placeholder that tasks use when an object's name is irrelevant."""
 
 _CAN_I_KEYS = {"user", "groups", "verb", "api_group", "resource", "subresource", "name", "namespace", "url", "allowed"}
 _CAN_REQUEST_KEYS = {"user", "groups", "method", "url", "allowed"}

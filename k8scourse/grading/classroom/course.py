@@ -201,12 +201,13 @@ def _parse_assignment(
     if len(extra_credit) == len(graded_ids):
         raise file.error((*key, "extra_credit"), "includes every exercise, so the maximum is 0; leave at least one out")
     policy = replace(policy, extra_credit=extra_credit)
+    penalty = value.get("penalty", file.value.get("penalty"))
     return Assignment(
         name=name,
         chapters=tuple(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
-        exercises=tuple(own.get(one) or find_task(one) for one in ids),
+        exercises=tuple((own.get(one) or find_task(one)).with_penalty(penalty) for one in ids),
         questions=questions,
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
         regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), ids)),

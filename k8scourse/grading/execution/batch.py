@@ -13,7 +13,7 @@ from typing import Protocol
 from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.workers import RequestExecutor
 from k8scourse.grading.sanitize import label
 from k8scourse.grading.scores.grades import LearnerGrades
@@ -93,7 +93,7 @@ def _unlisted_learner(submission: Submission) -> Learner:
 def grade_class(
     grader: Grader,
     entries: Sequence[GradingEntry],
-    journal: Journal,
+    journal: GradeJournal,
     workers: GradingPool,
     jobs: int,
     *,
@@ -127,7 +127,7 @@ def grade_class(
 def _grade_pending(
     grader: Grader,
     waiting: Sequence[tuple[GradingEntry, str]],
-    journal: Journal,
+    journal: GradeJournal,
     workers: GradingPool,
     pool: ThreadPoolExecutor,
     jobs: int,

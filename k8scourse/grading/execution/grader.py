@@ -105,7 +105,8 @@ class Grader:
             else []
         )
         graded = [
-            [item.id, item.version, self.variant(item, entry).seed, item.id in self.regrade] for item in self.exercises
+            [item.id, item.grading_digest, self.variant(item, entry).seed, item.id in self.regrade]
+            for item in self.exercises
         ]
         graded += [[question.id, question.version, question.handout] for question in self.questions]
         owner = [entry.learner.id, entry.on_roster, entry.unmatched]
@@ -119,7 +120,7 @@ class Grader:
         self, task: Task, variant: Variant, answers: Mapping[str, str], call: Callable[[WorkerRequest], Reply]
     ) -> Reply:
         """Check *answers* through *call*, caching the reply by variant and answers."""
-        variant_key = digest([task.id, task.version, dict(variant.values)])
+        variant_key = digest([task.id, task.grading_digest, dict(variant.values)])
         key = digest([__version__, variant_key, dict(answers), self.max_steps])
         try:
             reply = json.loads(self.results.get(key) or "")

@@ -22,7 +22,7 @@ MAX_CACHED_BYTES = 8 * 1024**2
 """The number of journal bytes cached for reports. Parsed grades use about four times as much memory."""
 
 
-class Journal:
+class GradeJournal:
     """A JSON Lines file of {key, grades, answers}. A learner's last entry wins, and truncated entries are dropped."""
 
     def __init__(self, path: Path, *, resume: bool) -> None:

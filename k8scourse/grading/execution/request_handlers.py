@@ -45,8 +45,9 @@ def _content(request: WorkerRequest) -> bytes:
 
 
 def _read_log(request: WorkerRequest) -> Reply:
-    content, exercise = _content(request), _load_task(request["exercise"], request["root"], request["version"])
-    return run_sandboxed(lambda: read_attempt(content, exercise, exercise.variant(request["seed"])))
+    content = _content(request)
+    task = _load_task(request["exercise"], request["root"], request["version"], request["penalty"])
+    return run_sandboxed(lambda: read_attempt(content, task, task.variant(request["seed"])))
 
 
 def _read_notebook(request: WorkerRequest) -> Reply:
@@ -67,13 +68,13 @@ def _read_notebook(request: WorkerRequest) -> Reply:
 def _replay(request: WorkerRequest) -> Reply:
     from k8scourse.grading.execution.replay import replay  # Grading does not need the views.
 
-    task = _load_task(request["exercise"], request["root"], request["version"])
+    task = _load_task(request["exercise"], request["root"], request["version"], request["penalty"])
     return {"steps": run_sandboxed(lambda: replay(task, task.variant(request["seed"]), request["answers"]))}
 
 
 def _check(request: WorkerRequest) -> Reply:
     root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
-    task = _load_task(request["exercise"], root, request["version"])
+    task = _load_task(request["exercise"], root, request["version"], request["penalty"])
     variant, max_steps = task.variant(request["seed"]), request["max_steps"]
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
@@ -106,12 +107,12 @@ def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory
 
 
 @lru_cache(maxsize=256)
-def _load_task(name: str, root: str, version: str) -> Task:
+def _load_task(name: str, root: str, version: str, penalty: float | None) -> Task:
     """Load and cache the exercise version being graded, so that later file changes have no effect."""
     task = load_task(Path(root, name)) if root else find_task(name)
     if task.version != version:
         raise RuntimeError(f"{name} changed while it was graded")
-    return task
+    return task.with_penalty(penalty)
 
 
 def _error_location(error: Exception) -> str:

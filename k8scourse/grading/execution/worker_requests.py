@@ -39,7 +39,7 @@ def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wo
     return {"do": "replay", **_name(task, seed), "answers": dict(answers)}
 
 
-def _name(task: Task, seed: str) -> dict[str, str]:
+def _name(task: Task, seed: str) -> dict[str, Any]:
     """Identify a variant. Lesson tasks have no root, because every installation includes them."""
     root = str(task.folder.parent.parent) if task.has_notebook else ""
-    return {"exercise": task.id, "root": root, "version": task.version, "seed": seed}
+    return {"exercise": task.id, "root": root, "version": task.version, "seed": seed, "penalty": task.assigned_penalty}

@@ -74,7 +74,7 @@ def _read(text: str) -> dict[str, Any]:
 
 
 def results(record: LearnerGrades, exercises: Mapping[str, Task]) -> dict[str, Any]:
-    """Return Gradescope results with one test per check. All output is plain text, never HTML.
+    """Return Gradescope results with one test per goal. All output is plain text, never HTML.
 
     A pending grade has no score, and then the total has none either.
     """
@@ -96,20 +96,20 @@ def results(record: LearnerGrades, exercises: Mapping[str, Task]) -> dict[str, A
 def _tests(grade: Grade, number: int, exercises: Mapping[str, Task]) -> Iterator[dict[str, Any]]:
     exercise = exercises.get(grade.exercise)
     title = exercise.title if exercise else grade.exercise
-    # Learners can resubmit, so immediate results would reveal hidden checks. Gradescope then hides the total too.
+    # Learners can resubmit, so immediate results would reveal hidden goals. Gradescope then hides the total too.
     is_hidden = exercise is not None and exercise.has_hidden_goals
     visibility = "after_published" if is_hidden else "visible"
-    for test in _check_tests(grade, number, title):
+    for test in _goal_tests(grade, number, title):
         yield {**test, "visibility": visibility}
 
 
-def _check_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any]]:
+def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any]]:
     if grade.earned is None:
         output = printable(f"Pending: ask your instructor to grade this answer. Reason: {grade.reason}")
         yield {"number": str(number), "name": title, "max_score": grade.points, "output": output}
         return
-    checks = (grade.result or {}).get("checks") or ()
-    if not checks or grade.result is None or grade.result["problem"]:
+    goals = (grade.result or {}).get("checks") or ()
+    if not goals or grade.result is None or grade.result["problem"]:
         score = {
             "score": grade.earned,
             "max_score": grade.points,
@@ -117,25 +117,25 @@ def _check_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, An
         }
         yield {"number": str(number), "name": title, **score, "output": printable(grade.reason)}
         return
-    for index, check in enumerate(checks, 1):
+    for index, goal in enumerate(goals, 1):
         score = {
-            "score": check["earned"],
-            "max_score": check["points"],
-            "status": _status(check["verdict"] == "passed"),
+            "score": goal["earned"],
+            "max_score": goal["points"],
+            "status": _status(goal["verdict"] == "passed"),
         }
-        yield {"number": f"{number}.{index}", "name": f"{title}: {check['id']}", **score, "output": _output(check)}
+        yield {"number": f"{number}.{index}", "name": f"{title}: {goal['id']}", **score, "output": _output(goal)}
     if penalty := grade.result.get("penalty"):
         reasons = "\n".join(note["text"] for note in grade.result["notes"] if note["kind"] == "rule violation")
         score = {"score": -penalty, "max_score": 0, "status": _status(False), "output": printable(reasons)}
-        yield {"number": f"{number}.{len(checks) + 1}", "name": f"{title}: rules of the task", **score}
+        yield {"number": f"{number}.{len(goals) + 1}", "name": f"{title}: rules of the task", **score}
 
 
 def _status(passed: bool) -> str:
     return "passed" if passed else "failed"
 
 
-def _output(check: Mapping[str, Any]) -> str:
-    if check["verdict"] not in ("passed", "failed"):
-        return "no answer" if check["verdict"] == "unanswered" else "not evaluated until the checks above pass"
-    where = f"line {check['line']}: {check['quoted']}" if check["line"] is not None else ""
-    return printable("\n".join(filter(None, (check["message"], where, check["why"]))))
+def _output(goal: Mapping[str, Any]) -> str:
+    if goal["verdict"] not in ("passed", "failed"):
+        return "no answer" if goal["verdict"] == "unanswered" else "not evaluated until the goals above pass"
+    where = f"line {goal['line']}: {goal['quoted']}" if goal["line"] is not None else ""
+    return printable("\n".join(filter(None, (goal["message"], where, goal["why"]))))

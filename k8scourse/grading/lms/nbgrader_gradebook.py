@@ -1,6 +1,6 @@
 """Writes grades into nbgrader's own gradebook, so that its formgrader and `nbgrader export` show them.
 
-The tables are those of nbgrader/api.py since version 0.8; each exercise becomes a notebook's cells, one for each check.
+The tables are those of nbgrader/api.py since version 0.8; each exercise becomes a notebook's cells, one for each goal.
 """
 
 from __future__ import annotations
@@ -263,7 +263,7 @@ class _GradebookWriter:
 
 
 def _cells(grade: Grade, slug: str) -> Iterator[tuple[str, float | None, float]]:
-    """Yield (name, points earned, maximum points) per check, or a single cell if no checks ran."""
+    """Yield (name, points earned, maximum points) per goal, or a single cell if no goals ran."""
     goals: Sequence[Any] = (grade.result or {}).get("checks") or ()
     if not goals:
         yield slug, grade.earned, grade.points

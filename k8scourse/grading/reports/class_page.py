@@ -152,8 +152,8 @@ def _anchor(item: ExerciseStatistics) -> str:
 
 
 def _section(item: ExerciseStatistics) -> Html:
-    header = ("Check", "Pass rate", "Evaluated", "Discrimination", "Recommendation")
-    caption = f"Difficulty and discrimination of each check. Discrimination needs {MIN_SAMPLE_SIZE} or more answers."
+    header = ("Goal", "Pass rate", "Evaluated", "Discrimination", "Recommendation")
+    caption = f"Difficulty and discrimination of each goal. Discrimination needs {MIN_SAMPLE_SIZE} or more answers."
     goals = _table(caption, header, [_check(goal) for goal in item.goals])
     return element(
         "section",

@@ -1,7 +1,7 @@
-"""Item analysis: the difficulty and discrimination of each check, and common misconceptions.
+"""Item analysis: the difficulty and discrimination of each goal, and common misconceptions.
 
 Difficulty and discrimination are those of classical test theory: the share who fail, and the correlation between
-passing a check and all other points of a learner.
+passing a goal and all other points of a learner.
 """
 
 from __future__ import annotations
@@ -33,12 +33,12 @@ _EASY, _HARD = 0.95, 0.05
 MEAN_NOTE = "Means are of final grades. Missing work counts as 0, and pending grades are left out."
 
 Scores = tuple["array[float]", "array[float]"]
-"""Whether each learner passed a check, and what the learner earned elsewhere."""
+"""Whether each learner passed a goal, and what the learner earned elsewhere."""
 
 
 @dataclass(frozen=True, slots=True)
 class GoalStatistics:
-    """The class statistics for one check."""
+    """The class statistics for one goal."""
 
     id: str
     graded: int
@@ -57,11 +57,11 @@ class GoalStatistics:
         if self.graded < MIN_SAMPLE_SIZE:
             return ""
         if self.discrimination is not None and self.discrimination < 0:
-            return "stronger learners fail it more often: is the check correct, and is the task clear?"
+            return "stronger learners fail it more often: is the goal correct, and is the task clear?"
         if self.success >= _EASY:
-            return "almost all learners pass: the check does not distinguish between them"
+            return "almost all learners pass: the goal does not distinguish between them"
         return (
-            "almost no learners pass: is the check broken, or has the topic not been taught yet?"
+            "almost no learners pass: is the goal broken, or has the topic not been taught yet?"
             if self.success <= _HARD
             else ""
         )
@@ -129,18 +129,18 @@ def class_statistics(
             if grade.exercise in tallies:
                 _count_score(tallies[grade.exercise], grade, marks[grade.exercise], attempts[grade.exercise] + 1)
                 _count_misconceptions(tallies[grade.exercise], grade, record, people[record.learner])
-            for check in _checks(grade):
-                scores, others = passed[grade.exercise, check["id"]]
-                scores.append(check["verdict"] == "passed")
-                others.append(record.earned - check["earned"])
+            for goal in _evaluated_goals(grade):
+                scores, others = passed[grade.exercise, goal["id"]]
+                scores.append(goal["verdict"] == "passed")
+                others.append(record.earned - goal["earned"])
     return [_exercise_statistics(exercise, tallies[exercise.id], passed) for exercise in exercises]
 
 
-def _checks(grade: Grade) -> Sequence[Mapping[str, Any]]:
-    """Return the checks that passed or failed. Ungraded and unchanged answers have none."""
+def _evaluated_goals(grade: Grade) -> Sequence[Mapping[str, Any]]:
+    """Return the goals that passed or failed. Ungraded and unchanged answers have none."""
     if grade.result is None or grade.earned is None or grade.reason == UNCHANGED:
         return ()
-    return [check for check in grade.result["checks"] if check["verdict"] in ("passed", "failed")]
+    return [goal for goal in grade.result["checks"] if goal["verdict"] in ("passed", "failed")]
 
 
 def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -> None:
@@ -178,7 +178,7 @@ def anonymize(text: str, person: Learner) -> str:
 def _exercise_statistics(
     exercise: GradedItem, tally: _Tally, passed: Mapping[tuple[str, str], Scores]
 ) -> ExerciseStatistics:
-    checks = [
+    goals = [
         GoalStatistics(name, len(scores), round(sum(scores)), _correlation(scores, others))
         for (owner, name), (scores, others) in passed.items()
         if owner == exercise.id
@@ -196,7 +196,7 @@ def _exercise_statistics(
         attempts=tally.attempts / tally.answered if tally.answered else 0.0,
         late=tally.late,
         scores=tuple(sorted(tally.scores.items(), reverse=True)),
-        goals=tuple(sorted(checks, key=lambda check: order.get(check.id, len(order)))),
+        goals=tuple(sorted(goals, key=lambda goal: order.get(goal.id, len(order)))),
         misconceptions=tuple(Misconception(text, count, tally.examples.get(text, "")) for text, count in shown),
     )
 

@@ -1,4 +1,4 @@
-"""A live view of a lab session that shows how many learners have finished and who is stuck at which check.
+"""A live view of a lab session that shows how many learners have finished and who is stuck at which goal.
 
 Progress appears in the terminal and on an auto-refreshing page. Nothing is written to the gradebook.
 """
@@ -26,20 +26,20 @@ POLL_SECONDS = 3
 
 @dataclass(frozen=True, slots=True)
 class StuckLearner:
-    """A learner whose answers keep failing the same check."""
+    """A learner whose answers keep failing the same goal."""
 
     learner: str
     exercise: str
-    check: str
+    goal: str
     reason: str
     attempts: int
-    """The number of distinct answers that failed this check."""
+    """The number of distinct answers that failed this goal."""
     minutes: int
 
 
 @dataclass(slots=True)
 class _FailureStreak:
-    check: str
+    goal: str
     since: float
     answers: set[str] = field(default_factory=set)
 
@@ -68,21 +68,21 @@ class LabProgress:
         self.stuck.sort(key=lambda item: (-item.attempts, -item.minutes, item.learner, item.exercise))
 
     def _record_failure(self, record: LearnerGrades, grade: Grade, now: float) -> StuckLearner:
-        check, key = _first_failure(grade), (record.learner, grade.exercise)
+        goal, key = _first_failure(grade), (record.learner, grade.exercise)
         place = self._streaks.get(key)
-        if place is None or place.check != check:
-            place = self._streaks[key] = _FailureStreak(check, now)
+        if place is None or place.goal != goal:
+            place = self._streaks[key] = _FailureStreak(goal, now)
         place.answers.add(digest(dict(record.answers.get(grade.exercise, {}))))
         minutes = int((now - place.since) // 60)
-        return StuckLearner(record.learner, grade.exercise, check, grade.reason, len(place.answers), minutes)
+        return StuckLearner(record.learner, grade.exercise, goal, grade.reason, len(place.answers), minutes)
 
 
 def _first_failure(grade: Grade) -> str:
-    """Return the ID of the first failing check, or the reason that the answer could not be graded."""
+    """Return the ID of the first failing goal, or the reason that the answer could not be graded."""
     result = grade.result
     if result is None or result["problem"]:
         return result["problem"]["kind"] if result else grade.status
-    return next((check["id"] for check in result["checks"] if check["verdict"] != "passed"), "")
+    return next((goal["id"] for goal in result["checks"] if goal["verdict"] != "passed"), "")
 
 
 def lines(lab: LabProgress, people: People, exercises: Sequence[Task]) -> Iterator[str]:
@@ -90,7 +90,7 @@ def lines(lab: LabProgress, people: People, exercises: Sequence[Task]) -> Iterat
     for exercise in exercises:
         yield f"{exercise.id}: {lab.done.get(exercise.id, 0)} of {len(people)} done"
     for item in lab.stuck:
-        yield f"{_display_name(item, people)}: {item.exercise}, {item.check}, {_format_attempts(item)}"
+        yield f"{_display_name(item, people)}: {item.exercise}, {item.goal}, {_format_attempts(item)}"
 
 
 def _display_name(item: StuckLearner, people: People) -> str:
@@ -113,7 +113,7 @@ def write_live_page(folder: Path, lab: LabProgress, people: People, exercises: S
             "tr",
             element("th", _display_name(item, people), scope="row"),
             element("td", item.exercise),
-            element("td", element("code", item.check)),
+            element("td", element("code", item.goal)),
             element("td", _format_attempts(item), class_="short"),
             element("td", prose(item.reason)),
         )

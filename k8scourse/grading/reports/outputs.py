@@ -14,7 +14,7 @@ from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.lms import moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
@@ -52,7 +52,7 @@ class Outputs:
     folder: Path
     exercises: Sequence[GradedItem]
     entries: Sequence[GradingEntry]
-    journal: Journal
+    journal: GradeJournal
     gradebook: Gradebook
     titles: Mapping[str, GradedItem] = field(init=False)
     people: People = field(init=False)
@@ -139,7 +139,9 @@ class Outputs:
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)
-        tasks = digest([item.handout if isinstance(item, WrittenQuestion) else item.raw for item in self.exercises])
+        tasks = digest(
+            [item.handout if isinstance(item, WrittenQuestion) else [item.raw, item.penalty] for item in self.exercises]
+        )
         for record, marks in self.scores_and_grades():
             name, person = file_name(record.learner), self.people[record.learner]
             page, data = folder / f"{name}.html", as_json(record, person)

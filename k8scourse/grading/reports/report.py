@@ -185,16 +185,16 @@ def _format_metadata(grade: Grade) -> str:
 
 
 def result_details(result: Mapping[str, Any]) -> Iterator[Html]:
-    """Render the problems of an answer, its checks, and the details of each failed check."""
+    """Render the problems of an answer, its goals, and the details of each failed goal."""
     for problem in [*filter(None, [result["problem"]]), *result["notes"]]:
         yield _problem(problem)
     if result["problem"]:
         return
-    header = [element("th", text, scope="col") for text in ("Check", "Verdict", "Points", "Feedback")]
-    rows = [_check(check) for check in result["checks"]]
-    caption = element("caption", "Checks")
+    header = [element("th", text, scope="col") for text in ("Goal", "Verdict", "Points", "Feedback")]
+    rows = [_goal_row(goal) for goal in result["checks"]]
+    caption = element("caption", "Goals")
     yield element("table", caption, element("thead", element("tr", header)), element("tbody", rows))
-    yield from (_failure_details(check) for check in result["checks"] if check["verdict"] == "failed")
+    yield from (_failure_details(goal) for goal in result["checks"] if goal["verdict"] == "failed")
 
 
 def _problem(problem: Mapping[str, Any]) -> Html:
@@ -211,8 +211,8 @@ def _format_location(item: Mapping[str, Any]) -> str:
     return "" if item["line"] is None else format_location(item["part"], item["line"], item.get("quoted", ""))
 
 
-def _check(check: Mapping[str, Any]) -> Html:
-    verdict = check["verdict"]
+def _goal_row(goal: Mapping[str, Any]) -> Html:
+    verdict = goal["verdict"]
     word = element(
         "span",
         f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",
@@ -220,23 +220,23 @@ def _check(check: Mapping[str, Any]) -> Html:
     )
     return element(
         "tr",
-        element("th", element("code", check["id"]), scope="row"),
+        element("th", element("code", goal["id"]), scope="row"),
         element("td", word, class_="short"),
-        element("td", f"{check['earned']} of {check['points']}", class_="number"),
-        element("td", prose(check["message"]) if verdict in ("passed", "failed") else ""),
+        element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
+        element("td", prose(goal["message"]) if verdict in ("passed", "failed") else ""),
     )
 
 
-def _failure_details(check: Mapping[str, Any]) -> Html:
-    labels = [label.capitalize() for label in check.get("labels", ("expected", "found"))]
-    shown = [("Location", _format_location(check)), *zip(labels, (check["expected"], check["found"]), strict=True)]
-    shown += [(label, check[key]) for key, label in _ROWS]
+def _failure_details(goal: Mapping[str, Any]) -> Html:
+    labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
+    shown = [("Location", _format_location(goal)), *zip(labels, (goal["expected"], goal["found"]), strict=True)]
+    shown += [(label, goal[key]) for key, label in _ROWS]
     rows = [
         element("tr", element("th", label, scope="row", class_="label"), element("td", _render_text(text.rstrip())))
         for label, text in shown
         if text
     ]
-    return element("table", element("caption", "Failed check: ", element("code", check["id"])), element("tbody", rows))
+    return element("table", element("caption", "Failed goal: ", element("code", goal["id"])), element("tbody", rows))
 
 
 def _render_text(text: str) -> Html:

@@ -1,4 +1,4 @@
-"""The ATTENTION lines: pending grades, and conditions that can make a grade wrong even though every check ran."""
+"""The ATTENTION lines: pending grades, and conditions that can make a grade wrong even though every goal ran."""
 
 from __future__ import annotations
 

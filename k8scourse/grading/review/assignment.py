@@ -14,7 +14,7 @@ from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.journal import FILE as JOURNAL
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.lock import grading_lock
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import Author
@@ -109,7 +109,7 @@ class AssignmentReview:
         self.has_entries = False
         self.last_saved: Place | None = None
         self.messages = ""
-        self._journal: Journal | None = None
+        self._journal: GradeJournal | None = None
         self._overrides: Overrides = {}
         self._run_attention: Attention = {}
         self._signature: object = None
@@ -132,7 +132,7 @@ class AssignmentReview:
         self.unwritten = set()
         if (settings.out / FINAL_GRADES_FILE).is_file():
             with grading_lock(settings.out), closing(self._open_gradebook()) as gradebook:
-                self._journal = journal = Journal(settings.out / JOURNAL, resume=True)
+                self._journal = journal = GradeJournal(settings.out / JOURNAL, resume=True)
                 roster = settings.roster or [Learner(name) for name in journal.learners]
                 graded = {record.learner for record in journal.read([one.id for one in roster]) if record.grades}
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}

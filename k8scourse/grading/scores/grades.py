@@ -138,13 +138,13 @@ def first_reason(result: Mapping[str, Any]) -> str:
             f"{_PROBLEM_MESSAGES.get(problem['kind'], problem['kind'])}{_format_location(problem)}: "
             f"{_single_line(problem['text'])}"
         )
-    if all(check["verdict"] == "unanswered" for check in result["checks"]):
+    if all(goal["verdict"] == "unanswered" for goal in result["checks"]):
         return "the answer is empty"
-    for check in result["checks"]:
-        if check["verdict"] == "failed":
-            return f"{check['id']}{_format_location(check)}: {_single_line(check['message'] or check['found'])}"
-        if check["verdict"] == "unanswered":
-            return f"{check['id']}: no answer"
+    for goal in result["checks"]:
+        if goal["verdict"] == "failed":
+            return f"{goal['id']}{_format_location(goal)}: {_single_line(goal['message'] or goal['found'])}"
+        if goal["verdict"] == "unanswered":
+            return f"{goal['id']}: no answer"
     violations = (note for note in result["notes"] if note["kind"] == "rule violation")
     return next((f"rule violation{_format_location(note)}: {_single_line(note['text'])}" for note in violations), "")
 
@@ -173,7 +173,7 @@ def misconceptions(grades: Sequence[Grade]) -> list[str]:
     """Return the misconceptions detected in *grades*, in order."""
     found: list[str] = []
     for grade in grades:
-        checks = (grade.result or {}).get("checks", ())
-        found += [check["misconception"] for check in checks if check["misconception"]]
+        goals = (grade.result or {}).get("checks", ())
+        found += [goal["misconception"] for goal in goals if goal["misconception"]]
         found += grade.misconceptions
     return found

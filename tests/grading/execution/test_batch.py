@@ -16,7 +16,7 @@ import pytest
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.batch import entries_of, grade_class
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
@@ -139,7 +139,7 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
 
     def go() -> list[str]:
-        counting, journal = Counting(root), Journal(tmp_path / "journal", resume=True)
+        counting, journal = Counting(root), GradeJournal(tmp_path / "journal", resume=True)
         entries = entries_of(find_submissions(tmp_path / "s"), None)
         done = [entry.learner.id for entry in grade_class(counting, entries, journal, WorkerPool(1), 1)]  # type: ignore[arg-type]
         journal.close()
@@ -155,13 +155,13 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
 def test_an_interrupted_grading_keeps_what_is_done(tmp_path, root) -> None:
     for name in "abcdef":
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
-    counting, journal = Counting(root), Journal(tmp_path / "journal", resume=False)
+    counting, journal = Counting(root), GradeJournal(tmp_path / "journal", resume=False)
     entries = entries_of(find_submissions(tmp_path / "s"), None)
     working = grade_class(counting, entries, journal, WorkerPool(1), 1)  # type: ignore[arg-type]
     first = [next(working), next(working)]
     working.close()
     journal.close()
-    again = Journal(tmp_path / "journal", resume=True)
+    again = GradeJournal(tmp_path / "journal", resume=True)
     assert all(again.has(entry.learner.id, counting.key(entry)) for entry in first)
     again.close()
 
@@ -305,7 +305,7 @@ def test_nothing_half_written_stays(graded) -> None:
 @pytest.mark.long
 def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
     entries = entries_of(find_submissions(graded.submissions), None)
-    journal = Journal(tmp_path / "journal", resume=False)
+    journal = GradeJournal(tmp_path / "journal", resume=False)
     backwards = [entry for entry in reversed(entries) if entry.learner.id != "broken-huge"]
     for _ in grade_class(grader(graded.root), backwards, journal, WorkerPool(2), 2):
         pass

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.grading.execution.journal import Journal
+from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 
@@ -15,7 +15,7 @@ def grades(learner: str, earned: int | None = 1, *, final: bool = True) -> Learn
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
-    journal = Journal(tmp_path / "journal", resume=False)
+    journal = GradeJournal(tmp_path / "journal", resume=False)
     journal.add(grades("ada"), "k1")
     journal.add(grades("bob"), "k2")
     journal.add(grades("ada", 2), "k3")
@@ -23,8 +23,8 @@ def path(tmp_path: Path) -> Path:
     return tmp_path / "journal"
 
 
-def reopened(path: Path) -> Journal:
-    return Journal(path, resume=True)
+def reopened(path: Path) -> GradeJournal:
+    return GradeJournal(path, resume=True)
 
 
 def test_the_last_line_of_a_learner_counts(path: Path) -> None:
@@ -48,7 +48,7 @@ def test_a_line_that_was_cut_off_is_dropped_and_the_next_one_fits_on(path: Path,
 
 
 def test_without_resuming_it_begins_empty(path: Path) -> None:
-    journal = Journal(path, resume=False)
+    journal = GradeJournal(path, resume=False)
     assert list(journal.read(["ada", "bob"])) == []
     journal.close()
 

@@ -22,7 +22,7 @@ def record(number: int, *right: bool, misconception: str = "", text: str = "x") 
     return LearnerGrades(f"l{number}", (grade,), answers={PLACE_ID: {"": text}})
 
 
-def test_difficulty_and_discrimination_tell_good_checks_from_broken_ones(root) -> None:
+def test_difficulty_and_discrimination_tell_good_goals_from_broken_ones(root) -> None:
     # Ten strong learners pass `place` and fail `odd`, ten weak ones the other way round; everybody passes `runs`.
     records = [record(number, True, number < 10, number >= 10) for number in range(20)]
     (found,) = class_statistics(
@@ -32,7 +32,7 @@ def test_difficulty_and_discrimination_tell_good_checks_from_broken_ones(root) -
     assert (runs.success, runs.discrimination, runs.advice) == (
         1.0,
         None,
-        "almost all learners pass: the check does not distinguish between them",
+        "almost all learners pass: the goal does not distinguish between them",
     )
     assert (node.success, node.discrimination, odd.discrimination) == (0.5, -1.0, -1.0)
     assert "stronger learners fail it more often" in odd.advice

@@ -22,7 +22,7 @@ def test_attempts_and_minutes_count_from_the_first_failure(tmp_path, root, here)
     def stuck(minute: int, text: str) -> list[tuple[str, int, int]]:
         now[0] = minute * 60
         lab.update([hand_in(text)])
-        return [(item.check, item.attempts, item.minutes) for item in lab.stuck]
+        return [(item.goal, item.attempts, item.minutes) for item in lab.stuck]
 
     assert stuck(0, "kind: [") == [("unreadable", 1, 0)]
     assert stuck(5, pod(app, selector="")) == [("place", 1, 0)]

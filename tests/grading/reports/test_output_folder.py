@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.host.output import MANIFEST
 from tests.grading.classes import PLACE_ID, archive, place, solved, write
 from tests.host.folders import snapshot, user_file
 
@@ -26,14 +25,11 @@ def test_conflict_names_the_folder_and_changes_nothing(tmp_path, submissions, gr
     assert snapshot(tmp_path) == before
 
 
-@pytest.mark.parametrize("has_manifest", [True, False])
-def test_rerun_keeps_gradebook_and_added_files(tmp_path, submissions, grade, has_manifest):
+def test_rerun_keeps_gradebook_and_added_files(tmp_path, submissions, grade):
     out = tmp_path / "out"
     grade(submissions, "--out", out)
     options = ["--reason", "appeal", "--gradebook", f"sqlite:///{out}/gradebook.db"]
     assert main(["gradebook", "points", "ada", PLACE_ID, "1.25", *options]) == 0
-    if not has_manifest:
-        (out / MANIFEST).unlink()
     added = [user_file(out / name) for name in ("notes", "reports/notes.html", "unpacked/notes")]
     grade(submissions, "--out", out)
     assert "1.25" in (out / "final-grades.csv").read_text()

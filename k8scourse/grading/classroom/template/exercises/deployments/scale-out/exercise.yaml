@@ -13,15 +13,15 @@ task: |
 starter: |
   # kubectl ...
 opening:
-- kubectl get deployments
-cluster: {nodes: 2, start_delays: false}
+  - kubectl get deployments
+cluster: {nodes: 2}
 setup:
-- kubectl: create deployment $(app)-$(release) --image=nginx:1.27
+  - kubectl: create deployment $(app)-$(release) --image=nginx:1.27
+  - run: 1m
 rules:
   strict: true
   allow:
     - {kind: Deployment, name: $(app)-$(release), fields: [spec.replicas]}
-wait: 0s
 goals:
   - id: running
     points: 6
@@ -37,6 +37,7 @@ goals:
     feedback: Some Pods are not replaced when they are deleted, so they do not belong to the Deployment.
     do:
       - kubectl: delete pods --all
+      - run: 1m
     expect:
       - count: {kind: Pod, selector: app=$(app)-$(release), equals: $(replicas)}
 hints:
