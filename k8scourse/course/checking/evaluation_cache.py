@@ -23,7 +23,7 @@ def cached_evaluation(
     """Return the stored evaluation of a task for *inputs*, or else call *evaluate* and store its result."""
     if cache is None:
         return evaluate()
-    key = hashlib.sha256(ascii([__version__, task.id, task.version, inputs]).encode()).hexdigest()
+    key = hashlib.sha256(ascii([__version__, task.id, task.grading_digest, inputs]).encode()).hexdigest()
     # An entry that is missing or corrupt is computed again.
     with suppress(ValueError, KeyError, TypeError):
         return _decode(json.loads(cache.get(key) or ""))
