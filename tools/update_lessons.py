@@ -94,7 +94,8 @@ class _FailureMessages:
     def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> None:
         if call.excinfo is not None:
             subject = item.name.partition("[")[2].removesuffix("]")
-            self.messages.append(f"{subject or 'notebooks'}: {call.excinfo.value}")
+            message = str(call.excinfo.value)
+            self.messages.append(f"{subject}: {message}" if subject else message)
 
 
 def _check_conventions() -> None:

@@ -139,11 +139,19 @@ def test_no_command_deletes_objects_that_the_lesson_did_not_name(path: Path) -> 
 @each_chapter
 def test_every_prediction_can_be_read_and_has_one_correct_option(path: Path) -> None:
     predictions = [one for one in course_predictions().values() if ROOT / "notebooks" / one.page.file == path]
-    remedy = "Copy the form of another prediction, including its empty lines."
+    remedy = "Copy the form of another prediction, including its empty lines. No two may ask the same question."
     assert len(predictions) == text_of(path).count("**Predict:**"), remedy
     for prediction in predictions:
         correct = [option for option in prediction.options if option.is_correct]
         assert len(correct) == 1, f"Begin exactly one reply with `> **Correct.**` in: {prediction.question}"
+
+
+def test_no_task_file_is_overlooked() -> None:
+    places = ("*/tasks/*.yaml", "*/*/exercise.yaml", "project/project.yaml")
+    for path in (ROOT / "exercises").rglob("*.y*ml"):
+        if ".ipynb_checkpoints" not in path.parts and re.search(r"^ *goals:", path.read_text("utf-8"), re.M):
+            is_found = any(path.match(f"exercises/{place}") for place in places)
+            assert is_found, f"{path.relative_to(ROOT)} is never read. Name it exercises/CHAPTER/tasks/SLUG.yaml."
 
 
 def test_navigation_tables_and_sums_are_up_to_date() -> None:

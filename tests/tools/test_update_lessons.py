@@ -1,8 +1,10 @@
 """A contributor edits a copy of the course, and `make lessons` finds what to run and what to rewrite."""
 
 import json
+import re
 import shutil
 import subprocess
+import textwrap
 from pathlib import Path
 
 import pytest
@@ -10,6 +12,8 @@ from course_index import outdated_files
 from execute_notebooks import LessonError, read_notebook, serialize_notebook, store
 from nbformat.v4 import new_code_cell, new_markdown_cell
 from update_lessons import ROOT, Changes
+
+from k8scourse.cli.main import main
 
 CHAPTER = "notebooks/03-taints-and-tolerations"
 LESSON = f"{CHAPTER}/01-adding-taints.ipynb"
@@ -83,6 +87,15 @@ def test_text_below_the_navigation_is_kept_and_moved_above_it(root: Path) -> Non
     assert ["".join(cell["source"]) for cell in cells[-3:]] == ["In the same cell.", "In a copied cell.", navigation]
     assert len({cell["id"] for cell in cells}) == len(cells)
     assert update_index(root) == set()
+
+
+@pytest.mark.slow
+def test_the_example_task_for_contributors_is_found_and_valid(root: Path) -> None:
+    (example,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "CONTRIBUTING.md").read_text("utf-8"), re.S)
+    file = root / "exercises/taints/tasks/example.yaml"
+    file.write_text(textwrap.dedent(example), encoding="utf-8")
+    assert Changes(root).tasks() == {"taints/example": file}
+    assert main(["task", "check", str(file)]) == 0
 
 
 def test_broken_json_is_reported_with_its_line(tmp_path: Path) -> None:
