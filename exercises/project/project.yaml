@@ -40,4 +40,5 @@ clear:
     kubectl delete schedules,backups --all -n velero
 - shell: *platform
 wait: 90s
+image_tag: prints:1
 panels: [Shop, Cluster]

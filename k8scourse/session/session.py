@@ -59,6 +59,7 @@ class Session:
         changes: The steps that changed the cluster or a file, oldest first.
         choices: The chosen option of each question.
         scrollback: The most recent terminal content.
+        image_tag: What Build calls an image. If it is empty, the image is named after its folder.
     """
 
     def __init__(self, cluster: Cluster, files: Iterable[str] = (), terminal: TerminalSession | None = None) -> None:
@@ -69,6 +70,7 @@ class Session:
         self.changes: list[Step] = []
         self.choices: dict[str, str] = {}
         self.scrollback = ""
+        self.image_tag = ""
         self.started_at = cluster.now
         self._first_step = cluster.view.steps
         self._command: Step | None = None
@@ -124,7 +126,7 @@ class Session:
         if name.endswith((".yaml", ".yml")):
             return "Apply", shlex.join(["kubectl", "apply", "-f", path])
         if name == "Dockerfile":
-            tag = posixpath.basename(folder).strip(".") or "app"
+            tag = self.image_tag or posixpath.basename(folder).strip(".") or "app"
             return "Build", shlex.join(["docker", "build", "-t", tag, folder or "."])
         return ("Run", shlex.join(["bash", path])) if name.endswith(".sh") else ("", "")
 

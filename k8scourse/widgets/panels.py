@@ -129,9 +129,9 @@ def _scaling(cluster: Cluster) -> CourseWidget:
 def _layers(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.layer_explorer import LayerExplorer
 
-    if not cluster.view.images_revision:
+    if not cluster.view.images_revision or not cluster.control.image_builder.names:
         return Placeholder(cluster, "The layers of your image appear here after you select Build.")
-    return LayerExplorer(cluster, "app")
+    return LayerExplorer(cluster, cluster.control.image_builder.names[-1])
 
 
 def _owners(cluster: Cluster) -> CourseWidget:

@@ -274,6 +274,11 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         expect(learner.notebook.locator(".jp-RawCell")).to_contain_text("# typed by hand")
         expect(learner.notebook.locator(".jp-CodeCell", has_text="%%answer")).to_contain_text("configmap recorded")
 
+        # The file browser runs this command. The focus is in the terminal, but the notebook must not open there.
+        page.evaluate("path => void jupyterapp.commands.execute('docmanager:open', {path})", LESSON)
+        learner.expect_tab("Lesson cluster")
+        expect(learner.notebook).to_have_count(1)
+
 
 def type_before_the_first_workbench_has_started(learner: Learner) -> None:
     learner.notebook.get_by_role("button", name="Open the workbench").click()

@@ -9,8 +9,10 @@ import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.course import Attempt
-from k8scourse.course.loader import exercise_ids, load_solution
+from k8scourse.course.checking.answer_log import TypedCommand, actions_for, parse_answer
+from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.widgets import TaskWorkbench, Workbench
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.workbench import BaseWorkbench
@@ -168,6 +170,40 @@ def test_an_exercise_opens_with_its_pictures_and_without_warnings(name: str, tmp
     assert not view.state["task"]["warnings"]
     assert not view.state["notices"]
     view.workbench.close()
+
+
+def is_solved_by_building(name: str) -> bool:
+    task = find_task(name)
+    return any(part.kind == "dockerfile" for part in task.parts) or "docker build" in str(load_solution(task).solution)
+
+
+def press_build(view: View) -> None:
+    view.send("state")
+    (command,) = [file["command"] for file in view.state["files"] if file["action"] == "Build"]
+    assert view.workbench.recording.run(command).exit_code == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [SELF_STUDY, "another-variant"])
+def test_every_dockerfile_solution_passes_through_the_build_button(seed: str, tmp_path: Path) -> None:
+    names = list(filter(is_solved_by_building, [*exercise_ids(), *task_ids()]))
+    assert names
+    for name in names:
+        attempt = Attempt.open(name, tmp_path, seed=seed)
+        view = View(TaskWorkbench(attempt))
+        answers = as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
+        for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
+            if isinstance(entry, TypedCommand) and entry.text.startswith("docker build"):
+                press_build(view)
+            else:
+                for action in actions_for(entry, attempt.session):
+                    attempt.do(action)
+        if attempt.task.parts[0].kind == "dockerfile":
+            press_build(view)
+        assert view.send("check")["task"]["solved"], name
+        for title in view.state["panels"]["titles"]:
+            assert "output" not in view.send("panel", title=title), name
+        view.workbench.close()
 
 
 @pytest.mark.parametrize("title", PANELS)

@@ -4,6 +4,7 @@ variables:
   stage: [dependencies, modules, installer]
 task: The final stage of this Dockerfile is unfinished, so its container crashes. Complete it, and build it with `docker build -t $(name):1 .`
 cluster: {nodes: 1}
+image_tag: $(name):1
 files:
   Dockerfile: |
     FROM node:24-slim AS $(stage)

@@ -3,6 +3,7 @@ variables:
   name: [resizer, cropper, encoder]
 task: The image of `$(name)` contains the whole Go compiler, and runs as root. Rewrite the Dockerfile, and build it with `docker build -t $(name):2 .`
 cluster: {nodes: 1}
+image_tag: $(name):2
 files:
   Dockerfile: |
     FROM golang:1.26

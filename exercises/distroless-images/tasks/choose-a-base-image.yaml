@@ -3,6 +3,7 @@ variables:
   name: [scanner, indexer, decoder]
 task: The program `$(name)` must stay dynamically linked, and its container crashes. The file `ldd.txt` has the output of `ldd` from the build stage. Change only the final base image, and build with `docker build -t $(name):2 .`
 cluster: {nodes: 1}
+image_tag: $(name):2
 files:
   Dockerfile: |
     FROM golang:1.26 AS build

@@ -4,6 +4,7 @@ variables:
   name: [prints, posters, canvases]
 task: The cluster refuses to start the Pod in `pod.yaml`, and the security team wants an image without a shell. Rewrite the Dockerfile. Build it with `docker build -t $(name):lab .`, and test it with `kubectl replace --force -f pod.yaml`.
 cluster: {nodes: 1}
+image_tag: $(name):lab
 files:
   Dockerfile: |
     FROM node:24-slim

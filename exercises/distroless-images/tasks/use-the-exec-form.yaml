@@ -4,6 +4,7 @@ variables:
   name: [prints, posters, canvases]
 task: Somebody changed the base image of this Dockerfile to distroless, and now the Pod `$(name)` crashes. Correct the Dockerfile, build it as `$(name):2`, and update the Pod.
 cluster: {nodes: 1}
+image_tag: $(name):2
 files:
   Dockerfile: |
     FROM gcr.io/distroless/nodejs24-debian13:nonroot

@@ -3,6 +3,7 @@ variables:
   name: [maintenance, closed, be-right-back]
 task: The file `index.html` is the shop's maintenance page. The image `nginx:1.27` serves the files in `/usr/share/nginx/html`, and already has a command. Write a Dockerfile, and build it. The build context is the current directory, which is written as a dot.
 cluster: {nodes: 1}
+image_tag: $(name):1
 files:
   Dockerfile: ""
   index.html: |

@@ -4,8 +4,7 @@ variables:
   key: [accelerator, hardware, card]
   value: [a100, h100, l40]
 task: >-
-  The Deployment `upscaler` enlarges photos on a GPU, but its Pod is `Pending`. Another team set up the GPU node, and did not tell you
-  its taint.
+  The Deployment `upscaler` enlarges photos on a GPU, but its Pod is `Pending`. Another team set up the GPU node and tainted it.
 cluster:
   nodes:
   - cpu-1

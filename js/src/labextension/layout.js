@@ -26,6 +26,7 @@ export class DockLayout {
 
   /** Shows exactly `docks` beside the notebook `panel`, with `selected` in front. */
   show(panel, docks, selected = docks.at(-1)) {
+    this.#keepOutOfDocks(panel);
     for (const dock of this.#shown) if (!docks.includes(dock) && !dock.isDisposed) dock.parent = null;
     this.#notebook = panel;
     this.#shown = docks;
@@ -55,7 +56,7 @@ export class DockLayout {
 
   /** Moves the docks into the notebook's group of tabs, where they fill the main area, or back. */
   toggleMaximized(selected) {
-    const wasMaximized = this.#isMaximized();
+    const wasMaximized = this.#isAmongDocks(this.#notebook);
     let previous = this.#notebook;
     for (const dock of this.#shown.filter(({ parent }) => parent)) {
       this.#add(dock, previous, wasMaximized && previous === this.#notebook ? "split-right" : "tab-after");
@@ -68,11 +69,18 @@ export class DockLayout {
     this.#shell.activateById(selected.id);
   }
 
-  #isMaximized() {
+  /** JupyterLab opens a notebook next to the tab that has the focus. Next to a dock, that would make three columns. */
+  #keepOutOfDocks(panel) {
+    const previous = this.#notebook;
+    if (panel === previous || !panel?.parent || !previous?.parent || !this.#isAmongDocks(panel)) return;
+    if (!this.#isAmongDocks(previous)) this.#shell.add(panel, "main", { ref: previous.id, mode: "tab-after" });
+  }
+
+  #isAmongDocks(notebook) {
     const sharesTabs = (area) =>
       area.children?.some(sharesTabs) ??
-      (area.widgets.includes(this.#notebook) && this.#shown.some((dock) => area.widgets.includes(dock)));
-    return sharesTabs(this.#notebook.parent.saveLayout().main);
+      (area.widgets.includes(notebook) && this.#shown.some((dock) => area.widgets.includes(dock)));
+    return sharesTabs(notebook.parent.saveLayout().main);
   }
 
   #add(dock, reference, mode) {

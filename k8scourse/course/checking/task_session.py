@@ -133,6 +133,7 @@ class TaskSession(Session):
         programs = {**self._guard.programs, "course": self._note_course_command}
         terminal = cluster.terminal(guard=self._guard, programs=programs, wait_timeout=_WAIT_TIMEOUT)
         super().__init__(cluster, write_starting_files(task, self.instance, cluster), terminal)
+        self.image_tag = self.instance.image_tag
         self._open()
         self._applied = self.files.texts()
         self._remember_change()

@@ -18,7 +18,7 @@ TOLERATED = "tolerated"
 _PUBLIC_KEYS = (
     *("title", "kind", "minutes", "objectives", "task", "hints"),
     *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "wait"),
-    *("clock", "panels", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
+    *("clock", "panels", "image_tag", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
 )
 """Only these keys are handed out, so that a new or misspelled key cannot reveal a solution."""
 

@@ -29,7 +29,18 @@ DEFAULT_PARTS: Sequence[Mapping[str, Any]] = ({"type": "shell"},)
 DEFAULT_WAIT = "1m"
 """How long the goals wait for the cluster, so that a Pod that is still starting does not fail one."""
 
-_PRESENTATION_KEYS = ("title", "kind", "minutes", "objectives", "task", "hints", "takeaway", "clock", "panels")
+_PRESENTATION_KEYS = (
+    "title",
+    "kind",
+    "minutes",
+    "objectives",
+    "task",
+    "hints",
+    "takeaway",
+    "clock",
+    "panels",
+    "image_tag",
+)
 """The keys that do not affect grading. Changing any other key changes the task's version."""
 
 _NO_FILE = ScenarioFile("", {}, [], read_documents("{}")[0].positions)
@@ -124,6 +135,8 @@ class TaskInstance:
     """The files that the workbench opens, other than those of the parts."""
     opening: tuple[str, ...] = ()
     """The commands with which the terminal opens."""
+    image_tag: str = ""
+    """The name and tag that the Build button gives an image, if the goals need a particular one."""
     is_diagnosis: bool = False
     """Whether the learner is to find a cause, so that feedback only says where to look."""
 
@@ -321,6 +334,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         hints=tuple(raw.get("hints", ())),
         files=raw.get("files", {}),
         is_diagnosis=raw.get("diagnosis", False),
+        image_tag=raw.get("image_tag", ""),
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )

@@ -11,7 +11,7 @@ FILE = "project.yaml"
 EARLIER = "earlier-"
 """The prefix of the IDs of the goals that a milestone takes over from those before it."""
 
-_SHARED_KEYS = ("cluster", "addons", "setup", "rules", "panels", "wait")
+_SHARED_KEYS = ("cluster", "addons", "setup", "rules", "panels", "image_tag", "wait")
 _MAX_STEPS_FACTOR = 10
 """The goals deploy the whole project, and some then run it for an hour."""
 
