@@ -277,7 +277,7 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         # The file browser runs this command. The focus is in the terminal, but the notebook must not open there.
         page.evaluate("path => void jupyterapp.commands.execute('docmanager:open', {path})", LESSON)
         learner.expect_tab("Lesson cluster")
-        expect(learner.notebook).to_have_count(1)
+        expect(learner.dock).to_have_css("width", re.compile(r"^7\d\d"))
 
 
 def type_before_the_first_workbench_has_started(learner: Learner) -> None:
