@@ -690,7 +690,7 @@ class BaseCluster:
             return None
         reply = reply_of(self.request("outside", url, attempt=attempt), self._servers())
         if (kubelet := self.internals.find_component(Kubelet)) is not None:
-            kubelet.tools.processes.access_logs.add(url, reply, "172.18.0.1")
+            kubelet.tools.processes.deliver(url, reply, "172.18.0.1")
         return reply
 
     def at(self, revision: int) -> ClusterSnapshot:

@@ -8,6 +8,7 @@ from typing import Any
 
 from k8scourse.kube.addons.addon import Addon, find
 from k8scourse.kube.controllers import node_ttl
+from k8scourse.kube.images.behavior import declared_image
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
@@ -16,6 +17,7 @@ from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.kube.machinery.version import GIT_VERSION
 from k8scourse.kube.machinery.well_known import HOSTNAME_LABEL
 from k8scourse.kube.networking.policies.behavior import PluginBehavior, parse_behavior
+from k8scourse.shop.images import shop_images
 
 COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
 DEFAULT_CLOCK = "2026-01-01T00:00:00Z"
@@ -139,7 +141,7 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
         addons=addons,
         metrics=tuple(dict(entry) for entry in config.get("metrics") or ()),
         feature_gates=dict(config.get("feature_gates") or {}),
-        images={name: dict(image) for name, image in (config.get("images") or {}).items()},
+        images=_images(config.get("images") or {}),
         files=dict(config.get("files") or {}),
         run_effects=list(config["run_effects"]) if "run_effects" in config else None,
         network_policy=parse_behavior(config.get("network_policy", True)),
@@ -149,6 +151,15 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
         etcd_members=members,
         etcd_quota=etcd.get("quota_bytes", 0),
     )
+
+
+def _images(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any] | Image]:
+    """Return the configured images, and those of the photo shop that they do not replace."""
+    images: dict[str, Mapping[str, Any] | Image] = {name: dict(image) for name, image in declared.items()}
+    for name, image in shop_images().items():
+        if declared_image(name, declared) is None:
+            images[name] = image
+    return images
 
 
 def _boolean(config: Mapping[str, Any], key: str, *, default: bool) -> bool:

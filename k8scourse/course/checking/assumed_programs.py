@@ -17,8 +17,6 @@ from k8scourse.course.checking.objects import is_controlled
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
-from k8scourse.kube.images.behavior import declared_image
-from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.fieldpath import set_path
@@ -65,7 +63,7 @@ def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Contai
     for container in (*pod["spec"].get("initContainers", ()), *pod["spec"]["containers"]):
         name, state = container["image"], runtime.containers.get(container["name"])
         # The simulator knows the content of an image that was built here.
-        if state is None or not state.serial or isinstance(declared_image(name, kubelet.tools.images), Image):
+        if state is None or not state.serial or processes.image(container).is_built:
             continue
         image = processes.image(container)
         # The body of an endless loop is not interpreted when the container starts.

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
+from k8scourse.kube.images.application import Application
 from k8scourse.kube.images.server import Server
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.paths import is_within
@@ -103,6 +104,8 @@ class Image:
     """The HTTP response body. `{host}` is replaced by the hostname."""
     server: Server | None = None
     """The image's default program, if the catalog describes it."""
+    application: Application | None = None
+    """The program in the image whose code the simulator can call."""
     request_cpu: int = 100_000
     """The CPU time for one request, in nanoseconds."""
     unknown_paths: tuple[str, ...] = ()

@@ -12,6 +12,8 @@ from posixpath import basename, dirname, normpath
 from typing import Any, Protocol
 from urllib.parse import unquote
 
+from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
+from k8scourse.kube.images.application import Launch
 from k8scourse.kube.images.behavior import Images, image_of, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
@@ -41,6 +43,11 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
     """Return the ports that a running *container* listens on, or None if any port is assumed to be open."""
     image = image_of(container["image"], images)
     argv = process_of(container, image)
+    if image.application is not None:
+        literals = {entry["name"]: entry["value"] for entry in container.get("env") or () if "value" in entry}
+        launch = image.application.launch(argv, dict(image.env) | literals)
+        if isinstance(launch, Launch):
+            return frozenset({launch.port})
     # The cluster configuration takes precedence over the command.
     if image.listed and image.listens is not None:
         return image.listens
@@ -194,6 +201,14 @@ class RunningContainers(Protocol):
         """Return its spec with the variables in its command line expanded."""
         ...
 
+    def application_ports(self, pod: Any, container: Any) -> frozenset[int] | None:
+        """Return the open ports of its application, or None if it runs none."""
+        ...
+
+    def respond(self, pod: Any, container: Any, request: HttpRequest) -> HttpResponse | None:
+        """Return the response of its application, or None if it runs none."""
+        ...
+
     def has_started_server(self, pod: Any, container: Any) -> bool:
         """Return False while its script has not reached a program that can open a port."""
         ...
@@ -212,7 +227,13 @@ class ContainerServers:
             return listening_ports(container, self._images)
         if not self._running.has_started_server(pod, container):
             return frozenset()
+        if (ports := self._running.application_ports(pod, container)) is not None:
+            return ports
         return listening_ports(self._running.expanded(pod, container), self._images)
+
+    def respond(self, pod: Container, container: Container, request: HttpRequest) -> HttpResponse | None:
+        """Return the response of the container's application, or None if it runs none. This changes nothing."""
+        return self._running.respond(pod, container, request) if self._running is not None else None
 
     def is_declared(self, container: Container) -> bool:
         """Return whether the container's image is made up for the course, so that no real behavior is assumed."""

@@ -1,4 +1,4 @@
-"""The access log of nginx, in the format of the official image's nginx.conf.
+"""The request logs of applications and of nginx, whose format is that of the official image's nginx.conf.
 
 A request from a terminal or an exec command is stored when it is sent. Those from probes and from the main processes
 of containers are computed when the log is read.
@@ -46,7 +46,7 @@ class AccessLogs:
     def add(self, url: str, reply: NetworkReply, client: str) -> None:
         """Log a request from the address *client*, if the server that sent *reply* keeps a log."""
         now = self._context.engine.now
-        for pod, container, runtime, state in self._servers(reply):
+        for pod, container, runtime, state in self._servers({reply.served_by[:2]} if reply.served_by else set()):
             lines = _format(url, reply, client, self._processes.image(container).root, now)
             if comes_from_volume(container, [_LOG_FILE]):
                 self._processes.append(pod, container, runtime, _LOG_FILE, lines[-1])
@@ -64,30 +64,33 @@ class AccessLogs:
 
     def client_exits(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         """Keep what is needed to compute a process's requests after it has exited."""
-        for reply in _logged_replies(state).values():
-            for *_, server in self._servers(reply):
-                client = (pod, container, runtime.copy(), self._context.engine.now)
-                server.past_clients = (*server.past_clients, client)[-_MAX_STORED:]
+        for *_, server in self._servers(_logging_servers(state)):
+            client = (pod, container, runtime.copy(), self._context.engine.now)
+            server.past_clients = (*server.past_clients, client)[-_MAX_STORED:]
 
     def lines(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, end: int
     ) -> Iterator[tuple[int, str]]:
         """Yield the time and text of each line that a server has logged up to *end*, in no particular order."""
         image = self._processes.image(container)
-        if not image.has_access_log or comes_from_volume(container, [_LOG_FILE]):
+        if not (image.has_access_log or state.launch) or comes_from_volume(container, [_LOG_FILE]):
             return
         name = (pod["metadata"]["uid"], container["name"])
         running = [(*target[:3], end) for target in self._running()]
         for client_pod, client, client_runtime, until in (*state.past_clients, *running):
             client_state = client_runtime.containers[client["name"]]
-            if name not in _logged_replies(client_state):
+            if name not in _logging_servers(client_state):
                 continue
             for url, time, reply, _ in self._processes.requests(
                 client_pod, client, client_runtime, client_state, until
             ):
                 if reply.served_by and reply.served_by[:2] == name:
                     yield from ((time, line) for line in _format(url, reply, client_runtime.ip, image.root, time))
-        yield from self._probe_lines(pod, container, runtime, state, end)
+                for effect in reply.effects:
+                    if (effect.uid, effect.container) == name:
+                        yield time, effect.text
+        if image.has_access_log:
+            yield from self._probe_lines(pod, container, runtime, state, end)
 
     def _probe_lines(
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, end: int
@@ -122,19 +125,22 @@ class AccessLogs:
                 if pod is not None and state is not None and state.state == RUNNING:
                     yield pod, container, runtime, state
 
-    def _servers(self, reply: NetworkReply) -> list[Target]:
-        """Return the container that sent *reply*, if it keeps a log and is still running."""
-        if reply.served_by is None:
+    def _servers(self, names: set[tuple[str, str]]) -> list[Target]:
+        """Return the running containers with these Pod UIDs and names."""
+        if not names:
             return []
-        return [target for target in self._running() if (target[2].uid, target[1]["name"]) == reply.served_by[:2]]
+        return [target for target in self._running() if (target[2].uid, target[1]["name"]) in names]
 
 
-def _logged_replies(client: ContainerRuntime) -> dict[tuple[str, str], NetworkReply]:
-    """Return one reply from each server that may have logged a client's requests, by Pod UID and container name."""
-    replies: dict[tuple[str, str], NetworkReply] = {}
+def _logging_servers(client: ContainerRuntime) -> set[tuple[str, str]]:
+    """Return the Pod UID and container name of each server that may have logged a client's requests."""
+    names: set[tuple[str, str]] = set()
     for response in client.responses:
-        replies |= {reply.served_by[:2]: reply for reply in response.replies if reply.served_by}
-    return replies
+        for reply in response.replies:
+            names.update((effect.uid, effect.container) for effect in reply.effects)
+            if reply.served_by:
+                names.add(reply.served_by[:2])
+    return names
 
 
 def _format(url: str, reply: NetworkReply, client: str, root: str, now: int) -> list[str]:

@@ -54,6 +54,13 @@ def unchecked(
         return
     if image.has_unknown_tag:
         yield f"the image {container['image']} is newer than any known version; it is assumed to exist"
+    if image.application is not None and state.changed_source:
+        yield (
+            f"{state.changed_source} is changed or missing in the working directory of container {name}; "
+            f"the simulator runs only the original source of {image.application.name}"
+        )
+    elif image.application is not None and image.is_built and state.launch:
+        yield f"image {container['image']} is assumed to have the libraries that {image.application.name} needs"
     yield from _unchecked_fields(pod, container, runtime)
     yield from _unchecked_script(container, image, " ".join(process_of(container, image)))
     yield from _unchecked_responses(processes, pod, runtime, state)

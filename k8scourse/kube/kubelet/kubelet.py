@@ -143,6 +143,7 @@ class Kubelet(Component):
         self.tools.network_clients = source.tools.network_clients.copy()
         self.tools.resource_checks = source.tools.resource_checks.copy()
         self.evictions.pressure = source.evictions.pressure.copy()
+        self.tools.processes.applications.idle_workers = source.tools.processes.applications.idle_workers
         self.notes.copy_state(source.notes)
         self.addresses.copy_state(source.addresses)
         self.images.copy_state(source.images)
@@ -447,6 +448,7 @@ class Kubelet(Component):
 
     def network_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: schedule a refresh for the processes that use the network."""
+        self.tools.processes.applications.wake_workers()
         if self.tools.network_clients and not self._network_refresh_scheduled:
             self._network_refresh_scheduled = True
             self.engine.call_soon(self.name, "refresh_network")
@@ -467,12 +469,18 @@ class Kubelet(Component):
             self.notes.collect(pod, runtime)
 
     def server_starts(self, key: Key, uid: str, container: str, serial: int) -> None:
-        """Timer callback: repeat probes and requests, because a script has opened its ports."""
+        """Timer callback: repeat probes and requests, because a container has opened its ports."""
         target = self._find_running_container(key, uid, container, serial)
         if target is not None:
             pod, _, runtime, _ = target
             self.probing.wake(pod, runtime)
             self.network_changed(None, None)
+
+    def work(self, key: Key, uid: str, container: str, serial: int) -> None:
+        """Timer callback: give the worker of an application its next turn."""
+        target = self._find_running_container(key, uid, container, serial)
+        if target is not None:
+            self.tools.processes.applications.work(target)
 
     def probe(self, key: Key, uid: str, container: str, serial: int, kind: str, turn: int) -> None:
         """Timer callback: run a probe."""
@@ -576,6 +584,7 @@ class Kubelet(Component):
             return
         if self.heartbeats.alive(runtime.node):
             self.changes.refresh_volumes(pod, runtime, source)
+            self.network_changed(None, None)
         # Postpone the sync while the kubelet is disconnected.
         else:
             self.changes.sync_later(key, runtime, source)
@@ -613,6 +622,8 @@ class Kubelet(Component):
         if found is not None:
             pod, spec, runtime, state = found
             self.probing.wake(pod, runtime)
+            # A server's responses may depend on the files.
+            self.network_changed(None, None)
             if state.demands:
                 self.starter.handle_new_usage(pod, spec, state)
 

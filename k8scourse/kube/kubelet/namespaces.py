@@ -59,7 +59,7 @@ def conflicting_ports(
     def ports(one: Object) -> frozenset[int]:
         image = image_of(one["image"], images)
         serves = image.server is not None and image.server.is_started_by(process_of(one, image))
-        return (listening_ports(one, images) if serves else None) or frozenset()
+        return (listening_ports(one, images) if serves or image.application else None) or frozenset()
 
     others = (one for pod, runtime in neighbors for one in _running(pod, runtime) if one is not container)
     return frozenset(port for one in others for port in ports(one) & ports(container))

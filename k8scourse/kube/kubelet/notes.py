@@ -127,7 +127,7 @@ def _circumstances(state: ContainerRuntime) -> Hashable:
     responses: set[tuple[str, str, str]] = set()
     for url, replies in state.latest_replies.items():
         responses.update((url, reply.outcome, reply.page if reply.is_placeholder else "") for reply in replies)
-    return state.image, state.has_assumptions, frozenset(responses)
+    return state.image, state.changed_source, state.has_assumptions, frozenset(responses)
 
 
 def _key(pod: Object, container: Object) -> str:

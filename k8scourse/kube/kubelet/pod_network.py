@@ -85,9 +85,12 @@ class PodNetwork:
             response = self._recorded(url, at)
             self._cycle_lengths[url] = len(response.replies)
             reply = response.replies[self._count(url, response.since) % len(response.replies)]
+            if any(effect.path for effect in reply.effects):
+                # A main process is replayed, so it has no single moment at which its request could take effect.
+                return NetworkReply(OPEN, missing="a request that changes data, outside of a terminal or kubectl exec")
         else:
             reply = self.reply(url, self._count(url, 0))
-        if reply.served_by is not None:
+        if reply.served_by is not None or reply.effects:
             self.logged_requests.append(ObservedResponse(url, at, reply))
         return reply
 
@@ -200,6 +203,10 @@ class PodNetwork:
 
 def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
     """Return what the client of a traced request receives."""
+    if (response := found.response) is not None:
+        headers = "".join(f"{name}: {value}\r\n" for name, value in response.headers)
+        reply = NetworkReply(OPEN, found.name, found.addresses, response.status, response.body, headers)
+        return reply._replace(alias=found.alias, is_from_application=True, effects=response.effects)
     # A proxy responds with an error status if its backend fails.
     outcome = OPEN if found.code is not None else _OUTCOMES[found.outcome]
     code, page, is_placeholder = found.code, "", False

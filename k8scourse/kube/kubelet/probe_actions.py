@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from k8scourse.kube.component_helpers.http_messages import HttpRequest
 from k8scourse.kube.images.listening import has_page, loopback_cause
 from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
@@ -67,7 +68,11 @@ class Prober:
             return self._http(pod if host == runtime.ip else None, action, address, listener, volatile)
         # No server in the catalog speaks gRPC. For other images, trust the manifest.
         image = self._tools.processes.image(listener)
-        if probe.get("grpc") and not image.listed and (image.listens or not _declares_listener(listener)):
+        if (
+            probe.get("grpc")
+            and not image.listed
+            and (image.listens or image.application or not _declares_listener(listener))
+        ):
             return ProbeResult(FAILURE, self._unreachable(probe, address, ""), volatile)
         return ProbeResult(SUCCESS, "", volatile)
 
@@ -95,8 +100,10 @@ class Prober:
         # The port is open but does not serve HTTP.
         if not image.http:
             return ProbeResult(FAILURE, messages.GET.format(url=url, error=messages.NO_HTTP), volatile)
-        if scheme == "https" and image.pages is not None:
+        if scheme == "https" and (image.pages is not None or image.application is not None):
             return ProbeResult(FAILURE, messages.GET.format(url=url, error=messages.NO_HTTPS), volatile)
+        if pod is not None and (result := self._ask_application(pod, listener, action)) is not None:
+            return result
         # 404 is a failure: everything from 200 to 399 is a success.
         # A file in a volume can appear or disappear at any time.
         is_mounted = any(is_within(mount["mountPath"], image.root) for mount in listener.get("volumeMounts") or ())
@@ -109,6 +116,20 @@ class Prober:
         if code != 200:
             return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=code), volatile, first)
         return ProbeResult(SUCCESS, "", volatile, first)
+
+    def _ask_application(self, pod: Object, listener: Object, action: Object) -> ProbeResult | None:
+        """Return the result of an HTTP probe of an application, or None if the container runs none."""
+        processes = self._tools.processes
+        path = "/" + (action.get("path") or "").partition("?")[0].removeprefix("/")
+        headers = tuple((header["name"].lower(), header.get("value", "")) for header in action.get("httpHeaders") or ())
+        response = processes.respond(pod, listener, HttpRequest("GET", path, headers))
+        if response is None:
+            return None
+        processes.applications.apply(response.effects)
+        changes_at = None if response.is_constant else self._tools.now
+        if response.status >= 400:
+            return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=response.status), changes_at)
+        return ProbeResult(SUCCESS, "", changes_at)
 
     def _unreachable(self, probe: Object, address: str, error: str) -> str:
         if probe.get("grpc"):

@@ -15,7 +15,9 @@ from itertools import takewhile
 from posixpath import basename, join
 
 from k8scourse.kube.client.component import ComponentContext
+from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
+from k8scourse.kube.images.application import Launch, LaunchError
 from k8scourse.kube.images.behavior import ContainerBehavior, behavior_of, has_open_input, image_of, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers, default_files, is_api_backed, volume_at
@@ -25,6 +27,7 @@ from k8scourse.kube.images.starting import exec_error, missing_program
 from k8scourse.kube.images.traffic import repeated_requests
 from k8scourse.kube.kubelet import image_files, node_files
 from k8scourse.kube.kubelet.access_log import AccessLogs
+from k8scourse.kube.kubelet.applications import Applications, startup_log
 from k8scourse.kube.kubelet.environment import expand_command, variables_of
 from k8scourse.kube.kubelet.etcd_access import static_pod_error
 from k8scourse.kube.kubelet.file_updates import FileUpdates
@@ -74,7 +77,7 @@ from k8scourse.kube.shell.commands import ExecResult, ProcessExit, ProcessHistor
 from k8scourse.kube.shell.etcd_programs import PROGRAMS as ETCD_PROGRAMS
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.kernel import PACKAGE_LOG
-from k8scourse.kube.shell.machine import FOREVER, OPEN_INPUT, Machine
+from k8scourse.kube.shell.machine import FOREVER, OPEN_INPUT, SECOND, Machine, NetworkReply
 from k8scourse.kube.shell.network_programs import PROGRAMS as NETWORK_PROGRAMS
 from k8scourse.kube.shell.paths import DEFAULT_PATH, absolute, is_within
 from k8scourse.kube.shell.process import Demand, file_sizes
@@ -105,6 +108,7 @@ class Processes:
         self._context = context
         self.servers = ContainerServers(self._images, self)
         self.access_logs = AccessLogs(self, context)
+        self.applications = Applications(self, context)
         self.updates = FileUpdates(self, context)
         self._serves = False
         """A reentrancy guard for serving a page: flushing other containers' writes can trigger more requests."""
@@ -227,6 +231,49 @@ class Processes:
         runtime = self.pods.get(key_of(pod))
         state = runtime.containers.get(container["name"]) if runtime is not None else None
         return state is None or self._engine.now >= state.started_at + state.listens_after
+
+    def running(self, pod: Object, container: Object) -> Target | None:
+        """Return a container with its state, or None if it is not running."""
+        runtime = self.pods.get(key_of(pod))
+        state = runtime.containers.get(container["name"]) if runtime is not None else None
+        if runtime is None or state is None or state.state != RUNNING:
+            return None
+        return pod, container, runtime, state
+
+    def application_ports(self, pod: Object, container: Object) -> frozenset[int] | None:
+        """Return the open ports of a container's application, or None if it runs none."""
+        runtime = self.pods.get(key_of(pod))
+        state = runtime.containers.get(container["name"]) if runtime is not None else None
+        if state is None or state.launch is None:
+            return None
+        if isinstance(state.launch, LaunchError) or state.state != RUNNING or state.has_received_sigterm:
+            return frozenset()
+        return frozenset({state.launch.port})
+
+    def respond(self, pod: Object, container: Object, request: HttpRequest) -> HttpResponse | None:
+        """Return the response of a container's application, or None if it runs none."""
+        target = self.running(pod, container)
+        return self.applications.respond(target, request) if target is not None else None
+
+    def deliver(self, url: str, reply: NetworkReply, client: str) -> None:
+        """Let a request from the address *client* take effect, after it has been traced."""
+        self.access_logs.add(url, reply, client)
+        self.applications.apply(reply.effects)
+
+    def server_machine(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> Machine:
+        """Return the current environment of a server. Unlike `machine_now`, this does not replay its process."""
+        mounts = (writable_layer(pod, container, state), *self._mounts(pod, container, runtime))
+        if not self._serves:
+            self._serves = True
+            try:
+                self.flush_disks({mount.disk for mount in mounts})
+            finally:
+                self._serves = False
+        current = replace(state, found=None, replaced_files=None)
+        machine = self.machine(pod, container, runtime, current, self._engine.now)
+        machine.files.overlay(container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts}))
+        machine.demands = list(state.demands)
+        return machine
 
     def lacks_document(self, pod: Object, container: Object, path: str) -> bool:
         """Return whether a real container certainly lacks *path* if `served_files` does."""
@@ -404,6 +451,9 @@ class Processes:
         demands_end = self._context.unknown_programs_end and runs_to_completion(pod, container, state)
         if (error := self.startup_error(pod, container, runtime, state)) is not None:
             return ContainerBehavior(image, ProcessExit(error.code))
+        if isinstance(state.launch, Launch):
+            state.has_assumptions = False
+            return ContainerBehavior(image, listens_after=state.launch.startup_seconds * SECOND)
         if image.server is not None and image.server.is_started_by(argv):
             memory = image.server.memory
             return ContainerBehavior(image, demands=(Demand(now, FOREVER, memory=memory),) if memory else ())
@@ -429,6 +479,8 @@ class Processes:
         self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, deadline: int
     ) -> ProcessExit | None:
         """Send SIGTERM to the container's process. Return how the signal ends it before *deadline*, or None."""
+        if isinstance(state.launch, Launch):
+            return self.applications.terminate(state, state.launch)
         image = self.image(container)
         now = self._engine.now
         handled = ProcessExit(image.sigterm_code, now - state.started_at)
@@ -461,6 +513,11 @@ class Processes:
         )
         if in_image and (error := load_error(image, argv[0], path_of(container, image), directory)):
             return error
+        if isinstance(state.launch, LaunchError):
+            return LoadError(state.launch.code, state.launch.message)
+        if isinstance(state.launch, Launch) and state.launch.port in state.ports_in_use:
+            message = f"OSError: cannot listen on port {state.launch.port}: Address already in use"
+            return LoadError(1, message, "the containers of a pod share their ports")
         if server is None or not server.is_started_by(argv):
             return None
         option = re.search(r" -c (\S+)", " ".join(argv).partition(server.command[0])[2]) if server.config else None
@@ -536,7 +593,7 @@ class Processes:
     ) -> list[Assumed]:
         """Return what is not simulated about the container's process."""
         image = self.image(container)
-        if image.fixed or self.startup_error(pod, container, runtime, state) is not None:
+        if image.fixed or state.launch or self.startup_error(pod, container, runtime, state) is not None:
             return []
         argv = self.argv(pod, container, runtime, state)
         if image.server is not None and image.server.is_started_by(argv):
@@ -603,7 +660,9 @@ class Processes:
         if (error := self.startup_error(pod, container, runtime, state)) is not None:
             found.lines.append((0, f"{error.message}\n"))
             return found
-        if argv and not image.fixed:
+        if isinstance(state.launch, Launch):
+            found.lines.extend(startup_log(state.launch, until - start))
+        elif argv and not image.fixed:
             found = history(argv, machine, until - start, looks_ahead=looks_ahead)
         is_default = image.server is None or image.server.is_started_by(argv)
         if image.log and is_default and not container.get("command"):
@@ -704,6 +763,7 @@ class Processes:
                 self.users.setdefault(mount.disk, {})[key_of(pod)] = None
             self._open_data_directory(pod, container, runtime, state)
             self.access_logs.open_files(pod, container, runtime)
+        self.applications.begin((pod, container, runtime, state))
 
     def _apply_fs_group(self, pod: Object, runtime: PodRuntime) -> None:
         """Give the pod's fsGroup access to the files that are already on its cloud disks."""
@@ -847,7 +907,7 @@ class Processes:
             machine = self.machine_now(pod, container, runtime, state, network)
             after = replace(machine, files=history(command, machine, found.duration).files)
             for request in network.logged_requests:
-                self.access_logs.add(request.url, request.reply, runtime.ip)
+                self.deliver(request.url, request.reply, runtime.ip)
             self.persist(pod, container, runtime, state, machine.files, after)
         return found
 

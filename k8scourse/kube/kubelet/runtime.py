@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from typing import NamedTuple
 
+from k8scourse.kube.images.application import Launch, LaunchError
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import NetworkReply
@@ -189,6 +190,18 @@ class ContainerRuntime:
     """Whether its process may do something that is not simulated."""
     data_user: str = ""
     """The pod whose server was using this container's data directory when it started."""
+    launch: Launch | LaunchError | None = None
+    """What its application does, if it runs one."""
+    changed_source: str = ""
+    """The file because of which its program is not the application that the simulator knows."""
+    work_item: str | None = None
+    """What its application's worker is processing."""
+    works_until: int = 0
+
+    @property
+    def has_received_sigterm(self) -> bool:
+        """Whether its current process has received SIGTERM."""
+        return self.sigterm is not None and self.sigterm[0] == self.started_at
 
     @property
     def restarts(self) -> int:

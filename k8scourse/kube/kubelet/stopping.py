@@ -115,7 +115,7 @@ class ContainerStopper:
         elif now < state.hook_until:
             return self._kill_at(pod, container, runtime, state, deadline, next_sync=state.hook_until)
         image = self._tools.processes.image(container)
-        if image.ignores_sigterm or (state.sigterm is not None and state.sigterm[0] == state.started_at):
+        if image.ignores_sigterm or state.has_received_sigterm:
             return self._kill_at(pod, container, runtime, state, deadline)
         ending = ProcessExit(image.sigterm_code, now - state.started_at)
         if self._tools.stop_delays:

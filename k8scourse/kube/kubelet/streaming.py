@@ -138,7 +138,7 @@ class ContainerConnection:
         # Forks share the old mapping.
         state.exec_requests = {**sent, url: sent.get(url, 0) + 1}
         reply = self._tools.processes.network(pod, runtime, state).reply(url, sent.get(url, 0))
-        self._tools.processes.access_logs.add(url, reply, runtime.ip)
+        self._tools.processes.deliver(url, reply, runtime.ip)
         return reply
 
     def cycle_length(self) -> int:

@@ -6,6 +6,7 @@ import ipaddress
 from collections.abc import Collection, Iterator
 from typing import Protocol
 
+from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.services import SOURCE_RANGES
 from k8scourse.kube.networking.objects import Object
 
@@ -19,6 +20,10 @@ class Servers(Protocol):
 
     def loopback_cause(self, container: Object, port: int) -> str:
         """Return why a container accepts connections to *port* only from its own pod, or ""."""
+        ...
+
+    def respond(self, pod: Object, container: Object, request: HttpRequest) -> HttpResponse | None:
+        """Return the response of the container's application, or None if it runs none."""
         ...
 
     def status(self, container: Object, path: str, pod: Object | None = None, method: str = "GET") -> int:

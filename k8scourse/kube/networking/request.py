@@ -13,6 +13,7 @@ from http import HTTPStatus
 from typing import NamedTuple
 
 from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_read
+from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.project_images import GATEWAY_PROXY, NGINX_CONTROLLER, has_image
 from k8scourse.kube.component_helpers.services import API_SERVER_ADDRESS, API_SERVER_PORT, HEADLESS, SERVICE_RANGE
 from k8scourse.kube.machinery.status import bad_request, not_found
@@ -92,6 +93,7 @@ class Tracer:
         self._is_proxied = False
         self._location = ""
         self._alias = ""
+        self._response: HttpResponse | None = None
         self.source = source or OUTSIDE
         self._client = self._find_client(attempt)
         network = network or network_of(objects)
@@ -114,6 +116,7 @@ class Tracer:
             self._addresses,
             self._location,
             self._alias,
+            self._response,
         )
 
     def _hop(self, kind: str, name: str, detail: str, *, passed: bool = True) -> None:
@@ -645,6 +648,11 @@ class Tracer:
         reason = f"container {container['name']} of pod {key_of(pod)} responds on port {port}"
         if not self._url.is_http:
             return _TraceResult(outcomes.REACHED, reason)
+        request = HttpRequest(self._url.method, self._path, self._url.headers, self._url.body, self._client.attempt)
+        self._response = self._servers.respond(pod, container, request)
+        if self._response is not None:
+            code = self._response.status
+            return _TraceResult(outcomes.REACHED, reason if code == 200 else f"{reason} with status {code}", code)
         code = self._servers.status(container, self._path, pod, self._url.method)
         if code == HTTPStatus.MOVED_PERMANENTLY:
             # The server knows only its own port.

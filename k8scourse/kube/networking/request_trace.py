@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from k8scourse.kube.component_helpers.http_messages import HttpResponse
 from k8scourse.kube.networking.objects import Object
 
 REACHED = "reached"
@@ -68,6 +69,8 @@ class RequestTrace:
     """The target of a redirect."""
     alias: str = ""
     """The full name of the ExternalName Service through which `name` was found."""
+    response: HttpResponse | None = None
+    """The response, if an application has computed it."""
 
     @property
     def cause(self) -> str:

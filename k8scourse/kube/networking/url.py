@@ -31,6 +31,8 @@ class Url:
     """Written as `#method=POST`."""
     headers: tuple[tuple[str, str], ...] = ()
     """The other request headers, with lowercase names. Each is written as `#header=NAME:VALUE`."""
+    body: str = ""
+    """Written as `#body=TEXT`."""
 
     @property
     def protocol(self) -> str:
@@ -60,7 +62,8 @@ def parse_url(text: str) -> Url:
     host, method = dict(details).get("host", "").lower(), dict(details).get("method", "GET")
     lines = (value.partition(":") for key, value in details if key == "header")
     headers = tuple((name.lower(), value) for name, _, value in lines)
-    return Url(text, parts.scheme, parts.hostname, port, parts.path or "/", host, parts.query, method, headers)
+    body = dict(details).get("body", "")
+    return Url(text, parts.scheme, parts.hostname, port, parts.path or "/", host, parts.query, method, headers, body)
 
 
 def with_headers(url: str, headers: Mapping[str, str]) -> str:

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import json
 import re
+from base64 import b64encode
 from collections.abc import Sequence
-from urllib.parse import quote, urlencode
+from urllib.parse import quote, unquote, urlencode
 
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
+from k8scourse.kube.shell.filesystem import encode
 from k8scourse.kube.shell.machine import (
     CLOSED,
     DNS_TIMEOUT,
@@ -38,6 +40,7 @@ _RESOLVER_TIMEOUT = 10
 REASONS = {
     200: "OK",
     201: "Created",
+    202: "Accepted",
     301: "Moved Permanently",
     302: "Moved Temporarily",
     303: "See Other",
@@ -127,11 +130,14 @@ def _seconds(value: str) -> int | None:
         return None
 
 
-def _request_headers(program: str, options: Options) -> dict[str, str]:
+def _request_headers(program: str, url: str, options: Options) -> dict[str, str]:
     """Return the headers that the client sends, by lowercase name. Those on the command line replace its own."""
     headers = {"user-agent": options.get("A") or options.get("U") or _USER_AGENTS[program]}
     if program == "curl":
         headers["accept"] = "*/*"
+    url_login = re.match(r"\w+://([^/?#]*)@", url)
+    if login := options.get("user") or (unquote(url_login[1]) if url_login else ""):
+        headers["authorization"] = f"Basic {b64encode(encode(login)).decode()}"
     # Without an equals sign, the value is the name of a file.
     if "=" in options.get("cookie"):
         headers["cookie"] = ";".join(options.all("cookie"))
@@ -152,7 +158,7 @@ def _request_details(options: Options, headers: dict[str, str], machine: Machine
 
 def _http_request(program: str, url: str, options: Options, machine: Machine, elapsed: int) -> NetworkReply:
     """Send a request. Raise UnsupportedScriptError if the result depends on credentials or on a redirect's target."""
-    headers = _request_headers(program, options)
+    headers = _request_headers(program, url, options)
     if unsupported := sorted(_CONDITIONAL_HEADERS & headers.keys() | _PROXY_VARIABLES & machine.variables.keys()):
         raise UnsupportedScriptError(f"{program} with {unsupported[0]}")
     if not re.match(r"https?://[^/:?#]*(@|(:\d{1,5})?([/?#]|$)|:[^/]*@)", url):
@@ -181,8 +187,8 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
         machine.unknown_output[:] = [program]
     if code and url.startswith("https:") and port in ("80", "8080"):
         raise UnsupportedScriptError(f"TLS on port {port}, which usually serves plain HTTP")
-    has_login = "user" in options or "cookie" in options or headers.keys() & {"authorization", "cookie"}
-    if code in (302, 401) and (has_login or "@" in url.split("/")[2]):
+    has_login = "cookie" in options or headers.keys() & {"authorization", "cookie"}
+    if code in (302, 401) and has_login and not reply.is_from_application:
         raise UnsupportedScriptError(f"{program} with credentials")
     if code // 100 == 3 and (program == "wget" or "location" in options):
         raise UnsupportedScriptError(f"{program} following a redirect (status {code})")
@@ -511,6 +517,11 @@ _DOWNLOADS = (
 )
 """A command without its options, the server that it downloads from, and its exit code and message if it cannot."""
 _OTHER_SOURCE = re.compile(r"(?i)https?_proxy=|index[-_]url|no[-_]index|config_registry=|--registry|offline| -i ")
+
+
+def connection_error(reply: NetworkReply) -> str:
+    """Return the message of glibc for a failed connection or name lookup."""
+    return _CLIENT_ERRORS.get(reply.outcome, _CLIENT_ERRORS[REFUSED])[0]
 
 
 def download_error(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult | None:

@@ -78,10 +78,18 @@ class ImageBuilder:
             build.tag = tag
             self._built[reference] = as_base(build, reference)
             self._builds[reference] = build
-            self._images[_with_tag(tag)] = as_image(build)
+            self._images[_with_tag(tag)] = self._with_application(as_image(build))
         elif reference and not self._is_known(tag):
             self._images[_with_tag(tag)] = Image(pulls=False, exists=False)
         return build
+
+    def _with_application(self, image: Image) -> Image:
+        """Mark an image that has files of a known application. The kubelet checks whether they are unchanged."""
+        for known in self._images.values():
+            application = known.application if isinstance(known, Image) else None
+            if application and any(path.endswith(tuple(application.source)) for path in image.files):
+                return replace(image, application=application)
+        return image
 
     def _is_known(self, name: str) -> bool:
         """Return whether an earlier build, the cluster configuration or the catalog provides an image."""

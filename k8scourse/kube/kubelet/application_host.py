@@ -1,0 +1,175 @@
+"""Gives an application the variables, files and network of its container, and collects what it writes."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from contextlib import suppress
+from functools import cached_property
+from itertools import pairwise
+from posixpath import dirname
+from string import Template
+from typing import TYPE_CHECKING
+
+from k8scourse.kube.component_helpers.http_messages import Effect
+from k8scourse.kube.kubelet.pod_network import reply_of
+from k8scourse.kube.kubelet.runtime import Target
+from k8scourse.kube.machinery.objects import key_of
+from k8scourse.kube.networking.request_trace import RequestTrace
+from k8scourse.kube.shell.filesystem import NOT_FOUND, file_error
+from k8scourse.kube.shell.limits import ScriptLimitError
+from k8scourse.kube.shell.machine import OPEN, Machine, NetworkReply
+from k8scourse.kube.shell.network_programs import connection_error
+from k8scourse.kube.shell.words import UnsupportedScriptError
+
+if TYPE_CHECKING:
+    from k8scourse.kube.kubelet.processes import Processes
+
+
+class ContainerHost:
+    """Implements `images.application.Host` for one request, or one turn of a worker. Methods raise OSError.
+
+    It changes nothing in the cluster. Writes are added to *effects*.
+    """
+
+    def __init__(self, processes: Processes, target: Target, effects: list[Effect], attempt: int = 0) -> None:
+        self._processes = processes
+        self._target = target
+        self._attempt = attempt
+        self.effects = effects
+        self.is_constant = True
+        """Whether neither files nor the network have been used."""
+
+    @cached_property
+    def variables(self) -> dict[str, str]:
+        """The container's environment variables."""
+        return self._processes.variables(*self._target)
+
+    @cached_property
+    def machine(self) -> Machine:
+        """A private copy of the container's files and permissions."""
+        self.is_constant = False
+        return self._processes.server_machine(*self._target)
+
+    def list_files(self, directory: str) -> list[str]:
+        """Return the sorted names in a directory."""
+        self._require_directory(directory)
+        return self.machine.listdir(directory)
+
+    def read_file(self, path: str) -> str:
+        """Return the text of a file."""
+        try:
+            return self.machine.read_file(self.machine.path(path))
+        except (UnsupportedScriptError, ScriptLimitError):
+            raise file_error("reading this file is not simulated", path) from None
+
+    def write_file(self, path: str, text: str) -> None:
+        """Create or replace a file."""
+        path = self.machine.path(path)
+        self._require_directory(dirname(path))
+        try:
+            self.machine.write_file(path, text)
+        except (UnsupportedScriptError, ScriptLimitError):
+            raise file_error("writing this file is not simulated", path) from None
+        self.add_effect(text, path)
+
+    def _require_directory(self, path: str) -> None:
+        path = self.machine.path(path)
+        # An empty hostPath volume has no entry among the files.
+        mount_paths = [mount["mountPath"].rstrip("/") for mount in self._target[1].get("volumeMounts") or ()]
+        if not self.machine.files.is_directory(path) and path not in mount_paths:
+            raise file_error(NOT_FOUND, path)
+
+    def fetch(self, url: str) -> tuple[int, str]:
+        """Send a GET request from the Pod, and return the status and the body."""
+        # In the simulator, a fragment could set the method.
+        _, reply = self._connect(url.partition("#")[0])
+        if reply.code is None or reply.missing or reply.is_placeholder:
+            raise ConnectionError("the response of this server is not simulated")
+        self.effects.extend(reply.effects)
+        return reply.code, reply.page
+
+    def redis(self, host: str, port: int, password: str) -> RedisLists:
+        """Connect to a Redis server. Raises PermissionError unless *password* is the server's."""
+        trace, _ = self._connect(f"tcp://{host}:{port}")
+        target = self._processes.running(*trace.server) if trace.server else None
+        program = self._processes.image(target[1]).server if target else None
+        if target is None or program is None or program.command != ("redis-server",):
+            raise ConnectionError("only the image redis is simulated as a Redis server")
+        server = ContainerHost(self._processes, target, self.effects)
+        if password != _redis_password(self._processes.argv(*target), server):
+            raise PermissionError("invalid password")
+        return RedisLists(server)
+
+    def _connect(self, url: str) -> tuple[RequestTrace, NetworkReply]:
+        self.is_constant = False
+        pod, _, runtime, state = self._target
+        try:
+            trace = self._processes.network(pod, runtime, state).trace(url, self._attempt)
+        except ValueError:
+            raise ConnectionError("invalid address") from None
+        reply = reply_of(trace, self._processes.servers)
+        if reply.outcome != OPEN:
+            raise ConnectionError(connection_error(reply))
+        return trace, reply
+
+    def log(self, line: str) -> None:
+        """Write a line to the container's log."""
+        self.add_effect(f"{line}\n")
+
+    def add_effect(self, text: str, path: str = "", *, appends: bool = False) -> None:
+        """Record a write to this container."""
+        pod, container, runtime, _ = self._target
+        self.effects.append(Effect(key_of(pod), runtime.uid, container["name"], text, path, appends))
+
+
+class RedisLists:
+    """The lists of a Redis container. Each is a file in /data, so it outlives the container only on a volume."""
+
+    def __init__(self, server: ContainerHost) -> None:
+        self._server = server
+
+    def push(self, name: str, value: str) -> None:
+        """Add a line of text to the end of a list."""
+        self._write(name, f"{value}\n", appends=True)
+
+    def pop(self, name: str) -> str | None:
+        """Remove and return the first value, or return None if the list is empty."""
+        first, separator, rest = self._read(name).partition("\n")
+        if not separator:
+            return None
+        self._write(name, rest, appends=False)
+        return first
+
+    def length(self, name: str) -> int:
+        """Return the number of values in a list."""
+        return self._read(name).count("\n")
+
+    def _read(self, name: str) -> str:
+        return self._server.machine.files.get(f"/data/{name}.list", "")
+
+    def _write(self, name: str, text: str, *, appends: bool) -> None:
+        path = f"/data/{name}.list"
+        machine = self._server.machine
+        # Without a mount, the runtime provides a writable directory because the image declares a VOLUME.
+        if machine.disk_of(path).path != "/" and machine.write_error(path):
+            raise ConnectionError("MISCONF Redis is unable to persist to disk")
+        try:
+            machine.files.write(path, text, append=appends)
+        except ScriptLimitError:
+            raise ConnectionError("a list of this length is not simulated") from None
+        self._server.add_effect(text, path, appends=appends)
+
+
+def _redis_password(argv: list[str], server: ContainerHost) -> str:
+    """Return the password on a Redis server's command line or in its configuration file, or ""."""
+    if len(argv) == 3 and argv[0].endswith("sh"):
+        with suppress(ValueError):
+            argv = [Template(word).safe_substitute(server.variables) for word in shlex.split(argv[2])]
+    for option, value in pairwise(argv):
+        if option == "--requirepass":
+            return value
+    for word in argv:
+        if word.endswith(".conf") and (line := re.search(r"^requirepass (.*)", server.read_file(word), re.MULTILINE)):
+            return line[1].strip().strip("\"'")
+    return ""

@@ -1,0 +1,135 @@
+"""Runs the applications of `images/application.py` in containers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from http import HTTPStatus
+from typing import TYPE_CHECKING
+
+from k8scourse.kube.client.component import ComponentContext
+from k8scourse.kube.component_helpers.http_messages import Effect, HttpRequest, HttpResponse
+from k8scourse.kube.images.application import Launch
+from k8scourse.kube.kubelet.application_host import ContainerHost
+from k8scourse.kube.kubelet.runtime import ContainerRuntime, Target, find_container
+from k8scourse.kube.machinery.objects import ObjectKey, key_of
+from k8scourse.kube.shell.commands import ProcessExit
+from k8scourse.kube.shell.machine import SECOND
+
+if TYPE_CHECKING:
+    from k8scourse.kube.kubelet.processes import Processes
+
+_MAX_DEPTH = 4
+"""How many applications may wait for each other. A wrong setting can make one call itself."""
+
+
+class Applications:
+    """The applications in all containers."""
+
+    def __init__(self, processes: Processes, context: ComponentContext) -> None:
+        self._processes = processes
+        self._engine = context.engine
+        self._informers = context.informers
+        self._depth = 0
+        self.idle_workers: tuple[tuple[ObjectKey, str, str, int], ...] = ()
+        """The timer arguments of the workers that have nothing to do. They do not poll, so idle time costs nothing."""
+
+    def begin(self, target: Target) -> None:
+        """Start the application of a new container, if its command line and its files are those of one."""
+        _, container, _, state = target
+        state.launch = None
+        state.work_item = None
+        state.changed_source = ""
+        application = self._processes.image(container).application
+        if application is None:
+            return
+        launch = application.launch(self._processes.argv(*target), self._processes.variables(*target))
+        if launch is None:
+            return
+        machine = self._processes.machine(*target, state.started_at)
+        if changed := application.changed_files(machine.files, machine.directory):
+            state.changed_source = changed[0]
+            return
+        state.launch = launch
+        if isinstance(launch, Launch) and launch.worker is not None:
+            self._engine.call_after(launch.startup_seconds * SECOND, "kubelet", "work", *_timer_arguments(target))
+
+    def respond(self, target: Target, request: HttpRequest) -> HttpResponse | None:
+        """Return the response of a container's application without changing anything, or None if it runs none."""
+        launch = target[3].launch
+        if not isinstance(launch, Launch):
+            return None
+        if self._depth >= _MAX_DEPTH:
+            return HttpResponse(HTTPStatus.LOOP_DETECTED.value, "")
+        host = ContainerHost(self._processes, target, [], request.attempt)
+        self._depth += 1
+        try:
+            response = launch.handle(request, host)
+        finally:
+            self._depth -= 1
+        return response._replace(effects=tuple(host.effects), is_constant=host.is_constant)
+
+    def apply(self, effects: Iterable[Effect]) -> None:
+        """Write to the logs and files of containers."""
+        for effect in effects:
+            namespace, name = effect.pod
+            pod = self._informers.get("pods", name, namespace)
+            target = self._processes.running(pod, find_container(pod, effect.container)) if pod else None
+            if target is None:
+                continue
+            if effect.path:
+                machine = self._processes.server_machine(*target)
+                before = machine.files.copy()
+                machine.files.write(effect.path, effect.text, append=effect.appends)
+                self._processes.persist(*target, before, machine)
+            else:
+                target[3].add_log_lines(self._engine.now, [effect.text])
+
+    def work(self, target: Target) -> None:
+        """Let a worker finish its item and take the next one."""
+        state = target[3]
+        if not isinstance(state.launch, Launch) or state.launch.worker is None:
+            return
+        worker = state.launch.worker
+        if state.work_item is not None:
+            host = ContainerHost(self._processes, target, [])
+            worker.finish(host, state.work_item)
+            state.work_item = None
+            self.apply(host.effects)
+        if state.has_received_sigterm:
+            return
+        host = ContainerHost(self._processes, target, [])
+        state.work_item, seconds = worker.take(host)
+        self.apply(host.effects)
+        state.works_until = self._engine.now + seconds * SECOND
+        if seconds:
+            self._engine.call_at(state.works_until, "kubelet", "work", *_timer_arguments(target))
+        else:
+            self.idle_workers += (_timer_arguments(target),)
+
+    def wake_workers(self) -> None:
+        """Give the idle workers a turn, because files or the network have changed."""
+        for arguments in self.idle_workers:
+            self._engine.call_late("kubelet", "work", *arguments)
+        self.idle_workers = ()
+
+    def terminate(self, state: ContainerRuntime, launch: Launch) -> ProcessExit:
+        """Send SIGTERM to an application, and return how it exits."""
+        now = self._engine.now
+        state.sigterm = (state.started_at, now)
+        state.add_log_lines(now, [f"{launch.stopping_message}\n"])
+        if state.work_item is None:
+            return ProcessExit(0, now - state.started_at)
+        # The item's timer must run first, even if it is due at this instant.
+        return ProcessExit(0, max(state.works_until, now + 1) - state.started_at)
+
+
+def startup_log(launch: Launch, elapsed: int) -> Iterator[tuple[int, str]]:
+    """Yield the lines that an application logs by itself in its first *elapsed* nanoseconds, with their times."""
+    yield 0, f"{launch.starting_message}\n"
+    if launch.startup_seconds * SECOND <= elapsed:
+        yield launch.startup_seconds * SECOND, f"{launch.listening_message}\n"
+
+
+def _timer_arguments(target: Target) -> tuple[ObjectKey, str, str, int]:
+    pod, container, runtime, state = target
+    return key_of(pod), runtime.uid, container["name"], state.serial

@@ -1,0 +1,31 @@
+"""The role `worker`: prints one order at a time. An order is lost if its worker is killed while printing it."""
+
+from .interface import Environment, ShopError
+from .orders import PRINTED, WAITING, order_lists
+
+PRINT_SECONDS = 2
+RETRY_SECONDS = 5
+
+
+def take_order(env: Environment) -> tuple[str | None, int]:
+    """Return the next order, if any, and the seconds to wait before continuing. An empty queue returns (None, 0)."""
+    try:
+        with order_lists(env) as lists:
+            order = lists.pop(WAITING)
+    except ShopError as error:
+        env.log(f"ERROR {error}")
+        return None, RETRY_SECONDS
+    if order is None:
+        return None, 0
+    env.log(f"Printing {order}")
+    return order, PRINT_SECONDS
+
+
+def finish_order(env: Environment, order: str) -> None:
+    """Record that an order has been printed."""
+    env.log(f"Printed {order}")
+    try:
+        with order_lists(env) as lists:
+            lists.push(PRINTED, order)
+    except ShopError as error:
+        env.log(f"ERROR {error}")
