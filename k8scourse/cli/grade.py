@@ -96,7 +96,6 @@ def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) 
         default="",
         help="submission format (default: detect automatically)",
     )
-    add("--nbgrader", type=Path, metavar="COURSE", help="nbgrader course directory to write grades to")
     add("--exchange", type=Path, metavar="DIR", help="the course's folder in nbgrader's exchange, for feedback")
 
 
@@ -161,8 +160,6 @@ def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     """Grade with the options of `add_run_options` and return the exit code. Raises one of FATAL_ERRORS."""
     if not job.submissions.is_dir() and not job.submissions.is_file():
         raise UsageError(f"{job.submissions} is not a folder or file; expected a folder or zip file of submissions")
-    if args.nbgrader is not None and not args.nbgrader.is_dir():
-        raise UsageError(f"--nbgrader: {args.nbgrader} is not a folder; expected an nbgrader course directory")
     open_output(job.out)  # Refuse a folder that is not ours before locking it.
     try:
         with grading_lock(job.out):
@@ -319,15 +316,6 @@ def _write_lms_files(
         print(caution if attention else f"{path} is ready for {system}", file=out)
     if (path := outputs.write_moodle_feedback(job.sheet)) is not None:
         print(f"wrote Moodle feedback to {path}", file=out)
-    if args.nbgrader is not None:
-        outputs.write_nbgrader(args.nbgrader)
-        print(f"wrote grades to the nbgrader gradebook in {args.nbgrader}", file=out)
-        if job.rules.drop_lowest:
-            print(
-                f"ATTENTION: nbgrader sums all exercises; see {FINAL_GRADES_FILE} for totals with the lowest "
-                "scores dropped",
-                file=out,
-            )
     if args.exchange is not None:
         count = outputs.release_feedback(args.exchange)
         notebooks = pluralize(count, "notebook")

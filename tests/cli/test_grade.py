@@ -19,7 +19,6 @@ def grade(root: Path, *words: str) -> int:
         (["{tmp}", "--secret-file", "{tmp}/secret"], "--secret-file needs --roster"),
         (["{tmp}", "--roster", "{tmp}/roster.csv"], "roster.csv:1: has no column learner"),
         (["{tmp}", "--exercises", "demp"], 'there is no exercise or chapter "demp"; did you mean demo?'),
-        (["{tmp}", "--nbgrader", "{tmp}/nowhere"], "--nbgrader: {tmp}/nowhere is not a folder"),
         (["{tmp}", "--gradebook", "no url"], "'no url' is not a database URL"),
         (["{tmp}", "--gradebook", "sqlite:////no/such/folder/x.db"], "x.db: unable to open database file"),
         (["{tmp}", "--gradebook", "nosuch://x"], "gradebook: Can't load plugin"),

@@ -31,7 +31,7 @@ class GradebookError(K8sCourseError):
 
 def open_database(url: str) -> Engine:
     """Open and migrate the database at *url*, such as sqlite:///grades.db. Raises GradebookError."""
-    engine = plain_engine(url)
+    engine = _plain_engine(url)
     try:
         with write_transaction(engine) as connection:
             _migrate(connection)
@@ -41,7 +41,7 @@ def open_database(url: str) -> Engine:
     return engine
 
 
-def plain_engine(url: str) -> Engine:
+def _plain_engine(url: str) -> Engine:
     """Create an engine for *url* without running migrations. Raises GradebookError."""
     try:
         engine = create_engine(url)
@@ -75,7 +75,7 @@ def _make_sqlite_wait(engine: Engine) -> None:
 @contextmanager
 def write_transaction(engine: Engine) -> Iterator[Connection]:
     """Open an exclusive write transaction that rolls back on error. Raises GradebookError."""
-    with translate_errors(engine), engine.begin() as connection:
+    with _translate_errors(engine), engine.begin() as connection:
         if connection.dialect.name == "postgresql":
             connection.execute(text(f"SET LOCAL lock_timeout = {_LOCK_TIMEOUT_MS}"))
             connection.execute(text("SELECT pg_advisory_xact_lock(:number)"), {"number": _LOCK})
@@ -83,7 +83,7 @@ def write_transaction(engine: Engine) -> Iterator[Connection]:
 
 
 @contextmanager
-def translate_errors(engine: Engine) -> Iterator[None]:
+def _translate_errors(engine: Engine) -> Iterator[None]:
     """Convert database and driver errors to GradebookError."""
     try:
         yield

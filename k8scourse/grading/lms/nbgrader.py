@@ -70,15 +70,6 @@ def detect_layout(folder: Path) -> ExchangeLayout | SubmittedLayout | None:
     return SubmittedLayout(folder) if folder.name == "submitted" else None
 
 
-def assignment_of(notebook: str) -> str:
-    """Return the assignment name in a submitted notebook's relative path, or "" if there is none."""
-    parts = notebook.split("/")
-    found = _SUBMITTED.fullmatch(parts[0])
-    if found is not None:
-        return found["assignment"]
-    return parts[1] if len(parts) == 3 else ""
-
-
 def release(exchange: Path, pages: Iterable[tuple[Path, str]]) -> int:
     """Write feedback for `nbgrader fetch_feedback` to the course's *exchange* directory.
 

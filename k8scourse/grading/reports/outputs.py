@@ -11,7 +11,6 @@ from pathlib import Path
 from k8scourse import __version__
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.execution.journal import GradeJournal
@@ -19,7 +18,6 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.lms import moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet
-from k8scourse.grading.lms.nbgrader_gradebook import write_nbgrader
 from k8scourse.grading.reports.class_page import FILE, class_page
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
@@ -195,13 +193,6 @@ class Outputs:
             seen = {mark.exercise for mark in known.marks}
             shown = replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in seen))
             yield record, report(shown, self.people[record.learner], self.titles, known)
-
-    def write_nbgrader(self, course: Path) -> None:
-        """Write the nbgrader gradebook in *course*. Raises GradebookError."""
-        found: Iterator[tuple[LearnerGrades, FinalGrades, Learner]] = (
-            (record, marks, self.people[record.learner]) for record, marks in self.scores_and_grades()
-        )
-        write_nbgrader(course, found)
 
     def release_feedback(self, exchange: Path) -> int:
         """Release feedback to the nbgrader exchange and return the number of notebooks. Raises OSError."""

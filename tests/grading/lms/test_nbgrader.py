@@ -1,7 +1,7 @@
-"""Import from nbgrader folders, and export to its gradebook and feedback."""
+"""Import from nbgrader folders, and export of feedback to its exchange."""
 
+import csv
 import hashlib
-import sqlite3
 
 import pytest
 
@@ -26,21 +26,11 @@ def exchange(tmp_path, root):
 @pytest.mark.parametrize(("attempts", "earned"), [("last", 1.0), ("best", 3.0)])
 def test_the_policy_selects_which_attempt_counts(tmp_path, exchange, grade, attempts: str, earned: float) -> None:
     (tmp_path / "rules.yaml").write_text(f"attempts: {attempts}\n", "utf-8")
-    (tmp_path / "course").mkdir()
-    words = ["--exercises", "demo/place", "--rules", tmp_path / "rules.yaml", "--nbgrader", tmp_path / "course"]
+    words = ["--exercises", "demo/place", "--rules", tmp_path / "rules.yaml"]
     for _ in range(2):
         grade(exchange, "--out", tmp_path / "out", "--exchange", exchange, *words)
-    database = sqlite3.connect(tmp_path / "course" / "gradebook.db")
-    # What `nbgrader export` calls score: the sum of all cells and extra points, less the penalty.
-    query = """
-        select assignment.name, notebook.name, student_id, timestamp,
-               sum(auto_score + coalesce(extra_credit, 0)) - late_submission_penalty, count(*)
-        from grade join submitted_notebook on grade.notebook_id = submitted_notebook.id
-        join notebook on submitted_notebook.notebook_id = notebook.id
-        join submitted_assignment on submitted_notebook.assignment_id = submitted_assignment.id
-        join assignment on submitted_assignment.assignment_id = assignment.id group by submitted_notebook.id"""
-    assert database.execute(query).fetchall() == [("ps1", "place", "ada", "2026-11-03 08:30:00.000000", earned, 2)]
-    database.close()
+    (row,) = csv.DictReader((tmp_path / "out" / "final-grades.csv").read_text("utf-8-sig").splitlines())
+    assert float(row["earned"]) == earned
     for time in (MONDAY, TUESDAY):
         name = hashlib.md5(f"secret of {time}place".encode()).hexdigest()
         assert "Put the pod on its node" in (exchange / "feedback" / f"{name}.html").read_text("utf-8")
