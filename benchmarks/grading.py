@@ -77,7 +77,7 @@ def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, 
     (folder / "s").mkdir()
     list(write_class(folder / "s", exercises, CLASS_SIZE, SECRET, with_unique_comment))
     words = ["course", "grade", "--submissions", "s", "--roster", "class.csv", "--secret-file", "secret"]
-    words += ["--jobs", "1", "--resume", "--exercises"]
+    words += ["--jobs", "1", "--exercises"]
     command = [sys.executable, "-m", "k8scourse", *words, *(exercise.id for exercise in exercises)]
     seconds = []
     for _ in range(2):

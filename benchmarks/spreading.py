@@ -65,7 +65,7 @@ def run(folder: Path, exercises: list[Task], workers: int, *, kill: bool = False
             entries = list(write_class(folder, exercises, LEARNERS, SECRET, own))
             return grade_class(grader, entries, journal, crew, 2 * workers, keep=True)
 
-        first, journal = (GradeJournal(folder / name, resume=False) for name in ("first", "journal"))
+        first, journal = (GradeJournal(folder / name) for name in ("first", "journal"))
         for _ in graded(with_unique_comment, first):
             pass
         before, begin, here = run_on_workers(client, time.process_time), time.perf_counter(), time.process_time()

@@ -21,6 +21,7 @@ import k8scourse
 from k8scourse.course.loader import exercise_ids, find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
+from k8scourse.grading.classroom.assigned import with_record, write_record
 from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
 from k8scourse.grading.execution.batch import entries_of
 from k8scourse.grading.execution.grader import Grader, GradingEntry
@@ -135,6 +136,7 @@ def _populate(folder: Path, exercises: Sequence[Task], roster: Path | None, secr
     shutil.copytree(package, folder / PACKAGE / "k8scourse", ignore=unneeded)
     # Copy the selected exercises next to the package, as in a source checkout.
     for exercise in exercises:
+        write_record(exercise, folder, {})
         # A milestone needs the rest of its project.
         source = exercise.folder if exercise.has_notebook else exercise.folder.parent
         name = exercise.id if exercise.has_notebook else source.name
@@ -163,7 +165,9 @@ def grade_submission(home: Path) -> dict[str, Any]:
     source = home / "source"
     settings = json.loads((source / SETTINGS).read_text("utf-8"))
     secret = read_secret(source / SECRET) if (source / SECRET).is_file() else None
-    exercises = [find_task(name).with_penalty(settings["penalties"][name]) for name in settings["exercises"]]
+    exercises = [
+        with_record(find_task(name), source).with_penalty(settings["penalties"][name]) for name in settings["exercises"]
+    ]
     grader = Grader(exercises, settings["known"], secret, regrade=frozenset(settings["regrade"]))
     worker = Worker()
     try:

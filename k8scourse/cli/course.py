@@ -37,6 +37,7 @@ from k8scourse.grading.classroom.handouts import (
     HandoutResult,
     assignment_files,
     exercise_files,
+    record_handouts,
     write_handouts,
 )
 from k8scourse.grading.classroom.roster import variant_for
@@ -159,6 +160,7 @@ def _assign(args: argparse.Namespace) -> int:
         return 1
     target = course.folder / "handouts" / assignment.name
     result = write_handouts(assignment_files(course, assignment), target)
+    record_handouts(course, assignment, result)
     # An exam that is not private takes its faults, and so its fixes, from the package.
     if any(one.id not in course.own_exercises or type(one) is Exam for one in assignment.exercises):
         print(PRACTICE_NOTICE)

@@ -70,7 +70,7 @@ FATAL_ERRORS = (
 
 
 def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) -> None:
-    """Add the options that `run` reads. Without *has_modes*, every run resumes and writes its results."""
+    """Add the options that `run` reads. Without *has_modes*, every run writes its results."""
     add = parser.add_argument
     add(
         "--jobs",
@@ -80,11 +80,10 @@ def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) 
         help="number of worker processes (default: one per CPU)",
     )
     if has_modes:
-        add("--resume", action="store_true", help="reuse earlier grades for unchanged notebooks")
         add("--watch", action="store_true", help="monitor incoming submissions and show which learners are stuck")
         add("--dry-run", action="store_true", help="show grade changes without updating the gradebook")
     else:
-        parser.set_defaults(resume=True, watch=False, dry_run=False)
+        parser.set_defaults(watch=False, dry_run=False)
     add("--dask", metavar="ADDRESS", help="grade on the Dask cluster at this address, or `local`")
     add("--author", metavar="NAME", help="author to record in the gradebook history (default: current user)")
     add("--reason", default="graded", metavar="TEXT", help="reason to record in the gradebook history")
@@ -182,11 +181,10 @@ def _grade(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
 def _grade_entries(
     args: argparse.Namespace, job: GradingJob, entries: Sequence[GradingEntry], folder: OutputFolder, out: TextIO
 ) -> int:
-    resume = args.resume or args.dry_run
-    results = SqliteResultCache(job.out / RESULTS, resume=resume)
+    results = SqliteResultCache(job.out / RESULTS)
     job = replace(job, grader=replace(job.grader, results=results, memory=job.out / RESULTS))
     gradebook = Gradebook(job.gradebook, job.overrides)
-    journal = GradeJournal(job.out / FILE, resume=resume)
+    journal = GradeJournal(job.out / FILE)
     pool, jobs = _create_pool(args, len(entries))
     try:
         _grade_with_progress(job.grader, entries, journal, pool, jobs)
@@ -210,7 +208,7 @@ def _grade_entries(
         changes = gradebook.write(*update, dry_run=args.dry_run)
         if args.dry_run:
             print_changes(changes, outputs.people, out)
-            print("nothing was changed; to apply the changes, rerun with --resume and without --dry-run", file=out)
+            print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
             folder.claim(output_names(entries, job.sheet))
             attention |= outputs.run_attention(job.sheet)
@@ -253,7 +251,7 @@ def _grade_with_progress(
             pass
     except KeyboardInterrupt:
         working.close()
-        print("interrupted; rerun with --resume to continue", file=sys.stderr)
+        print("interrupted; run the command again to continue", file=sys.stderr)
         raise
 
 
@@ -271,7 +269,7 @@ def _create_pool(args: argparse.Namespace, learners: int) -> tuple[GradingPool, 
 def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: int | None = None) -> int:
     """Poll the submissions folder until interrupted, or for *rounds* iterations."""
     open_output(job.out).claim([FILE, PAGE])
-    lab, journal = LabProgress(), GradeJournal(job.out / FILE, resume=True)
+    lab, journal = LabProgress(), GradeJournal(job.out / FILE)
     pool, shown = WorkerPool(args.jobs), ""
     print(f"watching {job.submissions}; live report: {job.out / PAGE}; press Ctrl-C to stop", file=out)
     try:

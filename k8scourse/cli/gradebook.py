@@ -23,7 +23,7 @@ from k8scourse.grading.gradebook.overrides_file import overrides_path
 from k8scourse.grading.sanitize import printable
 
 _GRADEBOOK_HELP = "SQLAlchemy URL (default: `gradebook` in course.yaml, or sqlite:///grades/gradebook.db)"
-_RERUN_HINT = "to update the output files, rerun your grading command with --resume"
+_RERUN_HINT = "to update the output files, rerun your grading command"
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:

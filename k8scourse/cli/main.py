@@ -18,6 +18,7 @@ from typing import NamedTuple
 
 from k8scourse import __version__
 from k8scourse.course.content import ContentNotFoundError
+from k8scourse.host.build import build_id
 from k8scourse.host.installation import install_hint
 from k8scourse.kube.machinery.manifest_error import ManifestError
 from k8scourse.kube.machinery.status import ApiError
@@ -89,7 +90,9 @@ def _fail(text: str) -> int:
 def _run(words: list[str]) -> int:
     chosen = words[0] if words else ""
     parser = argparse.ArgumentParser(prog="k8scourse", description="A Kubernetes course and simulator.")
-    parser.add_argument("--version", action="version", version=f"k8scourse {__version__}")
+    # Reading the whole source would slow down the start of every subcommand.
+    build = "" if chosen in COMMANDS else f" (build {build_id()})"
+    parser.add_argument("--version", action="version", version=f"k8scourse {__version__}{build}")
     subparsers = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
     for name, command in COMMANDS.items():
         if name != chosen:

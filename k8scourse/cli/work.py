@@ -8,8 +8,8 @@ from pathlib import Path
 
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.learner.archive import ArchiveError, pack_work, restore_work
-from k8scourse.course.learner.lab import OUTLINE_FILE
 from k8scourse.course.learner.progress import working_folder
+from k8scourse.course.learner.work_folder import OUTLINE_FILE
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:

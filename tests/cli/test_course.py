@@ -227,7 +227,7 @@ def test_the_penalty_of_a_course_is_stated_and_can_change_after_handing_out() ->
     break_a_rule("handouts/homework/ada", Path("submissions/homework/ada"))
     assert earned() == 8
     edit("course.yaml", "  homework:\n", "  homework:\n    penalty: 0\n")
-    assert earned("--resume") == 10
+    assert earned() == 10
 
 
 @pytest.mark.slow
@@ -249,7 +249,7 @@ def test_an_override_goes_to_the_gradebook_that_the_course_names() -> None:
     Path("submissions/homework").mkdir(parents=True)
     assert main(["course", "grade", "homework"]) == 0
     assert main(["gradebook", "points", "ada", OWN, "7", "--reason", "oral exam"]) == 0
-    assert main(["course", "grade", "homework", "--resume"]) == 0
+    assert main(["course", "grade", "homework"]) == 0
     rows = csv.DictReader(Path("grades/homework/final-grades.csv").read_text().splitlines())
     assert {row["learner"]: row["earned"] for row in rows} == {"ada": "7", "grace": "0"}
 

@@ -12,6 +12,7 @@ import pytest
 
 import k8scourse
 from k8scourse.cli import main as cli
+from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.status import not_found
 
 
@@ -40,7 +41,7 @@ def test_the_version_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as end:
         cli.main(["--version"])
     assert end.value.code == 0
-    assert capsys.readouterr().out == f"k8scourse {k8scourse.__version__}\n"
+    assert capsys.readouterr().out == f"k8scourse {k8scourse.__version__} (build {build_id()})\n"
 
 
 def test_help_lists_every_command_without_importing_it(capsys: pytest.CaptureFixture[str]) -> None:

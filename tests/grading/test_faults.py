@@ -47,10 +47,10 @@ def test_a_full_disk_stops_the_run_and_costs_nothing_that_was_done(tmp_path, sub
     sizes = []
     for size in (3_000, 9_000):
         with small_disk(size), pytest.raises(OSError, match="File too large"):
-            grade(*words, "--out", tmp_path / "out", "--resume")
+            grade(*words, "--out", tmp_path / "out")
         sizes.append((tmp_path / "out" / FILE).stat().st_size)
     assert sizes[0] <= 3_000 < sizes[1], "the second run goes on where the first one ended"
-    assert digest(grade(*words, "--out", tmp_path / "out", "--resume")) == expected
+    assert digest(grade(*words, "--out", tmp_path / "out")) == expected
     assert not list((tmp_path / "out").rglob("*.part"))
 
 
@@ -76,7 +76,7 @@ def test_a_run_that_is_killed_goes_on_with_the_same_digest(tmp_path, submissions
     os.killpg(process.pid, signal.SIGKILL)
     process.wait()
     assert (out / FILE).stat().st_size
-    assert digest(grade(*words, "--out", out, "--resume")) == digest(grade(*words, "--out", tmp_path / "clean"))
+    assert digest(grade(*words, "--out", out)) == digest(grade(*words, "--out", tmp_path / "clean"))
 
 
 def test_nothing_is_written_beside_the_submissions(tmp_path, submissions, grade) -> None:

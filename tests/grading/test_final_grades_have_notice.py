@@ -168,7 +168,7 @@ def test_points_for_unread_work_apply_until_the_file_changes(course) -> None:
     set_points(course, "2")
     assert course.grade()["ada"] == "2"
     course.submit({"ada/answers.pdf": b"other"}, as_zip=True)
-    assert course.grade("--resume")["ada"] == ""
+    assert course.grade()["ada"] == ""
 
 
 @pytest.mark.parametrize("lost", ["grades/gradebook.db", "overrides.yaml"])

@@ -10,6 +10,12 @@ function checksum(text) {
   return sum;
 }
 
+/** Returns the sources of the cells that are still as a workbench has written them. */
+export function writtenAnswers(cells) {
+  const isWritten = (cell) => cell.model.getMetadata("k8scourse")?.written === checksum(sourceOf(cell));
+  return cells.filter(isWritten).map(sourceOf);
+}
+
 /**
  * Updates the `%%answer` cells that have the same first line as `cells`, without running them.
  * Text that the learner typed into such a cell is kept in a raw cell below it.

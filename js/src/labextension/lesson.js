@@ -1,7 +1,7 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { ToolbarButton, terminalIcon } from "@jupyterlab/ui-components";
-import { writeAnswers } from "./answers.js";
+import { writeAnswers, writtenAnswers } from "./answers.js";
 import { Dock } from "./dock.js";
 import { taskIcon } from "./elements.js";
 import { LOAD_COURSE } from "./kernel.js";
@@ -353,6 +353,8 @@ export class Lesson {
     runSilently(kernel, `${LOAD_COURSE}\nget_ipython().k8scourse_docks = True`);
     const handout = this.#cells.map((cell) => magicLine(sourceOf(cell), "handout")).find(Boolean);
     if (handout) runMagic(kernel, "handout", handout);
+    const cells = this.#exercise ? writtenAnswers(this.#codeCells) : [];
+    if (cells.length) runMagic(kernel, "recover_answer", JSON.stringify({ task: this.#exercise, cells }));
     if (recall(`cells ${this.path}`)?.kernel !== kernel.id) {
       const setup = this.#cells.find((cell) => magicLine(sourceOf(cell), "lesson"));
       if (setup) runMagic(kernel, "lesson", magicLine(sourceOf(setup), "lesson"));

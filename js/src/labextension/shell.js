@@ -64,7 +64,7 @@ async function start(app, notebooks, shell, palette, menu) {
   await app.serviceManager.ready;
   await Promise.all([course.load(), app.restored]);
   if (course.outline) {
-    addCommands(app, navigator, new Transfer(app.serviceManager, course, navigator), palette, menu);
+    addCommands(app, navigator, new Transfer(app, course, navigator), palette, menu);
     promoteDownload(app.commands, shell);
     const panel = new CoursePanel(course, navigator, app.commands);
     shell.add(panel, "left", { rank: 0 });

@@ -3,7 +3,8 @@ import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
 import { h } from "./elements.js";
 
-/** @import {ServiceManager} from "@jupyterlab/services" */
+/** @import {JupyterFrontEnd} from "@jupyterlab/application" */
+/** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
 /** @import {Course} from "./course.js" */
 /** @import {Navigator} from "./navigator.js" */
 
@@ -12,17 +13,17 @@ const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
 
 /** Moves the learner's work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
-  #services;
+  #app;
   #course;
   #navigator;
 
   /**
-   * @param {ServiceManager.IManager} services
+   * @param {JupyterFrontEnd} app
    * @param {Course} course
    * @param {Navigator} navigator
    */
-  constructor(services, course, navigator) {
-    this.#services = services;
+  constructor(app, course, navigator) {
+    this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
   }
@@ -66,7 +67,7 @@ export class Transfer {
   async #call(progress, failure, call) {
     const notification = Notification.emit(progress, "in-progress", { autoClose: false });
     try {
-      await Promise.all(this.#navigator.lessons.map((lesson) => lesson.save()));
+      await this.#saveDocuments();
       const reply = await this.#withKernel((kernel) => evaluate(kernel, call));
       if (reply.error) throw new Error(reply.error);
       return reply;
@@ -78,11 +79,22 @@ export class Transfer {
     }
   }
 
+  /** The kernel reads the disk, where a written answer is missing until its editor has saved it. */
+  async #saveDocuments() {
+    const { lessons } = this.#navigator;
+    await Promise.all(lessons.map((lesson) => lesson.save()));
+    for (const widget of this.#app.shell.widgets("main")) {
+      const { context } = /** @type {IDocumentWidget} */ (widget);
+      const isLesson = lessons.some(({ panel }) => panel.context === context);
+      if (!isLesson && context?.model.dirty && context.contentsModel?.writable) await context.save();
+    }
+  }
+
   /** A kernel finds the working folder from its own directory, so it must have been started in there. */
   async #withKernel(action) {
     const running = this.#navigator.lessons.find(({ kernel, path }) => kernel && this.#course.stepAt(path));
     if (running) return action(running.kernel);
-    const { sessions, kernelspecs } = this.#services;
+    const { sessions, kernelspecs } = this.#app.serviceManager;
     await kernelspecs.ready;
     const session = await sessions.startNew({
       path: PathExt.join(this.#course.root, "notebooks", `transfer-${Date.now()}`),

@@ -9,7 +9,6 @@ from contextlib import suppress
 from dataclasses import fields
 from typing import Any
 
-from k8scourse import __version__
 from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, ResultCache
 from k8scourse.course.tasks.model import Task
 
@@ -23,7 +22,7 @@ def cached_evaluation(
     """Return the stored evaluation of a task for *inputs*, or else call *evaluate* and store its result."""
     if cache is None:
         return evaluate()
-    key = hashlib.sha256(ascii([__version__, task.id, task.grading_digest, inputs]).encode()).hexdigest()
+    key = hashlib.sha256(ascii([task.id, task.grading_digest, inputs]).encode()).hexdigest()
     # An entry that is missing or corrupt is computed again.
     with suppress(ValueError, KeyError, TypeError):
         return _decode(json.loads(cache.get(key) or ""))

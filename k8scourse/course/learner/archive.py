@@ -82,6 +82,9 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     with zipfile.ZipFile(archive, "w") as packed:
         for path in _files_in(folder):
             name = path.relative_to(folder).as_posix()
+            if "/my-work/" in name and name.endswith(".jsonl") and _kind(name) is None:
+                expected = name[name.rindex("/my-work/") + 1 :]
+                notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
             is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
             if not is_work or is_unchanged_copy(folder, name):
                 continue

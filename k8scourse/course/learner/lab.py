@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.work_folder import copy_course
+from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course
 from k8scourse.course.outline import outline_data, read_outline
 from k8scourse.host.installation import install_hint
 
@@ -24,9 +24,6 @@ COPY_PATTERNS = {"notebooks": "**/*", "exercises": "**/*.ipynb"}
 
 The layout is preserved so that relative links between chapters and exercises still work.
 """
-
-OUTLINE_FILE = "course.json"
-"""The file in the working folder from which the course panel reads the outline."""
 
 SETTINGS = (
     "--log-level=ERROR",  # verbose logs would bury the URL

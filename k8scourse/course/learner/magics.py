@@ -12,6 +12,7 @@ from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_
 from k8scourse.course.learner.cluster_magics import register_cluster_magics
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.scenario.diagnostics import one_of
+from k8scourse.session.journal import has_work
 
 if TYPE_CHECKING:
     from k8scourse.course.checking.result import TaskResult
@@ -102,6 +103,24 @@ class CourseMagics(Magics):
         if len(answers) == len(task.parts):
             attempt.adopt(answers)
         return result
+
+    @no_var_expand
+    @line_magic
+    def recover_answer(self, line: str) -> None:
+        """%recover_answer JSON: continue from the answer cells if their log is on another computer.
+
+        The JupyterLab extension sends this with the `task`, and the `cells` that a workbench has written.
+        """
+        notebook = json.loads(line)
+        attempt = self.attempt(self.select(notebook["task"]))
+        answers = {}
+        for cell in notebook["cells"]:
+            header, _, text = cell.partition("\n")
+            answers["".join(header.split()[2:])] = f"{text}\n"
+        journal = attempt.journal
+        is_new = not (has_work(journal.actions) or journal.earlier or journal.history or attempt.setting("cells", list))
+        if is_new and answers.keys() == {part.name for part in attempt.task.parts}:
+            attempt.adopt(answers)
 
     @line_magic
     def review(self, _line: str) -> Review:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.learner.work_folder import HASH_RECORD_FILE
+from k8scourse.course.learner.work_folder import HASH_RECORD_FILE, OUTLINE_FILE
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.host.atomic import atomic_write
 
@@ -42,6 +42,9 @@ def working_folder(start: Path | None = None) -> Path:
     for folder in (begin, *begin.parents):
         if (folder / HASH_RECORD_FILE).is_file():
             return folder.parent
+        # A handout is next to the copied folders, and not inside one.
+        if (folder / OUTLINE_FILE).is_file() and (folder / "notebooks").is_dir():
+            return folder
     return begin / "work" if any((begin / "work").glob(f"*/{HASH_RECORD_FILE}")) else begin
 
 

@@ -10,9 +10,11 @@ from functools import cached_property, lru_cache
 from pathlib import Path as FilePath
 from typing import Any, Literal
 
+from k8scourse.course.tasks.digests import requirements_digest
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant, choose_variant, substitute_variables
+from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant, Variant, choose_variant, substitute_variables
+from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import LocatedValue, Path, ScenarioFile
@@ -28,20 +30,6 @@ DEFAULT_PARTS: Sequence[Mapping[str, Any]] = ({"type": "shell"},)
 
 DEFAULT_WAIT = "1m"
 """How long the goals wait for the cluster, so that a Pod that is still starting does not fail one."""
-
-_PRESENTATION_KEYS = (
-    "title",
-    "kind",
-    "minutes",
-    "objectives",
-    "task",
-    "hints",
-    "takeaway",
-    "clock",
-    "panels",
-    "image_tag",
-)
-"""The keys that do not affect grading. Changing any other key changes the task's version."""
 
 _NO_FILE = ScenarioFile("", {}, [], read_documents("{}")[0].positions)
 
@@ -177,6 +165,8 @@ class Task:
     """Whether this is an exercise, with a notebook for each variant. Other tasks are done in a lesson."""
     assigned_penalty: float | None = None
     """The penalty that a course sets in place of the file's. It does not change the version."""
+    assigned: Mapping[str, AssignedVariant] = field(default_factory=dict, repr=False)
+    """The variants that were handed out, by seed. They keep their values when the variables are edited."""
 
     @property
     def title(self) -> str:
@@ -247,15 +237,13 @@ class Task:
 
     @cached_property
     def version(self) -> str:
-        """A 12-digit hexadecimal hash of the starting state, the goals and the rules."""
-        graded_fields = {key: value for key, value in self.raw.items() if key not in _PRESENTATION_KEYS}
-        text = json.dumps(graded_fields, sort_keys=True, separators=(",", ":"))
-        return hashlib.sha256(text.encode()).hexdigest()[:12]
+        """A 12-digit hexadecimal hash of the starting state, the goals and the rules. Rewording keeps it."""
+        return requirements_digest(self.raw)
 
     @cached_property
     def grading_digest(self) -> str:
-        """A key for cached grades. Besides the version, it covers what can change without making a handout invalid."""
-        return hashlib.sha256(ascii([self.version, self.penalty, self.solution]).encode()).hexdigest()
+        """A key for cached results. It covers everything that decides one, apart from the variant and the answer."""
+        return hashlib.sha256(ascii([build_id(), self._text, self.penalty, self.solution]).encode()).hexdigest()
 
     def with_penalty(self, penalty: float | None) -> Task:
         """Return the task with a course's penalty, or unchanged for None."""
@@ -311,7 +299,11 @@ def _variant(task: Task, seed: str) -> Variant:
     if not task.has_notebook:
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
-    return choose_variant(variables, task.id, seed)
+    drawn = choose_variant(variables, task.id, seed)
+    if seed not in task.assigned:
+        return drawn
+    recorded = task.assigned[seed].values
+    return Variant(seed, {name: recorded.get(name, value) for name, value in drawn.values.items()})
 
 
 @lru_cache(maxsize=256)

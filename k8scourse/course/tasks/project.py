@@ -41,7 +41,11 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
     own_numbers = list(range(1, len(task["goals"]) + 1))
     goals = [*task["goals"], {**_DEPLOY_GOAL, "after": own_numbers}]
     for number, goal in enumerate(chain.from_iterable(one["goals"] for one in earlier), 1):
-        goals.append({**goal, "id": f"{EARLIER}{number}", "after": own_numbers})
+        goals.append({**goal, "id": f"{EARLIER}{number}", "after": own_numbers, "points": 0})
+    if earlier:
+        # Each earlier goal has earned its points in its own milestone. Keeping all of them is worth one more.
+        inherited = [goal["id"] for goal in goals[len(own_numbers) + 1 : -1]]
+        goals[-1] |= {"after": [*own_numbers, *inherited], "points": 1}
     return {
         **{key: project[key] for key in _SHARED_KEYS if key in project},
         **task,

@@ -35,6 +35,24 @@ class Variant:
     values: Mapping[str, Any]
 
 
+@dataclass(frozen=True, slots=True)
+class AssignedVariant:
+    """What a learner received. Only the values are needed to replay their work."""
+
+    values: Mapping[str, Any]
+    """The value of every variable, including those that select an exam's faults."""
+    learner: str = ""
+    text: str = ""
+    """The task and its goals, in Markdown."""
+    version: str = ""
+    """The version that the handout names."""
+    requirements: str = ""
+    """The `requirements_digest` of this variant."""
+    start: str = ""
+    """Its `start_digest`."""
+    build: str = ""
+
+
 def derive_seed(secret: str, learner: str, task: str) -> str:
     """Derive a learner's seed from the class secret, as 16 hexadecimal digits that do not reveal the secret."""
     message = f"{learner}\n{task}".encode()

@@ -20,6 +20,7 @@ from k8scourse.course.loader import (
 )
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.tasks.model import Task
+from k8scourse.grading.classroom.assigned import with_record
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, select_tasks
 from k8scourse.grading.classroom.policy import (
@@ -207,7 +208,7 @@ def _parse_assignment(
         chapters=tuple(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
-        exercises=tuple((own.get(one) or find_task(one)).with_penalty(penalty) for one in ids),
+        exercises=tuple(with_record(own.get(one) or find_task(one), folder).with_penalty(penalty) for one in ids),
         questions=questions,
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
         regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), ids)),

@@ -9,6 +9,7 @@ from pathlib import Path
 from k8scourse.course.authoring.exercise_notebook import handout_text, notebook_name
 from k8scourse.course.learner.work_folder import content_without_outputs
 from k8scourse.course.tasks.model import Task
+from k8scourse.grading.classroom.assigned import write_record
 from k8scourse.grading.classroom.course import Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import lesson_of
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, variant_for
@@ -64,6 +65,22 @@ def assignment_files(course: Course, assignment: Assignment) -> Iterator[tuple[s
     for learner in course.learners:
         yield from ((f"{learner.id}/{name}", text) for name, text in own.items())
         yield f"{learner.id}/README.md", "\n".join(_readme(course, assignment, learner)) + "\n"
+
+
+def record_handouts(course: Course, assignment: Assignment, result: HandoutResult) -> None:
+    """Record each learner's variants. A handout that was not written again keeps its entry. Raises OSError."""
+    written, kept = set(result.written), set(result.kept)
+    for task in assignment.exercises:
+        if not task.has_notebook:
+            continue
+        variants = {}
+        for learner in course.learners:
+            name = f"{learner.id}/{_path(task)}"
+            variant = variant_for(task, learner.id, course.secret)
+            is_unrecorded = name not in kept and variant.seed not in task.assigned
+            if name in written or is_unrecorded:
+                variants[learner.id] = variant
+        write_record(task, course.folder, variants)
 
 
 def _path(task: Task) -> str:

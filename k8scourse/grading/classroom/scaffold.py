@@ -22,6 +22,7 @@ _GITIGNORE = """\
 # The secret determines every learner's variant. The other files contain personal data.
 secret.txt
 roster.csv
+records/
 handouts/
 submissions/
 grades/

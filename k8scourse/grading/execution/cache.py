@@ -41,14 +41,11 @@ class LruResultCache:
 class SqliteResultCache:
     """A persistent SQLite cache of strings. Database errors are treated as cache misses."""
 
-    def __init__(self, path: Path, *, resume: bool) -> None:
-        """Open the cache at *path*, clearing it unless *resume* is true."""
+    def __init__(self, path: Path) -> None:
+        """Open the cache at *path*."""
         self._recent = LruResultCache()
         self._lock = threading.Lock()
         self._file: sqlite3.Connection | None = None
-        if not resume:
-            for ending in ("", "-wal", "-shm"):
-                path.with_name(path.name + ending).unlink(missing_ok=True)
         try:
             self._file = sqlite3.connect(path, isolation_level=None, check_same_thread=False)
             weakref.finalize(self, self._file.close)  # Workers discard their caches without closing them.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
@@ -38,6 +39,7 @@ class Candidate:
     """The score that a log claims."""
     later: Mapping[str, str] | None = None
     """The final state of a lesson's task, if the learner went on after their best result."""
+    log_digest: str = ""
 
 
 def rank_candidates(task: Task, variant: Variant, files: Sequence[Candidate]) -> list[Candidate]:
@@ -62,6 +64,18 @@ def rank_candidates(task: Task, variant: Variant, files: Sequence[Candidate]) ->
         return bool(origin), is_own, is_typed, is_from_log
 
     return sorted(having, key=rank)
+
+
+def without_final_wait(answers: Mapping[str, str]) -> dict[str, str]:
+    """Return an answer without the time at the end of its log, which grows whenever the task is open."""
+    trimmed = dict(answers)
+    for part, text in answers.items():
+        if is_log(text):
+            lines = text.splitlines()
+            while re.fullmatch(r"wait \d+s|", lines[-1]):
+                lines.pop()
+            trimmed[part] = "\n".join(lines)
+    return trimmed
 
 
 def _is_other_variant(task: Task, variant: Variant, candidate: Candidate) -> bool:

@@ -101,11 +101,11 @@ def _remote_request(request: WorkerRequest) -> dict[str, Any]:
         return {**request, "memory": ""}
     return {
         **request,
-        "files": _read_exercise(Path(request["root"], request["exercise"]), request["version"]),
+        "files": _read_exercise(Path(request["root"], request["exercise"]), request["digest"]),
         "memory": "",
     }
 
 
 @lru_cache(maxsize=256)
-def _read_exercise(folder: Path, _version: str) -> tuple[tuple[str, str], ...]:
+def _read_exercise(folder: Path, _digest: str) -> tuple[tuple[str, str], ...]:
     return tuple((path.name, path.read_text("utf-8")) for path in sorted(folder.glob("*.y*ml")))

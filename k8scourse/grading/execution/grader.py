@@ -1,7 +1,7 @@
 """Grading of one submission: matches answers to exercises and runs the checks.
 
-The variant comes from the roster, never from the files. Only their exercise version is trusted, so that an
-answer is not graded against checks it was not written for.
+The variant comes from the roster and the record, never from the files. Only their exercise version is trusted,
+so that an answer is not graded against checks it was not written for.
 
 An answer loses points only if it is certain to be the learner's answer. If there is a different one, or a file that was
 not read may hold one, anything less than full points is pending.
@@ -20,6 +20,7 @@ from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH, is_empty
 from k8scourse.course.checking.result import ResultCache
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.grading.classroom.assigned import asks_the_same, regrading_doubt
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
@@ -31,6 +32,7 @@ from k8scourse.grading.execution.candidates import (
     origin_of,
     rank_candidates,
     variant_mismatch_reason,
+    without_final_wait,
 )
 from k8scourse.grading.execution.reader import SubmissionReader
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
@@ -44,12 +46,14 @@ from k8scourse.grading.execution.workers import (
 from k8scourse.grading.sanitize import canonical_json, digest
 from k8scourse.grading.scores.grades import (
     UNCHANGED,
+    UNCHANGED_TEMPLATE,
     Grade,
     LearnerGrades,
     first_reason,
 )
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
 from k8scourse.grading.submissions.unread import UnreadFile
+from k8scourse.host.build import build_id
 
 MAX_ATTEMPTS = 20
 """The maximum number of graded attempts per exercise."""
@@ -104,13 +108,13 @@ class Grader:
             if submission
             else []
         )
-        graded = [
-            [item.id, item.grading_digest, self.variant(item, entry).seed, item.id in self.regrade]
-            for item in self.exercises
-        ]
+        graded: list[object] = []
+        for task in self.exercises:
+            seed = self.variant(task, entry).seed
+            graded.append([task.id, task.grading_digest, seed, repr(task.assigned.get(seed)), task.id in self.regrade])
         graded += [[question.id, question.version, question.handout] for question in self.questions]
         owner = [entry.learner.id, entry.on_roster, entry.unmatched]
-        return digest([__version__, self.max_steps, owner, graded, files, rejected_files, times])
+        return digest([build_id(), self.max_steps, self.known, owner, graded, files, rejected_files, times])
 
     def variant(self, task: Task, entry: GradingEntry) -> Variant:
         """Return the learner's variant of *exercise*."""
@@ -121,7 +125,7 @@ class Grader:
     ) -> Reply:
         """Check *answers* through *call*, caching the reply by variant and answers."""
         variant_key = digest([task.id, task.grading_digest, dict(variant.values)])
-        key = digest([__version__, variant_key, dict(answers), self.max_steps])
+        key = digest([variant_key, dict(answers), self.max_steps])
         try:
             reply = json.loads(self.results.get(key) or "")
         except ValueError:  # missing or corrupt
@@ -133,7 +137,10 @@ class Grader:
             known = canonical_json(reply)
             self.results.put(key, known)
             reply = json.loads(known)
-        return {**reply, "result": {**reply["result"], "variant": variant.seed}}
+        return {
+            **reply,
+            "result": {**reply["result"], "variant": variant.seed, "simulator": f"{__version__}+{build_id()}"},
+        }
 
     def grade(self, entry: GradingEntry, performer: RequestExecutor) -> LearnerGrades:
         """Grade one learner. An invalid submission never raises; a closed pool raises WorkerClosedError."""
@@ -194,7 +201,9 @@ class _Grading:
 
     def _call(self, request: WorkerRequest) -> Reply:
         try:
-            return self.performer.call(request)
+            reply = self.performer.call(request)
+            self.final = self.final and not reply.get("retry")
+            return reply
         except WorkerTimeoutError as error:
             text = f"takes longer than {error} to {request['do']}"
         except WorkerDiedError:
@@ -213,9 +222,16 @@ class _Grading:
         if not edited:
             unread = [file for file in self.files.unread if not submitted or file.may_answer(question.id, others, "")]
             absent = [] if submitted else self.files.incomplete_downloads(question)
-            return _without_answer(blank, [*unread, *absent], self.files.rejected_files)
-        latest = max((arrival for arrival, _ in edited), key=lambda arrival: (arrival.at, bool(arrival.late)))
-        files = [file for arrival, file in edited if arrival == latest]
+            grade = _without_answer(blank, [*unread, *absent], self.files.rejected_files)
+            return replace(grade, reason=UNCHANGED_TEMPLATE) if submitted and grade.status == "missing" else grade
+        edited.sort(key=lambda entry: (entry[0].at, bool(entry[0].late)))
+        files = [file for arrival, file in edited if arrival == edited[-1][0]]
+        # An answer that was handed in again keeps the time at which it was first complete.
+        first_arrivals = {}
+        for arrival, file in edited:
+            if any(file.text == latest.text for latest in files):
+                first_arrivals.setdefault(file.text, arrival)
+        completed = list(first_arrivals.values())[-1]
         texts = [file.text if len(files) == 1 else f"{file.shown}:\n{file.text}" for file in files]
         self.answers[question.id] = {"": "\n\n".join(texts)}
         return replace(
@@ -223,8 +239,8 @@ class _Grading:
             status="written",
             reason="a written answer is graded by the instructor",
             notebook=files[0].shown,
-            at=latest.at,
-            late=latest.late,
+            at=completed.at,
+            late=completed.late,
             fingerprint=_short_digest([file.text for file in files]),
         )
 
@@ -249,6 +265,7 @@ class _Grading:
             return _without_answer(blank, unread, self.files.rejected_files)
         chosen = candidates[-1]
         blank = replace(blank, notebook=chosen.shown, at=chosen.arrival.at, late=chosen.arrival.late)
+        blank = replace(blank, log_digest=chosen.log_digest)
         grade, chosen = self._evaluate_best_state(task, variant, chosen, blank)
         self.answers[task.id] = chosen.answers[task.id]
         others = [other.id for other in self.grader.items if other is not task]
@@ -260,7 +277,10 @@ class _Grading:
             conflicts.append(f"the workbench recorded {chosen.recorded}")
         for other in candidates[:-1]:
             self.files.keep_excerpt(other.shown, "\n".join(other.answers[task.id].values()))
-        contents = [digest([one.answers[task.id], one.skipped_cells.get(task.id) or None]) for one in candidates]
+        contents = [
+            digest([without_final_wait(one.answers[task.id]), one.skipped_cells.get(task.id) or None])
+            for one in candidates
+        ]
         grade = replace(grade, fingerprint=_short_digest([*contents, *(file.content for file in unread)]))
         doubts = "; ".join([*conflicts, *map(str, unread[:MAX_WARNINGS])])
         if not doubts:
@@ -284,10 +304,22 @@ class _Grading:
         return grade, chosen
 
     def _evaluate(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
+        origin = origin_of(task, variant, chosen)
+        # A plain file names no version, so it answers the one that was handed out.
+        version = origin["version"] if origin else task.assigned.get(variant.seed, task).version
+        if asks_the_same(task, variant, version):
+            return self._check(task, variant, chosen, blank)
+        if task.id not in self.grader.regrade:
+            reason = f"made for version {version}; grading uses version {task.version}, and `regrade` does not list it"
+            return replace(blank, status="other version", reason=reason)
+        grade = self._check(task, variant, chosen, blank)
+        if grade.earned not in (None, grade.points) and (doubt := regrading_doubt(task, variant, version)):
+            reason = f"earns {grade.earned} of {grade.points} points, but {doubt}"
+            return replace(grade, earned=None, status="other version", reason=reason)
+        return grade
+
+    def _check(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
         if origin := origin_of(task, variant, chosen):
-            if origin["version"] != task.version and task.id not in self.grader.regrade:
-                reason = f"made for version {origin['version']}; grading uses version {task.version}"
-                return replace(blank, status="other version", reason=reason)
             if reason := variant_mismatch_reason(task, origin["variant"], variant):
                 return replace(blank, status="other variant", reason=reason)
             if task.has_notebook:  # Everyone has the same variant of it, with any secret.

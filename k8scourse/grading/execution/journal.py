@@ -25,15 +25,14 @@ MAX_CACHED_BYTES = 8 * 1024**2
 class GradeJournal:
     """A JSON Lines file of {key, grades, answers}. A learner's last entry wins, and truncated entries are dropped."""
 
-    def __init__(self, path: Path, *, resume: bool) -> None:
-        """Open the journal at *path*, clearing it unless *resume* is true. Raises OSError."""
-        self.resumed = resume
+    def __init__(self, path: Path) -> None:
+        """Open the journal at *path*. Raises OSError."""
         self._index: dict[str, tuple[int, str]] = {}
         """The file offset and input digest ("" if the grades are not final) by learner."""
         self._cache: dict[str, LearnerGrades] = {}
         self._cache_bytes_left = MAX_CACHED_BYTES
         # Unbuffered, so a write that fails on a full disk is not retried on close.
-        self._out = path.open("ab" if resume else "wb", buffering=0)
+        self._out = path.open("ab", buffering=0)
         self._file = path.open("rb")
         self._end = self._load()
         self._out.truncate(self._end)

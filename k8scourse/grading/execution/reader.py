@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.progress import FILE as PROGRESS_FILE
 from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
@@ -17,6 +18,7 @@ from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.candidates import MAX_WARNINGS, Candidate, starters
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_read_log_request, make_read_request
 from k8scourse.grading.lms.layout import SubmissionTime
+from k8scourse.grading.sanitize import digest
 from k8scourse.grading.submissions.discovery import MAX_NOTEBOOKS, RejectedFile, Submission, fingerprint
 from k8scourse.grading.submissions.notebooks import MAX_BYTES, UnreadableNotebookError
 from k8scourse.grading.submissions.plain_files import answered_part, answered_question, project_path, read_text
@@ -27,6 +29,9 @@ from k8scourse.session.actions import Action, format_log
 
 MAX_EXCERPTS = 10
 MAX_EXCERPT_LENGTH = 10_000
+
+_MIN_DISTINCTIVE_LINES = 25
+"""Two learners can write the same shorter log independently."""
 
 _UNKNOWN_FILE = "is not a notebook, and its name and type match no exercise"
 
@@ -171,6 +176,10 @@ class SubmissionReader:
         if not reply["answers"]:
             return None
         first, *later = reply["answers"]
+        evidence = [fingerprint(path)]
+        if reply["lines"] < _MIN_DISTINCTIVE_LINES:
+            # This file has the time at which each task was opened.
+            evidence.append(fingerprint(path.parents[1] / PROGRESS_FILE))
         return Candidate(
             shown,
             {exercise.id: first},
@@ -180,6 +189,7 @@ class SubmissionReader:
             included_cells=reply["cells"],
             recorded=reply["recorded"],
             later=next(iter(later), None),
+            log_digest=digest(evidence)[:16],
         )
 
     # Plain files
@@ -208,10 +218,23 @@ class SubmissionReader:
             elif question:
                 answer = text.strip().removeprefix(question.handout.strip()).strip()
                 self.written[question.id].append((arrival, PlainFile(shown, "", answer)))
+                if not answer:
+                    self._note_misnamed_answers(question, {path.parent, *work.roots}, submission)
         return [
             (_combine_project if exercise.project else _combine)(exercise, arrival, files)
             for (exercise, arrival), files in groups.items()
         ]
+
+    def _note_misnamed_answers(self, question: WrittenQuestion, folders: set[Path], submission: Submission) -> None:
+        """Account for the Markdown files in *folders* that may answer a question whose own file is unchanged."""
+        if any(unread.only == question.id for unread in self.unread):
+            return
+        for path in submission.other_files:
+            is_nearby = path.suffix == ".md" and path.name != "README.md" and path.parent in folders
+            if is_nearby and not answered_question(path.name, self._questions):
+                reason = f"may be meant as {question.slug}.md"
+                shown = submission.display_path(path)
+                self._reject(UnreadFile(shown, reason, fingerprint(path), only=question.id), path)
 
     def _read_text(self, path: Path, shown: str) -> str | None:
         try:

@@ -7,8 +7,10 @@ and crashes.
 from __future__ import annotations
 
 import atexit
+import json
 import os
 import traceback
+from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -18,12 +20,18 @@ from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.loader import find_task, load_task
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import AssignedVariant
+from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.submissions.attempt_logs import read_attempt
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
+
+
+class _OutdatedRequestError(K8sCourseError):
+    """A worker has another task or package than the process that sent the request."""
 
 
 def handle_request(request: WorkerRequest) -> Reply:
@@ -34,10 +42,15 @@ def handle_request(request: WorkerRequest) -> Reply:
         return _replay(request) if request["do"] == "replay" else _check(request)
     except UnreadableNotebookError as error:
         return {"error": str(error)}
+    except _OutdatedRequestError:
+        return {"error": "the worker has another build or another copy of the exercise; grade again", "retry": True}
     except MemoryError:
-        return {"error": "exceeds the memory limit for one answer"}
+        return {"error": "exceeds the memory limit for one answer", "retry": True}
     except Exception as error:  # noqa: BLE001 - a bug affects only one grade, and its location is reported
-        return {"error": f"internal error in k8scourse: {type(error).__name__} ({_error_location(error)})"}
+        return {
+            "error": f"internal error in k8scourse: {type(error).__name__} ({_error_location(error)})",
+            "retry": True,
+        }
 
 
 def _content(request: WorkerRequest) -> bytes:
@@ -46,7 +59,7 @@ def _content(request: WorkerRequest) -> bytes:
 
 def _read_log(request: WorkerRequest) -> Reply:
     content = _content(request)
-    task = _load_task(request["exercise"], request["root"], request["version"], request["penalty"])
+    task = _requested_task(request)
     return run_sandboxed(lambda: read_attempt(content, task, task.variant(request["seed"])))
 
 
@@ -68,13 +81,12 @@ def _read_notebook(request: WorkerRequest) -> Reply:
 def _replay(request: WorkerRequest) -> Reply:
     from k8scourse.grading.execution.replay import replay  # Grading does not need the views.
 
-    task = _load_task(request["exercise"], request["root"], request["version"], request["penalty"])
+    task = _requested_task(request)
     return {"steps": run_sandboxed(lambda: replay(task, task.variant(request["seed"]), request["answers"]))}
 
 
 def _check(request: WorkerRequest) -> Reply:
-    root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
-    task = _load_task(request["exercise"], root, request["version"], request["penalty"])
+    task = _requested_task(request)
     variant, max_steps = task.variant(request["seed"]), request["max_steps"]
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
@@ -92,7 +104,7 @@ def _check(request: WorkerRequest) -> Reply:
 @lru_cache(maxsize=1)
 def _open_cache(path: str) -> SqliteResultCache:
     """Open the result cache, which stays open for the lifetime of the worker."""
-    return SqliteResultCache(Path(path), resume=True)
+    return SqliteResultCache(Path(path))
 
 
 @cache
@@ -106,13 +118,25 @@ def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory
     return root
 
 
+def _requested_task(request: WorkerRequest) -> Task:
+    root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
+    task = _load_task(request["exercise"], root, request["digest"], request["penalty"])
+    return _with_values(task, request["seed"], request["values"])
+
+
 @lru_cache(maxsize=256)
-def _load_task(name: str, root: str, version: str, penalty: float | None) -> Task:
-    """Load and cache the exercise version being graded, so that later file changes have no effect."""
-    task = load_task(Path(root, name)) if root else find_task(name)
-    if task.version != version:
-        raise RuntimeError(f"{name} changed while it was graded")
-    return task.with_penalty(penalty)
+def _with_values(task: Task, seed: str, values_json: str) -> Task:
+    values = json.loads(values_json)
+    return task if task.variant(seed).values == values else replace(task, assigned={seed: AssignedVariant(values)})
+
+
+@lru_cache(maxsize=256)
+def _load_task(name: str, root: str, digest: str, penalty: float | None) -> Task:
+    """Load and cache the task being graded, so that later file changes have no effect."""
+    task = (load_task(Path(root, name)) if root else find_task(name)).with_penalty(penalty)
+    if task.grading_digest != digest:
+        raise _OutdatedRequestError
+    return task
 
 
 def _error_location(error: Exception) -> str:

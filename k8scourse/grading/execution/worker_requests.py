@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Mapping
 from pathlib import Path
@@ -42,4 +43,11 @@ def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> Wo
 def _name(task: Task, seed: str) -> dict[str, Any]:
     """Identify a variant. Lesson tasks have no root, because every installation includes them."""
     root = str(task.folder.parent.parent) if task.has_notebook else ""
-    return {"exercise": task.id, "root": root, "version": task.version, "seed": seed, "penalty": task.assigned_penalty}
+    return {
+        "exercise": task.id,
+        "root": root,
+        "digest": task.grading_digest,
+        "values": json.dumps(task.variant(seed).values),
+        "seed": seed,
+        "penalty": task.assigned_penalty,
+    }

@@ -68,7 +68,8 @@ def attempt_row(record: LearnerGrades, grade: Grade, known: Mapping[str, Row]) -
         "exercise": grade.exercise,
         "answer": key,
         "at": grade.at or known.get(key, {}).get("at", ""),
-        "late": grade.late,
+        # Canvas gives no time, only this flag. An answer that was once on time stays so.
+        "late": False if known.get(key, {}).get("late") is False else grade.late,
         "version": grade.version,
         "status": grade.status,
         "earned": grade.earned,

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
-from k8scourse import __version__
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
@@ -41,6 +40,7 @@ from k8scourse.grading.sanitize import digest, file_name
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.build import build_id
 
 
 @dataclass(frozen=True)
@@ -144,8 +144,8 @@ class Outputs:
             name, person = file_name(record.learner), self.people[record.learner]
             page, data = folder / f"{name}.html", as_json(record, person)
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
-            fingerprint = f"<!-- {digest([__version__, tasks, data, record.answers, repr(marks)])} -->\n"
-            if not self.journal.resumed or not _ends_with(page, fingerprint):
+            fingerprint = f"<!-- {digest([build_id(), tasks, data, record.answers, repr(marks)])} -->\n"
+            if not _ends_with(page, fingerprint):
                 _write_if_changed(page, report(record, person, self.titles, marks) + fingerprint)
             _write_if_changed(folder / f"{name}.json", data)
 

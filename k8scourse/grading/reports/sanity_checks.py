@@ -8,11 +8,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.reports.exports import People
+from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import (
     CLASS_VARIANT_SUBMITTED,
     SELF_STUDY_VARIANT_SUBMITTED,
     UNCHANGED,
+    UNCHANGED_TEMPLATE,
     LearnerGrades,
 )
 from k8scourse.scenario.diagnostics import closest_match
@@ -64,9 +66,12 @@ def grading_warnings(
 ) -> Attention:
     """Return the problems with the grades of a class, starting with the pending ones."""
     problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}})
+    logs = IdenticalLogs()
     for record, marks in marked:
+        logs.add(record)
         for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks, people, rules)):
             problems[problem][item] = None
+    problems["identical logs, which may be copies (no points were deducted)"] = dict.fromkeys(logs.describe())
     return {problem: list(items) for problem, items in problems.items() if items}
 
 
@@ -84,8 +89,8 @@ def _grade_warnings(record: LearnerGrades, marks: FinalGrades) -> Iterator[tuple
             yield _PENDING, f"{about}: {mark.attention or reason}"
         elif mark.attention:
             yield "check this grade", f"{about}: {mark.attention}"
-        elif grade.reason == UNCHANGED:
-            yield UNCHANGED, about
+        elif grade.reason in (UNCHANGED, UNCHANGED_TEMPLATE):
+            yield grade.reason, about
         elif grade.remark and grade.own_variant is not False:
             yield "full points, but not everything was graded", f"{about}: {grade.remark}"
     # A pending grade names the likeliest file itself.

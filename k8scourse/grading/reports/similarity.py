@@ -1,4 +1,4 @@
-"""Finds answers that solve a classmate's variant instead of the learner's own.
+"""Finds answers that solve a classmate's variant instead of the learner's own, and copies of a classmate's log.
 
 A finding is an observation with its probability by chance, not proof, and it never changes a grade. It requires an
 answer that fails its own variant, earns full points in a classmate's, and contains values of that variant which occur
@@ -23,7 +23,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.execution.worker_requests import Reply
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerTimeoutError
-from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 Evaluator = Callable[[Task, Variant, Mapping[str, str]], Reply]
 
@@ -48,6 +48,33 @@ class SimilarityFinding:
     """The values of that variant that occur in the answer."""
     chance: float
     """The probability that guessed values match the variant of at least one classmate."""
+
+
+class IdenticalLogs:
+    """Finds the learners who handed in the same log file, including its pauses and its undone commands."""
+
+    def __init__(self) -> None:
+        self._files: defaultdict[tuple[str, str], dict[str, str]] = defaultdict(dict)
+        """The name of each learner's file, by task and digest."""
+
+    def add(self, record: LearnerGrades) -> None:
+        """Include the logs of one learner."""
+        for grade in record.grades:
+            if grade.log_digest:
+                self._files[grade.exercise, grade.log_digest][record.learner] = grade.notebook
+
+    def others_with(self, grade: Grade) -> list[str]:
+        """Return the learners who have the log of *grade* in another file. The members of a group share one file."""
+        files = self._files.get((grade.exercise, grade.log_digest), {})
+        return [learner for learner, file in files.items() if file != grade.notebook]
+
+    def describe(self) -> list[str]:
+        """Return one line for each set of learners, with the tasks for which they have the same log."""
+        tasks: defaultdict[str, list[str]] = defaultdict(list)
+        for (task, _), files in self._files.items():
+            if len(set(files.values())) > 1:
+                tasks[" and ".join(files)].append(task)
+        return [f"{learners}: {', '.join(names)}" for learners, names in tasks.items()]
 
 
 def find_similarities(
@@ -111,7 +138,7 @@ def _candidates(
 def _choices(rule: Any, tokens: frozenset[str] | None = None) -> float:
     """Return the number of equally likely values of a variable, per value that contains *tokens*."""
     if isinstance(rule, list):
-        return len(rule) / (sum(tokens <= _tokens(value) for value in rule) if tokens else 1)
+        return len(rule) / max(sum(tokens <= _tokens(value) for value in rule) if tokens else 1, 1)
     # Every permutation of a shuffled list contains the same values.
     return rule["integer"][1] - rule["integer"][0] + 1 if "integer" in rule else 1
 

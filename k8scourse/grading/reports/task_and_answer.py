@@ -8,6 +8,7 @@ from functools import lru_cache
 from markdown_it import MarkdownIt
 
 from k8scourse.course.tasks.model import Task
+from k8scourse.grading.classroom.assigned import statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.reports.html import Html, element
 from k8scourse.grading.sanitize import printable
@@ -22,13 +23,7 @@ def task_text(item: GradedItem, seed: str) -> Html:
     """Render a question, or the text and the goals of one variant of an exercise."""
     if isinstance(item, WrittenQuestion):
         return _render(item.question)
-    instance = item.instance(item.variant(seed))
-    goals = [] if item.is_timed else [f"- {goal.text}" for goal in instance.goals if not goal.question]
-    questions = [
-        f"**{goal.id}**: {goal.question}\n\n" + "\n".join(f"- `{one.name}`: {one.text}" for one in goal.options)
-        for goal in instance.questions
-    ]
-    return _render("\n\n".join([instance.text, *(["Goals:", "\n".join(goals)] if goals else []), *questions]))
+    return _render(item.assigned[seed].text if seed in item.assigned else statement(item, item.variant(seed)))
 
 
 @lru_cache(maxsize=1024)

@@ -123,6 +123,8 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         grade.reason if grade.earned is None and grade.status != "written" else "",
         grade.remark,
     ]
+    if others := review.logs.others_with(grade):
+        reasons.append(f"The log is identical to that of {', '.join(others)}. No points were deducted for this.")
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
     facts = list(final.notes)
     due = review.settings.rules.deadline(answer.item.id, answer.person).due

@@ -22,6 +22,7 @@ from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.output_folder import RUN_ATTENTION
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
+from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
@@ -105,6 +106,7 @@ class AssignmentReview:
         self.settings = settings
         self.people: dict[str, Learner] = {}
         self.finals: dict[str, FinalGrades] = {}
+        self.logs = IdenticalLogs()
         self.unwritten: set[Place] = set()
         self.has_entries = False
         self.last_saved: Place | None = None
@@ -130,12 +132,15 @@ class AssignmentReview:
         self.people = {}
         self.finals = {}
         self.unwritten = set()
+        self.logs = IdenticalLogs()
         if (settings.out / FINAL_GRADES_FILE).is_file():
             with grading_lock(settings.out), closing(self._open_gradebook()) as gradebook:
-                self._journal = journal = GradeJournal(settings.out / JOURNAL, resume=True)
+                self._journal = journal = GradeJournal(settings.out / JOURNAL)
                 roster = settings.roster or [Learner(name) for name in journal.learners]
                 graded = {record.learner for record in journal.read([one.id for one in roster]) if record.grades}
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
+                for record in journal.read(list(self.people)):
+                    self.logs.add(record)
                 self._compute(gradebook, list(self.people))
                 self._run_attention = _read_attention(settings.out / RUN_ATTENTION)
         self._signature = self._file_signature()

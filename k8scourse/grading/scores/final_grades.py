@@ -146,7 +146,9 @@ def _final_grade(
         )
     if attempts[-1].status == "written":  # These points are the raw score, so lateness still counts.
         scored = _with_late_penalty(
-            replace(mark, earned=decision.earned, notes=(), attention=""), attempts[-1], deadline
+            replace(mark, earned=decision.earned, notes=(), attention=""),
+            _with_earliest_time(attempts[-1], attempts, decision.withdrawn),
+            deadline,
         )
         return replace(scored, comment=decision.comment)
     notes = (f"set manually; previously {points_text(mark)}",)
@@ -161,7 +163,7 @@ def _counted_attempt(
     counted = [grade for grade in attempts if grade.status != "missing" and not is_withdrawn(grade, withdrawn)]
     mark = FinalGrade(current.exercise, 0, current.points)
     if counted:
-        marks = [_apply_late_penalty(grade, deadline) for grade in counted]
+        marks = [_apply_late_penalty(_with_earliest_time(grade, attempts, withdrawn), deadline) for grade in counted]
         mark = marks[-1] if rules.attempts == "last" else _best_attempt(marks)
         collected = [own for own, grade in zip(marks, counted, strict=True) if grade.is_collected]
         remedy = "restore the file, or run `k8scourse gradebook withdraw`"
@@ -175,6 +177,15 @@ def _counted_attempt(
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         return replace(mark, notes=(*mark.notes, "the latest attempt was withdrawn"), attention=attention)
     return mark
+
+
+def _with_earliest_time(grade: Grade, attempts: Sequence[Grade], withdrawn: Sequence[str]) -> Grade:
+    """Return an attempt with the time at which its answer was first handed in. Every download repeats earlier work."""
+    for other in attempts:
+        is_same_answer = grade.fingerprint and other.fingerprint == grade.fingerprint
+        if is_same_answer and other.at and other.at < grade.at and not is_withdrawn(other, withdrawn):
+            grade = replace(grade, at=other.at, late=other.late)
+    return grade
 
 
 def is_withdrawn(grade: Grade, withdrawn: Sequence[str]) -> bool:

@@ -20,6 +20,7 @@ was not read. "ambiguous": there are several different answers. "written": an in
 
 UNCHANGED = "answer cell unchanged; was the notebook saved?"
 """The reason recorded when an answer cell still contains the starter text."""
+UNCHANGED_TEMPLATE = "the file has only the question; was the written answer saved?"
 
 SELF_STUDY_VARIANT_SUBMITTED = "the notebook is for the self-study variant, but a class variant was graded"
 CLASS_VARIANT_SUBMITTED = "the notebook is for a class variant, but the self-study variant was graded"
@@ -58,6 +59,8 @@ class Grade:
     """Whether the notebook declares the variant being graded, or None if it declares none."""
     fingerprint: str = ""
     """A short digest of the submitted answers and of the unread files that may hold one; "" if there are none."""
+    log_digest: str = ""
+    """Identifies the graded log, so that a copy of it is recognized; "" for other answers."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
 

@@ -15,8 +15,8 @@ from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 
 _KINDS = {".yaml": "manifest", ".yml": "manifest", ".sh": "shell", ".dockerfile": "dockerfile", ".txt": "choice"}
 
-_COPY_NUMBER = r"(-\d+| \(\d+\))?"
-"""What Canvas or a browser appends to the name of a second copy."""
+_COPY_NUMBER = r"(-\d+| \(\d+\)|\.restored\d*)?"
+"""What Canvas, a browser or Restore my work appends to the name of a second copy."""
 
 
 def answered_part(file: str, exercises: Sequence[Task]) -> tuple[Task, str] | None:

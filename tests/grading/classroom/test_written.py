@@ -28,7 +28,7 @@ def submitted(course: Course) -> None:
 
 
 def written_grades(course: Course) -> dict[str, str]:
-    course.grade("--resume")
+    course.grade()
     return course.column("final-grades.csv", "learner", "homework/why")
 
 

@@ -113,7 +113,7 @@ def test_one_worker_or_two_resumed_or_not_give_the_same_bytes(graded, tmp_path) 
     assert two.replace(str(tmp_path / "two"), "") == graded.printed.replace(str(graded.out), "")
     journal = tmp_path / "two" / "journal.jsonl"
     journal.write_bytes(journal.read_bytes()[: journal.stat().st_size // 2])
-    run(graded.submissions, tmp_path / "two", graded.root, "--jobs", "2", "--resume")
+    run(graded.submissions, tmp_path / "two", graded.root, "--jobs", "2")
     for path in sorted(graded.out.rglob("*")):
         if path.suffix in (".csv", ".json", ".html") or path.name == "grades.jsonl":
             assert (tmp_path / "two" / path.relative_to(graded.out)).read_bytes() == path.read_bytes(), path
@@ -139,7 +139,7 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
 
     def go() -> list[str]:
-        counting, journal = Counting(root), GradeJournal(tmp_path / "journal", resume=True)
+        counting, journal = Counting(root), GradeJournal(tmp_path / "journal")
         entries = entries_of(find_submissions(tmp_path / "s"), None)
         done = [entry.learner.id for entry in grade_class(counting, entries, journal, WorkerPool(1), 1)]  # type: ignore[arg-type]
         journal.close()
@@ -155,13 +155,13 @@ def test_resuming_grades_only_what_is_missing_or_has_changed(tmp_path, root) -> 
 def test_an_interrupted_grading_keeps_what_is_done(tmp_path, root) -> None:
     for name in "abcdef":
         write(tmp_path / "s" / f"{name}.ipynb", {"cells": []})
-    counting, journal = Counting(root), GradeJournal(tmp_path / "journal", resume=False)
+    counting, journal = Counting(root), GradeJournal(tmp_path / "journal")
     entries = entries_of(find_submissions(tmp_path / "s"), None)
     working = grade_class(counting, entries, journal, WorkerPool(1), 1)  # type: ignore[arg-type]
     first = [next(working), next(working)]
     working.close()
     journal.close()
-    again = GradeJournal(tmp_path / "journal", resume=True)
+    again = GradeJournal(tmp_path / "journal")
     assert all(again.has(entry.learner.id, counting.key(entry)) for entry in first)
     again.close()
 
@@ -305,7 +305,7 @@ def test_nothing_half_written_stays(graded) -> None:
 @pytest.mark.long
 def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
     entries = entries_of(find_submissions(graded.submissions), None)
-    journal = GradeJournal(tmp_path / "journal", resume=False)
+    journal = GradeJournal(tmp_path / "journal")
     backwards = [entry for entry in reversed(entries) if entry.learner.id != "broken-huge"]
     for _ in grade_class(grader(graded.root), backwards, journal, WorkerPool(2), 2):
         pass

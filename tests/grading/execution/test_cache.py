@@ -12,23 +12,20 @@ def test_the_text_that_was_not_asked_for_longest_goes_first() -> None:
     assert [known.get(key) for key in "abc"] == ["1", None, "3"]
 
 
-def test_the_next_run_knows_what_this_one_found_unless_it_begins_again(tmp_path) -> None:
-    first = SqliteResultCache(tmp_path / FILE, resume=False)
+def test_the_next_run_knows_what_this_one_found(tmp_path) -> None:
+    first = SqliteResultCache(tmp_path / FILE)
     first.put("key", "text")
     first.close()
-    second = SqliteResultCache(tmp_path / FILE, resume=True)
+    second = SqliteResultCache(tmp_path / FILE)
     assert (second.get("key"), second.get("other")) == ("text", None)
     second.close()
-    third = SqliteResultCache(tmp_path / FILE, resume=False)
-    assert third.get("key") is None
-    third.close()
 
 
 def test_a_file_that_cannot_be_used_is_done_without(tmp_path) -> None:
     (tmp_path / FILE).write_bytes(b"no database" * 100)
     for known in (
-        SqliteResultCache(tmp_path / FILE, resume=True),
-        SqliteResultCache(tmp_path / "missing" / FILE, resume=True),
+        SqliteResultCache(tmp_path / FILE),
+        SqliteResultCache(tmp_path / "missing" / FILE),
     ):
         known.put("key", "text")
         assert known.get("key") == "text"

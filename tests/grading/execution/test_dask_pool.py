@@ -33,7 +33,7 @@ def test_a_cluster_returns_the_bytes_that_one_machine_returns(tmp_path, root, mo
     entries = entries_of(find_submissions(tmp_path / "s"), None)
     cluster = DaskPool(LOCAL, 1, {"processes": False})
     for name, crew in (("here", HereWorkers(1)), ("there", cluster)):
-        journal = GradeJournal(tmp_path / name, resume=False)
+        journal = GradeJournal(tmp_path / name)
         assert len(list(grade_class(grader(root), entries, journal, crew, 1))) == 6
         journal.close()
     # The journal has them in the order in which they were done, which is up to the cluster.

@@ -139,7 +139,7 @@ def test_an_answer_to_another_version_is_rejected_and_not_counted_as_nothing(tmp
     grades = grader(root).grade(entry, here)
     grade = grade_of(grades)
     assert (grade.status, grade.earned) == ("other version", None)
-    assert grade.reason == f"made for version 0123456789ab; grading uses version {exercise.version}"
+    assert all(word in grade.reason for word in ("0123456789ab", exercise.version, "regrade"))
     assert grades.pending == (grade,)
 
 

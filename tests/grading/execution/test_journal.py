@@ -15,7 +15,7 @@ def grades(learner: str, earned: int | None = 1, *, final: bool = True) -> Learn
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
-    journal = GradeJournal(tmp_path / "journal", resume=False)
+    journal = GradeJournal(tmp_path / "journal")
     journal.add(grades("ada"), "k1")
     journal.add(grades("bob"), "k2")
     journal.add(grades("ada", 2), "k3")
@@ -24,7 +24,7 @@ def path(tmp_path: Path) -> Path:
 
 
 def reopened(path: Path) -> GradeJournal:
-    return GradeJournal(path, resume=True)
+    return GradeJournal(path)
 
 
 def test_the_last_line_of_a_learner_counts(path: Path) -> None:
@@ -45,12 +45,6 @@ def test_a_line_that_was_cut_off_is_dropped_and_the_next_one_fits_on(path: Path,
     again = reopened(path)
     assert list(again.read(["ada", "bob", "cyd"])) == [grades("ada"), grades("bob"), grades("cyd")]
     again.close()
-
-
-def test_without_resuming_it_begins_empty(path: Path) -> None:
-    journal = GradeJournal(path, resume=False)
-    assert list(journal.read(["ada", "bob"])) == []
-    journal.close()
 
 
 def test_a_foreign_file_is_no_journal(path: Path) -> None:

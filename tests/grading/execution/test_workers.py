@@ -129,7 +129,8 @@ def test_running_out_of_memory_becomes_a_reply(root, monkeypatch) -> None:
 
     monkeypatch.setattr("k8scourse.grading.execution.request_handlers.check_answer", hungry)
     assert handle_request(make_check_request(place(root), "s", {}, 100)) == {
-        "error": "exceeds the memory limit for one answer"
+        "error": "exceeds the memory limit for one answer",
+        "retry": True,
     }
 
 
@@ -141,8 +142,8 @@ def test_max_steps_stops_an_answer_before_the_timeout(root) -> None:
 
 
 def test_an_exercise_that_changes_meanwhile_is_not_evaluated_by_the_wrong_rules(root) -> None:
-    request = {**make_check_request(place(root), "s", {}, 100), "version": "other"}
-    assert "RuntimeError" in handle_request(request)["error"]
+    request = {**make_check_request(place(root), "s", {}, 100), "digest": "other"}
+    assert handle_request(request).keys() == {"error", "retry"}
 
 
 def test_names_that_are_no_text_reach_the_worker(tmp_path) -> None:

@@ -37,8 +37,8 @@ assignments:
   images: {chapters: [distroless-images], tasks: [distroless-images/*], weight: 2, due: 2030-04-21 23:59}
   releasing: {chapters: [releasing], tasks: [releasing/*], weight: 2, due: 2030-04-28 23:59}
   troubleshooting: {chapters: [troubleshooting], tasks: [troubleshooting/*], weight: 2, due: 2030-05-05 23:59}
-  # Week 14. The last milestone also checks the goals of all earlier ones.
-  project: {tasks: [project/finale], weight: 15, due: 2030-05-12 23:59}
+  # Week 14. Each milestone earns its own points.
+  project: {tasks: [project], weight: 15, due: 2030-05-12 23:59}
   exam:
     exercises: [exams/midterm]
     weight: 40

@@ -1,0 +1,45 @@
+"""Digests that tell which edits of a task's content matter for work that has already been done."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Collection, Mapping
+from typing import Any
+
+_PRESENTATION_KEYS = (
+    "title",
+    "kind",
+    "minutes",
+    "objectives",
+    "task",
+    "hints",
+    "takeaway",
+    "clock",
+    "panels",
+    "image_tag",
+)
+_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "explanation", "field")
+_START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening", "starter")
+
+
+def requirements_digest(content: Mapping[str, Any]) -> str:
+    """Return a digest of what a task asks: its starting state, goals and rules, but not their wording."""
+    goals = []
+    for goal in content["goals"]:
+        options = {name: _without(option, ["misconception"]) for name, option in goal.get("options", {}).items()}
+        goals.append({**_without(goal, _GOAL_WORDING_KEYS), "options": options})
+    return _digest({**_without(content, _PRESENTATION_KEYS), "goals": goals})
+
+
+def start_digest(content: Mapping[str, Any]) -> str:
+    """Return a digest of the state on which a learner's actions are replayed."""
+    return _digest([content.get(key) for key in _START_KEYS])
+
+
+def _without(mapping: Mapping[str, Any], keys: Collection[str]) -> dict[str, Any]:
+    return {key: value for key, value in mapping.items() if key not in keys}
+
+
+def _digest(value: object) -> str:
+    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:12]

@@ -1,0 +1,102 @@
+"""The record of what each learner received, so that editing an exercise does not change what they were asked."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import asdict, replace
+from pathlib import Path
+
+from k8scourse.course.tasks.digests import requirements_digest, start_digest
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import AssignedVariant, Variant
+from k8scourse.host.atomic import atomic_write
+from k8scourse.host.build import build_id
+from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
+
+RECORDS_FOLDER = "records"
+
+
+def write_record(task: Task, folder: Path, variants: Mapping[str, Variant]) -> None:
+    """Save the record of *task* in a course's *folder*, adding the *variants* by learner. Raises OSError."""
+    assigned = dict(task.assigned)
+    for learner, variant in variants.items():
+        content = task.definition(variant)
+        assigned[variant.seed] = AssignedVariant(
+            values=variant.values,
+            learner=learner,
+            text=statement(task, variant),
+            version=task.version,
+            requirements=requirements_digest(content),
+            start=start_digest(content),
+            build=build_id(),
+        )
+    if assigned:
+        path = _path(task, folder)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        with atomic_write(path) as file:
+            json.dump(assigned, file, indent=1, default=asdict)
+
+
+def with_record(task: Task, folder: Path) -> Task:
+    """Return *task* with the variants that a course's *folder* records. Raises InvalidScenarioFileError or OSError."""
+    path = _path(task, folder)
+    if not path.is_file():
+        return task
+    try:
+        entries = json.loads(path.read_text("utf-8"))
+        task = replace(task, assigned={seed: AssignedVariant(**entry) for seed, entry in entries.items()})
+    except (ValueError, TypeError, AttributeError) as error:
+        text = "is damaged; restore it from a backup, or delete it and run `k8scourse course assign` again"
+        raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "", text)]) from error
+    for seed, assigned in task.assigned.items():
+        try:
+            if assigned.version != task.version:
+                task.definition(task.variant(seed))
+        except (LookupError, ValueError, StopIteration) as error:
+            text = (
+                f"the exercise no longer works with the values that {assigned.learner} received ({error}); undo that "
+                "edit, or delete this file and the handouts if nobody has them yet"
+            )
+            raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "values", text)]) from error
+    return task
+
+
+def _path(task: Task, folder: Path) -> Path:
+    return folder / RECORDS_FOLDER / f"{task.id}.json"
+
+
+def statement(task: Task, variant: Variant) -> str:
+    """Return the present text, goals and questions of a variant, in Markdown."""
+    instance = task.instance(variant)
+    paragraphs = [instance.text]
+    goals = [f"- {goal.text}" for goal in instance.goals if not goal.question]
+    if goals and not task.is_timed:
+        paragraphs += ["Goals:", "\n".join(goals)]
+    for goal in instance.questions:
+        paragraphs.append(f"**{goal.id}**: {goal.question}")
+        paragraphs.append("\n".join(f"- `{option.name}`: {option.text}" for option in goal.options))
+    return "\n\n".join(paragraphs)
+
+
+def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
+    """Return whether a variant has the requirements that it had in *version* of the task."""
+    if version == task.version:
+        return True
+    assigned = task.assigned.get(variant.seed)
+    if assigned is None or assigned.version != version:
+        return False
+    return assigned.requirements == requirements_digest(task.definition(variant))
+
+
+def regrading_doubt(task: Task, variant: Variant, version: str) -> str:
+    """Return why an answer to an earlier *version* may lose points through no fault of the learner, or ""."""
+    assigned = task.assigned.get(variant.seed)
+    if assigned is None or assigned.version != version:
+        has_drawn_values = task.has_notebook and variant.values
+        return "there is no record of the values that the learner received" if has_drawn_values else ""
+    if assigned.start != start_digest(task.definition(variant)):
+        return "the starting state has changed since it was handed out"
+    if variant.values.keys() - assigned.values.keys():
+        return "the exercise has variables that the learner did not receive"
+    return ""

@@ -1,0 +1,184 @@
+"""What happens between handing out and the final grade: edits, updates, other computers and repeated submissions."""
+
+import json
+import shutil
+from contextlib import chdir
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.learner.archive import pack_work, restore_work
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.learner.lab import sync_work_folder
+from k8scourse.course.loader import load_solution
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import Handout, parse_handout
+from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.scaffold import create_course
+from k8scourse.grading.execution import request_handlers
+from k8scourse.session.actions import Action
+from tests.grading.downloads import NAMES, Course
+
+pytestmark = pytest.mark.slow
+
+EXERCISE = "deployments/scale-out"
+QUESTION = {"title": "Why?", "question": "Why?", "rubric": {"reason": {"points": 3, "description": "A reason."}}}
+
+
+@pytest.fixture
+def term(course: Course) -> Course:
+    """A course in which the example exercise is handed out."""
+    create_course(Path("example"), "term")
+    shutil.copytree("example/exercises/deployments", "exercises/deployments")
+    course.assignment = {"exercises": [EXERCISE]}
+    course.run("course", "assign", "homework")
+    return course
+
+
+def edit(old: str, new: str) -> None:
+    path = Path("exercises", EXERCISE, "exercise.yaml")
+    assert old in path.read_text()
+    path.write_text(path.read_text().replace(old, new))
+
+
+def handout(learner: str) -> Handout:
+    notebook = json.loads(Path(f"handouts/homework/{learner}/{EXERCISE}.ipynb").read_text("utf-8"))
+    return parse_handout(notebook["cells"][1]["source"][-1].removeprefix("%handout "))
+
+
+def solution(learner: str) -> str:
+    text = handout(learner).raw["task"]
+    return f"kubectl scale deployment {text.split('`')[1]} --replicas={text.split()[-2]}"
+
+
+def workbench(learner: str) -> Attempt:
+    task = handout(learner)
+    return Attempt(task, task.variant(task.raw["variant"]), Path("work", learner))
+
+
+def solve_in_lesson(name: str, learner: str) -> None:
+    attempt = Attempt.open(name, Path("work", learner))
+    attempt.adopt(as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant))
+    assert attempt.check().complete
+
+
+def hand_in(term: Course, day: int = 1) -> dict[str, str]:
+    files = {}
+    for folder in Path("work").iterdir():
+        files[f"{folder.name}/work.zip"] = pack_work(folder)[0]
+        files[f"{folder.name}/timestamp.txt"] = f"2030-03-0{day} 10:00:00 UTC".encode()
+    term.submit(files)
+    return term.grade()
+
+
+def test_work_on_a_handout_survives_a_move_to_another_computer(term: Course) -> None:
+    task, command = handout("ada"), solution("ada")
+    first, second = Path("laptop"), Path("work/ada")
+    for folder in (first, second):
+        sync_work_folder(folder)
+    shutil.copytree("handouts/homework/ada", first / "ada")
+    with chdir(first / "ada/deployments"):
+        Attempt(task, task.variant(task.raw["variant"])).run(command)
+    restore_work(pack_work(first)[0], second)
+    with chdir(second / "ada/deployments"):
+        Attempt(task, task.variant(task.raw["variant"])).run("kubectl get pods")
+    assert hand_in(term)["ada"] == "10"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "without_regrade", "with_regrade"),
+    [
+        ("[web, api, search]", "[cart, search, web, shop]", "10", "10"),
+        ("The number of running Pods is not", "Count the Pods. There must be", "10", "10"),
+        ("points: 4", "points: 5", "", "11"),
+        ("$(app)-$(release)", "$(app)-v$(release)", "", ""),
+    ],
+)
+def test_an_edit_never_takes_points_from_a_correct_answer(
+    term: Course, old, new, without_regrade, with_regrade
+) -> None:
+    for learner in NAMES:
+        workbench(learner).run(solution(learner))
+    edit(old, new)
+    assert set(hand_in(term).values()) == {without_regrade}
+    term.assignment["regrade"] = [EXERCISE]
+    assert set(term.grade().values()) == {with_regrade}
+    assert handout("ada").raw["task"].split("`")[1] in Path("grades/homework/reports/ada.html").read_text("utf-8")
+
+
+def test_assigning_again_keeps_the_record_and_a_lost_record_costs_no_points(term: Course) -> None:
+    workbench("ada").run(solution("ada"))
+    edit("[100000, 999999]", "[10, 99]")
+    term.run("course", "assign", "homework", code=1)
+    assert hand_in(term)["ada"] == "10"
+    record = Path(f"records/{EXERCISE}.json")
+    record.write_text("[")
+    assert str(record) in term.run("course", "grade", "homework", code=2)
+    record.unlink()
+    term.assignment["regrade"] = [EXERCISE]
+    assert term.grade()["ada"] == ""
+
+
+def test_an_answer_is_checked_again_only_after_a_change_to_the_solutions_or_the_package(
+    term: Course, monkeypatch
+) -> None:
+    checked = []
+    check_answer = request_handlers.check_answer
+
+    def count(*arguments, **options):
+        checked.append(arguments)
+        return check_answer(*arguments, **options)
+
+    monkeypatch.setattr(request_handlers, "check_answer", count)
+    extra = "kubectl create service nodeport extra --tcp=80"
+    term.submit({"ada/scale-out.sh": f"{solution('ada')}\n{extra}\n".encode()})
+    assert term.grade()["ada"] == term.grade()["ada"] != "10"
+    assert len(checked) == 1
+    edit("alternatives:\n", f"alternatives:\n  - {{description: Allowed., append: {extra}}}\n")
+    assert term.grade()["ada"] == "10"
+    monkeypatch.setattr("k8scourse.course.tasks.model.build_id", lambda: "another")
+    assert term.grade()["ada"] == "10"
+    assert len(checked) == 3
+
+
+def test_an_empty_written_answer_is_listed_and_one_under_another_name_is_pending(term: Course) -> None:
+    term.assignment["written"] = {"why": QUESTION}
+    term.hand_out()
+    for learner in ("ada", "bob", "cyd"):
+        shutil.copytree(f"handouts/homework/{learner}", f"work/{learner}/homework")
+        workbench(learner).run(solution(learner))
+    Path("work/bob/homework/answer.md").write_text("Because nodes fail.")
+    Path("work/cyd/homework/why.restored.md").write_text("Because nodes fail.")
+    assert hand_in(term) == {"ada": "10", "bob": "", "cyd": "", "eve": "0"}
+    assert "ada, homework/why" in term.attention and "answer.md" in term.attention
+
+
+def test_in_the_term_plan_the_last_milestone_earns_less_than_the_first_three(term: Course) -> None:
+    milestones = load_course(Path("example")).assignments["project"].graded_ids
+    term.assignment = {"tasks": milestones}
+    for name in milestones[:3]:
+        solve_in_lesson(name, "ada")
+    solve_in_lesson(milestones[-1], "bob")
+    totals = hand_in(term)
+    assert float(totals["ada"]) > float(totals["bob"]) > 0
+
+
+def test_only_an_answer_that_changed_after_the_deadline_is_late(term: Course) -> None:
+    term.assignment |= {"due": "2030-03-01 23:59", "late": {"per_day": 10}}
+    workbench("ada").run(solution("ada"))
+    workbench("bob").run("kubectl get pods")
+    hand_in(term)
+    workbench("ada").do(Action("wait", seconds=30))
+    workbench("bob").run(solution("bob"))
+    assert hand_in(term, day=3) == {"ada": "10", "bob": "8", "cyd": "0", "eve": "0"}
+
+
+def test_a_copied_download_is_listed_and_keeps_its_points(term: Course) -> None:
+    term.assignment = {"tasks": ["taints/drain-a-node"]}
+    for learner in ("ada", "cyd"):
+        solve_in_lesson("taints/drain-a-node", learner)
+    Attempt.open("taints/write-a-budget", "work/cyd")
+    shutil.copytree("work/ada", "work/bob")
+    totals = hand_in(term)
+    assert totals["ada"] == totals["bob"] == totals["cyd"] != "0"
+    assert "ada and bob" in term.attention and "cyd" not in term.attention
