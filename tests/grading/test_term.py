@@ -6,13 +6,16 @@ from contextlib import chdir
 from pathlib import Path
 
 import pytest
+import yaml
 
+from k8scourse.course.exam.generator import fault_variable
 from k8scourse.course.learner.archive import pack_work, restore_work
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.lab import sync_work_folder
-from k8scourse.course.loader import load_solution
+from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import Handout, parse_handout
+from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
@@ -182,3 +185,30 @@ def test_a_copied_download_is_listed_and_keeps_its_points(term: Course) -> None:
     totals = hand_in(term)
     assert totals["ada"] == totals["bob"] == totals["cyd"] != "0"
     assert "ada and bob" in term.attention and "cyd" not in term.attention
+
+
+def test_deleting_a_fault_changes_only_the_exams_that_had_it(tmp_path: Path) -> None:
+    folder = shutil.copytree(Path(__file__).parents[2] / "docs/examples/library", tmp_path / "exams/library")
+    faults = []
+    for name in ("unfair", "second", "third"):
+        faults.append({"id": name, "object": "Service/$(catalog)", "set": {"spec.selector.app": name}})
+    (folder / "faults.yaml").write_text(yaml.safe_dump({"catalog": faults}))
+    exam = load_task(folder)
+    variants = {seed: exam.variant(seed) for seed in "abcdefghijkl"}
+    write_record(exam, tmp_path, variants)
+    (folder / "faults.yaml").write_text(yaml.safe_dump({"catalog": faults[1:]}))
+    edited = with_record(load_task(folder), tmp_path)
+    changed = [seed for seed in variants if not asks_the_same(edited, edited.variant(seed), exam.version)]
+    assert changed and changed == [
+        seed for seed in variants if variants[seed].values[fault_variable("catalog")] == "unfair"
+    ]
+
+
+def test_the_late_flag_of_canvas_spares_an_answer_that_was_on_time(course: Course) -> None:
+    course.assignment["late"] = {"per_day": 50}
+    course.submit({"lovelaceada_201_77_place.ipynb": course.notebook("ada")})
+    course.grade()
+    late = {"lovelaceada_LATE_201_78_place.ipynb": "ada", "kahnbob_LATE_202_79_place.ipynb": "bob"}
+    course.submit({name: course.notebook(learner) for name, learner in late.items()})
+    totals = course.grade()
+    assert (totals["ada"], totals["bob"]) == ("3", "1.5")

@@ -137,9 +137,9 @@ class Outputs:
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)
-        tasks = digest(
-            [item.handout if isinstance(item, WrittenQuestion) else [item.raw, item.penalty] for item in self.exercises]
-        )
+        texts = [item.handout for item in self.exercises if isinstance(item, WrittenQuestion)]
+        texts += [f"{item.grading_digest} {item.assigned}" for item in self.exercises if isinstance(item, Task)]
+        tasks = digest(texts)
         for record, marks in self.scores_and_grades():
             name, person = file_name(record.learner), self.people[record.learner]
             page, data = folder / f"{name}.html", as_json(record, person)
