@@ -91,7 +91,7 @@ class Incident:
 
     Example:
         >>> incident = Incident(1, "concepts")
-        >>> incident.checks["Front page"](incident.cluster)
+        >>> incident.goals["Front page"](incident.cluster)
         False
     """
 
