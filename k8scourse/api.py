@@ -128,9 +128,9 @@ class Cluster(BaseCluster):
             ApiError: If the Pod does not exist.
 
         Example:
-            >>> [node["name"] for node in Cluster().show().data["nodes"]]
+            >>> [node["label"] for node in Cluster().show().data["nodes"]]
             ['n1', 'n2', 'n3']
         """
-        from k8scourse.views.drawing.picture import cluster_picture
+        from k8scourse.views.live.drawing import cluster_picture
 
         return cluster_picture(self, f"{namespace}/{pod}" if pod else "")

@@ -17,7 +17,7 @@ from playwright.sync_api import Locator, Page
 from k8scourse import widgets
 
 WIDGETS = (
-    "ClusterMap", "ObjectGraph", "RolloutTimeline", "RequestTracer", "AnnotationInspector", "StorageMap", "MatchTable",
+    "LivePicture", "ObjectGraph", "RolloutTimeline", "RequestTracer", "AnnotationInspector", "StorageMap", "MatchTable",
     "PolicyEditor", "ReachMatrix", "WhoCan", "EscalationGraph", "AccessMatrix", "DeletionSteps", "ScalingTimeline",
     "AutoscalingEditor", "RaftVisualizer", "EtcdPerformance", "DockerfileEditor", "AttackSurface", "LayerExplorer",
     "CommandExplorer", "TrafficSplit",

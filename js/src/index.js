@@ -17,7 +17,7 @@ export const explorer = withFigures(renderExplorer);
 export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);
 export { renderAnnotations as annotations } from "./annotations.js";
-export { renderMap as map } from "./map.js";
+export { renderPicture as picture } from "./picture/index.js";
 export { renderRaft as raft } from "./raft.js";
 export { renderRequest as request } from "./request.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";

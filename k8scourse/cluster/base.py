@@ -42,7 +42,6 @@ if TYPE_CHECKING:
     from k8scourse.cluster.interfaces import ClusterControl, ClusterView
     from k8scourse.kube.http_server import ServedCluster
     from k8scourse.kube.images.builder.builder import Build
-    from k8scourse.kube.images.listening import ContainerServers
     from k8scourse.kube.kubectl import Kubectl, Output
     from k8scourse.kube.kubectl.session import Clock
     from k8scourse.kube.networking.request_trace import RequestTrace
@@ -663,20 +662,13 @@ class BaseCluster:
 
         return Tracer(
             self.internals.informers,
-            self._servers(),
+            self.internals.servers,
             from_,
             with_headers(url, headers or {}),
             network=self.internals.network,
             attempt=attempt,
             on_read=self.internals.engine.record_read,
         ).trace()
-
-    def _servers(self) -> ContainerServers:
-        from k8scourse.kube.images.listening import ContainerServers
-
-        # Only the kubelet knows the files in volumes.
-        kubelet = self.internals.find_component(Kubelet)
-        return ContainerServers(self.internals.config.images) if kubelet is None else kubelet.tools.processes.servers
 
     def _request_from_shell(self, url: str, attempt: int) -> NetworkReply | None:
         """Send a request to a node, a load balancer or a Gateway. Return None for any other host."""
@@ -688,7 +680,7 @@ class BaseCluster:
         addresses = [address for service in objects.list("services") for address in external_addresses(service)]
         if host not in (*addresses, *map(address_of, objects.list("nodes"))) and not gateway_at(objects, host):
             return None
-        reply = reply_of(self.request("outside", url, attempt=attempt), self._servers())
+        reply = reply_of(self.request("outside", url, attempt=attempt), self.internals.servers)
         if (kubelet := self.internals.find_component(Kubelet)) is not None:
             kubelet.tools.processes.deliver(url, reply, "172.18.0.1")
         return reply

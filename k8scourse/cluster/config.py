@@ -17,6 +17,7 @@ from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.kube.machinery.version import GIT_VERSION
 from k8scourse.kube.machinery.well_known import HOSTNAME_LABEL
 from k8scourse.kube.networking.policies.behavior import PluginBehavior, parse_behavior
+from k8scourse.kube.networking.url import parse_url
 from k8scourse.shop.images import shop_images
 
 COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
@@ -50,6 +51,7 @@ _CONFIG_KEYS = (
     "start_delays",
     "stop_delays",
     "unknown_programs_end",
+    "visitors",
     *_UNSUPPORTED_KEYS,
 )
 _NODE_KEYS = ("name", "labels", "taints", "unschedulable", "allocatable", "conditions", "address", "podCIDR")
@@ -65,6 +67,17 @@ _PRESSURES = {
     ("DiskPressure", "True"): ("KubeletHasDiskPressure", "kubelet has disk pressure"),
     ("PIDPressure", "True"): ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
 }
+
+
+@dataclass(frozen=True)
+class VisitorsConfig:
+    """Who requests which URL, and how often."""
+
+    url: str
+    source: str = ""
+    """A Pod, "outside", or "" for a client in the cluster's network."""
+    rate: int = 2
+    """Requests per second."""
 
 
 @dataclass(frozen=True)
@@ -99,6 +112,7 @@ class ClusterConfig:
     etcd_members: int = 1
     etcd_quota: int = 0
     """The backend quota in bytes, or 0 for the default."""
+    visitors: VisitorsConfig | None = None
 
 
 def check_config_keys(config: Mapping[str, Any]) -> None:
@@ -150,6 +164,7 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
         stop_delays=_boolean(config, "stop_delays", default=True),
         etcd_members=members,
         etcd_quota=etcd.get("quota_bytes", 0),
+        visitors=_visitors(config["visitors"]) if "visitors" in config else None,
     )
 
 
@@ -160,6 +175,17 @@ def _images(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str,
         if declared_image(name, declared) is None:
             images[name] = image
     return images
+
+
+def _visitors(entry: Any) -> VisitorsConfig:
+    if not isinstance(entry, Mapping) or not {"url"} <= entry.keys() <= {"url", "from", "rate"}:
+        raise ValueError(f"visitors must have the key url, and may have from and rate, got {entry!r}")
+    visitors = VisitorsConfig(str(entry["url"]), str(entry.get("from", "")), entry.get("rate", VisitorsConfig.rate))
+    if not parse_url(visitors.url).is_http:
+        raise ValueError(f"visitors.url must be an HTTP URL, got {visitors.url!r}")
+    if type(visitors.rate) is not int or not 1 <= visitors.rate <= 100:
+        raise ValueError(f"visitors.rate must be an integer from 1 to 100, got {visitors.rate!r}")
+    return visitors
 
 
 def _boolean(config: Mapping[str, Any], key: str, *, default: bool) -> bool:

@@ -34,6 +34,7 @@ from k8scourse.kube.client.watches import Watches
 from k8scourse.kube.etcd.service import Etcd
 from k8scourse.kube.etcd.store import Store
 from k8scourse.kube.etcd_backend import ClusterEtcd
+from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
 from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.kinds.shapes import Shape
@@ -49,6 +50,7 @@ from k8scourse.simulation.journal import DecisionJournal
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
+    from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
     from k8scourse.kube.kubectl.kube_config import KubeConfig
     from k8scourse.kube.networking.policies.network import ClusterNetwork
@@ -77,6 +79,7 @@ class ControlPlane:
         self.origins = Origins()
         self.lock = YieldingLock()
         self._listeners: list[Listener] = []
+        self.visitors: Visitors | None = None
         self._settling = True
         self._heartbeats = Heartbeats()
         self._disks = Disks()
@@ -111,6 +114,11 @@ class ControlPlane:
         if (kubelet := self.find_component(Kubelet)) is not None:
             kubelet.tools.start_delays = config.start_delays
             kubelet.notes.clear()
+        self.initial_revision = self.store.revision
+        if config.visitors is not None:
+            from k8scourse.cluster.visitors import Visitors  # Imported on first use, to keep startup fast.
+
+            self.visitors = Visitors(config.visitors)
 
     def install(self, addon: Addon) -> None:
         """Install an addon's dependencies, apply its manifests and start its controllers."""
@@ -216,6 +224,20 @@ class ControlPlane:
     def time_of(self, revision: int) -> int:
         """When *revision* was written, in nanoseconds since the Unix epoch; for very old ones the oldest known time."""
         return self._times[revision]
+
+    def author_of(self, revision: int) -> str:
+        """The component that wrote *revision*, or "" for a client."""
+        return self._times.author(revision)
+
+    def visits(self, time: int, count: int) -> list[Visit]:
+        """The results of up to *count* of the visitors' requests from *time* onward."""
+        return self.visitors.visits(self, time, count) if self.visitors else []
+
+    @property
+    def servers(self) -> ContainerServers:
+        """What the containers serve. Only the kubelet knows the files in volumes."""
+        kubelet = self.find_component(Kubelet)
+        return ContainerServers(self.config.images) if kubelet is None else kubelet.tools.processes.servers
 
     @property
     def journal(self) -> DecisionJournal:
@@ -328,9 +350,15 @@ class ControlPlane:
     def _advance_to(self, end: int) -> None:
         """Advance virtual time to *end*, yielding the lock to other threads between timers."""
         while (due := self.engine.next_due) is not None and due <= end:
-            self.engine.run_until(due)
+            self._jump_to(due)
             self.lock.yield_to_waiters()
-        self.engine.run_until(end)
+        self._jump_to(end)
+
+    def _jump_to(self, time: int) -> None:
+        """Advance to a time before which no timer is due, and run what is due then."""
+        if self.visitors is not None:
+            self.visitors.send_until(self, time)
+        self.engine.run_until(time)
 
     def run_until(self, predicate: Callable[[], bool], timeout: int) -> bool:
         """Advance virtual time until *predicate* is true or *timeout* nanoseconds have passed; return its value."""
@@ -341,9 +369,9 @@ class ControlPlane:
                 return True
             due = self.engine.next_due
             if due is None or due > deadline:
-                self.engine.run_until(deadline)
+                self._jump_to(deadline)
                 return predicate()
-            self.engine.run_until(due)
+            self._jump_to(due)
             self.lock.yield_to_waiters()
 
     @contextmanager
@@ -371,6 +399,8 @@ class ControlPlane:
         clone.origins = self.origins.fork()
         clone.lock = YieldingLock()
         clone._listeners = []
+        clone.visitors = self.visitors and self.visitors.fork()
+        clone.initial_revision = self.initial_revision
         clone._settling = self._settling
         clone._heartbeats = self._heartbeats.fork()
         clone._measurements = self._measurements.fork()
@@ -417,6 +447,8 @@ class ControlPlane:
         """Handle an API request and settle. All clients use this entry point."""
         if self.engine.is_holding and not self.engine.running:
             self.etcd_backend.wait(self._advance_to)
+        if self.visitors is not None and request.path.endswith("/exec"):
+            self.visitors.note_change()
         response = self.server.handle(request)
         if (
             response.code == HTTPStatus.CREATED

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 if TYPE_CHECKING:
     from k8scourse.cluster.config import ClusterConfig
     from k8scourse.cluster.origins import Origins, Reference
+    from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
     from k8scourse.kube.apiserver.authorization.policy import Policy
     from k8scourse.kube.apiserver.request import Request, Response
@@ -136,6 +137,24 @@ class ClusterView(Protocol):
 
     def time_of(self, revision: int) -> int:
         """Return when *revision* was written."""
+        ...
+
+    def author_of(self, revision: int) -> str:
+        """Return the component that wrote *revision*, or an empty string for a client."""
+        ...
+
+    @property
+    def initial_revision(self) -> int:
+        """The revision at which the new cluster was ready, with its nodes and addons."""
+        ...
+
+    @property
+    def visitors(self) -> Visitors | None:
+        """The counts of the visitors' requests, if the configuration has visitors."""
+        ...
+
+    def visits(self, time: int, count: int) -> list[Visit]:
+        """Return the results of up to *count* of the visitors' requests from *time* onward."""
         ...
 
     def scheduling(self, pod: str, *, namespace: str = ...) -> Scheduling:

@@ -12,13 +12,13 @@ if TYPE_CHECKING:
     from k8scourse.widgets.annotation_inspector import AnnotationInspector
     from k8scourse.widgets.attack_surface import AttackSurface
     from k8scourse.widgets.autoscaling_editor import AutoscalingEditor
-    from k8scourse.widgets.cluster_map import ClusterMap
     from k8scourse.widgets.command_explorer import CommandExplorer
     from k8scourse.widgets.deletion_steps import DeletionSteps
     from k8scourse.widgets.dockerfile_editor import DockerfileEditor
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
     from k8scourse.widgets.layer_explorer import LayerExplorer
+    from k8scourse.widgets.live_picture import LivePicture
     from k8scourse.widgets.manifest_editor import ManifestEditor
     from k8scourse.widgets.match_table import MatchTable
     from k8scourse.widgets.object_graph import ObjectGraph
@@ -39,13 +39,13 @@ __all__ = [
     "AnnotationInspector",
     "AttackSurface",
     "AutoscalingEditor",
-    "ClusterMap",
     "CommandExplorer",
     "DeletionSteps",
     "DockerfileEditor",
     "EscalationGraph",
     "EtcdPerformance",
     "LayerExplorer",
+    "LivePicture",
     "ManifestEditor",
     "MatchTable",
     "ObjectGraph",
@@ -69,7 +69,7 @@ _EXPORTS = {
     "AnnotationInspector": "k8scourse.widgets.annotation_inspector",
     "AttackSurface": "k8scourse.widgets.attack_surface",
     "AutoscalingEditor": "k8scourse.widgets.autoscaling_editor",
-    "ClusterMap": "k8scourse.widgets.cluster_map",
+    "LivePicture": "k8scourse.widgets.live_picture",
     "CommandExplorer": "k8scourse.widgets.command_explorer",
     "DeletionSteps": "k8scourse.widgets.deletion_steps",
     "DockerfileEditor": "k8scourse.widgets.dockerfile_editor",

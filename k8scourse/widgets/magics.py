@@ -65,7 +65,7 @@ class WorkbenchMagics(Magics):
         elif previous is not None and previous.cluster is cluster:
             workbench = previous  # It has the terminal's content.
         else:
-            workbench = Workbench(cluster)
+            workbench = Workbench(cluster, panels=self._ipython.magics_manager.registry["ClusterMagics"].panels)
             workbench.recording.session.print(note(_LESSON_NOTE))
         if previous is not None and previous is not workbench:
             previous.close()

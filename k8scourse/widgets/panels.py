@@ -10,6 +10,7 @@ import traitlets
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.live_picture import LivePicture
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -38,6 +39,8 @@ class PanelTabs:
         self._panels = panels
         self._selected = next(iter(panels), "")
         self._drawn: object = None
+        self.draft = ("", "")
+        """The path and the text of the manifest that is being edited, for the preview."""
         self.widget: CourseWidget | None = None
 
     def describe(self) -> Message:
@@ -46,7 +49,7 @@ class PanelTabs:
 
     def is_stale(self, cluster: Cluster) -> bool:
         """Return whether the cluster has changed since the picture was drawn."""
-        return bool(self._panels) and self._drawn != _state(cluster)
+        return bool(self._panels) and self._drawn != (_state(cluster), self.draft)
 
     def select(self, title: str, cluster: Cluster) -> None:
         """Show another picture."""
@@ -71,7 +74,9 @@ class PanelTabs:
             self.close()
             self.widget = Placeholder(cluster, f"The picture cannot be drawn now: {error}")
         self.widget.stop_updates()
-        self._drawn = _state(cluster)
+        if isinstance(self.widget, LivePicture):
+            self.widget.show_preview(self.draft[0])
+        self._drawn = _state(cluster), self.draft
 
     def close(self) -> None:
         """Close the widget."""
@@ -82,16 +87,10 @@ class PanelTabs:
 
 
 def _state(cluster: Cluster) -> object:
-    return cluster, cluster.revision, cluster.view.images_revision
+    return cluster, cluster.revision, cluster.view.images_revision, cluster.view.visitors and cluster.now
 
 
-# Each picture is imported when it is first shown.
-
-
-def _cluster(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.cluster_map import ClusterMap
-
-    return ClusterMap(cluster)
+# The other pictures are imported when they are first shown.
 
 
 def _connections(cluster: Cluster) -> CourseWidget:
@@ -153,7 +152,7 @@ def _shop(cluster: Cluster) -> CourseWidget:
 
 
 PANELS: Mapping[str, Panel] = {
-    "Cluster": _cluster,
+    "Cluster": LivePicture,
     "Connections": _connections,
     "Permissions": _permissions,
     "Storage": _storage,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from functools import partial
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
@@ -16,6 +17,7 @@ from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.widgets.base import Message
+from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import PANELS
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
@@ -73,6 +75,10 @@ class TaskWorkbench(BaseWorkbench):
             self._check({})
             self._has_feedback = False
         panels = {title: PANELS[title] for title in self._panel_titles() if title in PANELS}
+        if "Cluster" in panels:
+            # The commands that set the task up are not the learner's, and may plant its fault.
+            hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
+            panels["Cluster"] = partial(LivePicture, has_history=False, hides_causes=hides_causes)
         super().__init__(attempt, panels, attempt.key)
 
     def __repr__(self) -> str:

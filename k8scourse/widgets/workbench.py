@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from textwrap import dedent
 from typing import TYPE_CHECKING
@@ -86,6 +86,7 @@ class BaseWorkbench(CourseWidget):
         recording, session = self.recording, self.recording.session
         terminal = session.terminal
         files = self._files()
+        self.panels.draft = self._draft()
         edit = terminal.editor and {"path": terminal.editor.name, "text": terminal.editor.text}
         state: Message = {
             "versions": {"files": _version(files), "screen": _version(session.scrollback)},
@@ -179,6 +180,14 @@ class BaseWorkbench(CourseWidget):
         self.recording.start_over()
         self.recording.session.print(note("You have started over. Undo brings your work back."))
 
+    def _draft(self) -> tuple[str, str]:
+        """Return the path and the text of a manifest that was edited after the last command, or empty strings."""
+        session = self.recording.session
+        action = next((action for action in reversed(session.actions) if action.kind != "wait"), None)
+        if action is not None and action.kind == "write" and session.file_command(action.target)[0] == "Apply":
+            return action.target, action.text
+        return "", ""
+
     def _files(self) -> list[Message]:
         session = self.recording.session
         files: list[Message] = []
@@ -190,7 +199,7 @@ class BaseWorkbench(CourseWidget):
 
 
 class Workbench(BaseWorkbench):
-    """An editor, a terminal and a live map for a cluster of your own. Use `%task` for a task with goals.
+    """An editor, a terminal and a live picture for a cluster of your own. Use `%task` for a task with goals.
 
     Edits are saved to the cluster's workspace automatically. Undo and Start over go back as far as the last change
     that a notebook cell made. The clock runs for 30 seconds after each typed command. Otherwise it is paused, so that
@@ -200,6 +209,10 @@ class Workbench(BaseWorkbench):
         cluster: The cluster to work on.
         *files: The workspace files to open. A missing file is created when it is first edited.
         task: Instructions in Markdown.
+        panels: The titles of the pictures, such as `["Storage", "Cluster"]`. The default is the live picture.
+
+    Raises:
+        ValueError: If there is no picture with one of the titles.
 
     Example:
         >>> Workbench(Cluster(), "pod.yaml", task="Create a Pod named `web`.")
@@ -208,11 +221,13 @@ class Workbench(BaseWorkbench):
 
     _panel_titles: tuple[str, ...] = ("Cluster",)
 
-    def __init__(self, cluster: Cluster, *files: str, task: str = "") -> None:
+    def __init__(self, cluster: Cluster, *files: str, task: str = "", panels: Sequence[str] = ()) -> None:
         self._paths = files
         self._task = dedent(task).strip()
-        panels = {title: PANELS[title] for title in self._panel_titles}
-        super().__init__(Sandbox(cluster, files), panels, _version((files, task)))
+        if not PANELS.keys() >= set(panels):
+            raise ValueError(f"panels must be a list of {', '.join(PANELS)}, got {panels!r}")
+        pictures = {title: PANELS[title] for title in panels or self._panel_titles}
+        super().__init__(Sandbox(cluster, files), pictures, _version((files, task)))
 
     def __repr__(self) -> str:
         return f"<{' '.join([type(self).__name__, *self._paths])}>"

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 MAKE = """
 from k8scourse.api import Cluster
-from k8scourse.widgets import ClusterMap
+from k8scourse.widgets import LivePicture
 
 POD = '''apiVersion: v1
 kind: Pod
@@ -30,7 +30,7 @@ Run = Callable[[Sequence[str]], Page]
 
 
 def test_a_chosen_pod_shows_why_not_on_each_node(run_notebook: Run) -> None:
-    page = run_notebook([MAKE, "ClusterMap(cluster)"])
+    page = run_notebook([MAKE, "LivePicture(cluster)"])
     root = page.locator(".k8s-map-widget")
     pods = root.locator("button[data-pod]")
     expect(pods).to_have_count(2)
@@ -52,6 +52,6 @@ def test_a_chosen_pod_shows_why_not_on_each_node(run_notebook: Run) -> None:
 
 def test_the_map_follows_what_other_cells_do(run_notebook: Run) -> None:
     page = run_notebook(
-        [MAKE, "ClusterMap(cluster)", "cluster.apply(POD.replace('NAME', 'third').replace('  TOLERATIONS\\n', ''))"]
+        [MAKE, "LivePicture(cluster)", "cluster.apply(POD.replace('NAME', 'third').replace('  TOLERATIONS\\n', ''))"]
     )
     expect(page.locator(".k8s-map-widget button[data-pod]")).to_have_count(3)

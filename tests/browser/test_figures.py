@@ -72,7 +72,7 @@ def test_scaling_chart_explains_steps_and_keeps_its_zoom_across_edits(run_notebo
 
 
 def test_map_replays_a_request_and_inspects_objects(run_notebook):
-    root = rendered(run_notebook([example("ClusterMap"), "cluster.kubectl('run extra --image=nginx')"]))
+    root = rendered(run_notebook([example("LivePicture"), "cluster.kubectl('run extra --image=nginx')"]))
     root.locator("[data-pod='default/extra']").click()
     root.get_by_role("button", name="Events").click()
     expect(root.locator(".k8s-inspector")).to_contain_text("Scheduled")

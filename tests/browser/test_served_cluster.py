@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 MAKE = """
 from k8scourse.api import Cluster
-from k8scourse.widgets import ClusterMap
+from k8scourse.widgets import LivePicture
 
 cluster = Cluster(nodes=2)
 cluster.kubectl("create deployment web --image=nginx --replicas=2")
@@ -54,5 +54,5 @@ def test_kubectl_in_a_cell_reads_the_cluster_of_the_notebook(run_notebook: Run) 
 
 
 def test_widgets_show_what_others_do_while_no_cell_runs(run_notebook: Run) -> None:
-    page = run_notebook([MAKE, "ClusterMap(cluster)", LATER])
+    page = run_notebook([MAKE, "LivePicture(cluster)", LATER])
     expect(page.locator(".k8s-map-widget button[data-pod]")).to_have_count(3)

@@ -3,14 +3,14 @@
 from itertools import groupby
 
 import pytest
+from k8scourse.views.history.timeline import timeline
 
 from k8scourse import Cluster
 from k8scourse.analysis.autoscaling.forecast import CPUScaling, QueueScaling, forecast, observe
 from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY
 from k8scourse.views.consensus.presets import preset_lab
 from k8scourse.views.drawing.figures import Graph
-from k8scourse.views.history.timeline import timeline
-from k8scourse.widgets import ClusterMap
+from k8scourse.widgets import LivePicture
 
 
 @pytest.mark.parametrize("strategy", [QueueScaling(), QueueScaling(counts_in_flight=False), CPUScaling()])
@@ -43,7 +43,7 @@ def test_a_request_passes_through_each_component():
 def test_map_aggregates_replicas_and_inspects_without_side_effects():
     cluster = Cluster(nodes=5)
     cluster.kubectl("create deployment web --image=nginx --replicas=500")
-    widget, revision = ClusterMap(cluster), cluster.revision
+    widget, revision = LivePicture(cluster), cluster.revision
     assert widget.html.count("data-pod=") == 5
     widget.select("node//n1")
     widget._open_tab({"tab": "YAML"})
@@ -60,6 +60,6 @@ def test_map_shows_health_checks():
     cluster = Cluster()
     cluster.kubectl("create deployment web --image=nginx")
     checks = {"web": lambda one: bool(one.list("pods"))}
-    assert ": healthy" in ClusterMap(cluster, checks=checks).html
+    assert ": healthy" in LivePicture(cluster, checks=checks).html
     cluster.kubectl("scale deployment web --replicas=0")
-    assert ": failing" in ClusterMap(cluster, checks=checks).html
+    assert ": failing" in LivePicture(cluster, checks=checks).html

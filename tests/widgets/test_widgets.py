@@ -11,7 +11,7 @@ import pytest
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.widgets import (
-    ClusterMap,
+    LivePicture,
     ManifestEditor,
     ObjectGraph,
     RequestTracer,
@@ -52,9 +52,9 @@ def send(widget: Any, **message: Any) -> list[dict[str, Any]]:
 
 def test_the_text_form_is_stable(cluster: Cluster, editor: ManifestEditor) -> None:
     assert repr(editor) == "<ManifestEditor gpu-pod.yaml, 8 lines>"
-    assert repr(ClusterMap(cluster)) == "<ClusterMap 2 nodes, 0 pods>"
+    assert repr(LivePicture(cluster)) == "<LivePicture 2 nodes, 0 pods>"
     cluster.apply(POD)
-    assert repr(ClusterMap(cluster)) == "<ClusterMap 2 nodes, 1 pod>"
+    assert repr(LivePicture(cluster)) == "<LivePicture 2 nodes, 1 pod>"
 
 
 def test_a_page_without_kernel_gets_text_and_html(editor: ManifestEditor) -> None:
@@ -135,7 +135,7 @@ def test_a_message_of_an_unknown_kind_is_ignored(editor: ManifestEditor) -> None
 
 
 def test_widgets_follow_the_cluster_and_each_other(cluster: Cluster, editor: ManifestEditor) -> None:
-    picture = ClusterMap(cluster)
+    picture = LivePicture(cluster)
     send(editor, kind="apply", text=POD)
     assert "gpu-pod" in picture.html
     cluster.delete("pod", "gpu-pod", gracePeriodSeconds=0)
@@ -144,7 +144,7 @@ def test_widgets_follow_the_cluster_and_each_other(cluster: Cluster, editor: Man
 
 
 def test_a_closed_widget_is_forgotten(cluster: Cluster) -> None:
-    picture = ClusterMap(cluster)
+    picture = LivePicture(cluster)
     assert picture in open_widgets()
     picture.close()
     assert picture not in open_widgets()
@@ -153,7 +153,7 @@ def test_a_closed_widget_is_forgotten(cluster: Cluster) -> None:
 def test_a_chosen_pod_is_asked_about_on_every_node(cluster: Cluster) -> None:
     cluster.apply(POD)
     cluster.kubectl("taint nodes n2 gpu=true:NoSchedule")
-    picture = ClusterMap(cluster, selected="gpu-pod")
+    picture = LivePicture(cluster, selected="gpu-pod")
     assert "n2  Ready  taints: gpu=true:NoSchedule\n    no: node(s) had untolerated taint(s)" in picture.describe()
     send(picture, kind="select", pod="")
     assert "no: " not in picture.describe()
@@ -161,7 +161,7 @@ def test_a_chosen_pod_is_asked_about_on_every_node(cluster: Cluster) -> None:
 
 def test_without_the_bundle_widgets_say_so_to_the_page(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("K8SCOURSE_NO_JS", "1")
-    assert ClusterMap(cluster)._bundle == ""
+    assert LivePicture(cluster)._bundle == ""
 
 
 DEPLOYMENT = """apiVersion: apps/v1

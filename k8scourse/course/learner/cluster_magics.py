@@ -32,6 +32,8 @@ class ClusterMagics(Magics):
     def __init__(self, ipython: Any) -> None:
         super().__init__(ipython)
         self._ipython = ipython
+        self.panels: list[str] = []
+        """The titles of the pictures that the lesson names."""
 
     @no_var_expand
     @line_magic
@@ -39,7 +41,8 @@ class ClusterMagics(Magics):
         """%lesson FOLDER [CONFIGURATION]: create the notebook variable `cluster`, with its own folder of files.
 
         The configuration is a YAML flow mapping with the arguments of `new_cluster`, such as `{nodes: 2}`.
-        Containers take a few seconds to start, unless it sets `start_delays: false`.
+        Containers take a few seconds to start, unless it sets `start_delays: false`. `panels` names the pictures
+        beside the lesson, such as `[Storage, Cluster]`.
         """
         folder, _, configuration = line.strip().partition(" ")
         try:
@@ -47,7 +50,9 @@ class ClusterMagics(Magics):
             options = documents[0].value if documents else None
             if not folder or not isinstance(options, Mapping) or "workspace" in options:
                 raise UsageError("usage: %lesson FOLDER [CONFIGURATION], for example: %lesson demo/pods {nodes: 2}")
-            self._ipython.user_ns["cluster"] = new_cluster(folder, **{"start_delays": True, **options})
+            settings: dict[str, Any] = {"start_delays": True, **options}
+            self.panels = list(settings.pop("panels", ()))
+            self._ipython.user_ns["cluster"] = new_cluster(folder, **settings)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
 

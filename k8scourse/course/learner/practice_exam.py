@@ -84,7 +84,7 @@ class Incident:
 
     Attributes:
         cluster: The broken cluster.
-        goals: A health check for each part, to pass to `ClusterMap`.
+        goals: A health check for each part, to pass to `LivePicture`.
 
     Raises:
         ValueError: If a topic does not exist.

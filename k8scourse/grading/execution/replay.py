@@ -7,7 +7,6 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.analysis.snapshot import snapshot
 from k8scourse.api import Cluster
 from k8scourse.course.checking.checker import log_of
 from k8scourse.course.checking.objects import object_title
@@ -18,7 +17,6 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml_writer import dump_yaml
 from k8scourse.session.actions import Action, ActionError
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.scheduling import cluster_map, map_panels
 
 MAX_PICTURES = 200
 """The number of steps, counted from the last, that have a picture of the cluster."""
@@ -76,8 +74,7 @@ def _line(text: str) -> str:
 def _step(title: str, output: str, changes: _Changes, cluster: Cluster | None) -> dict[str, Any]:
     picture = ""
     if cluster is not None and "kube-apiserver" in cluster.view.config.components:
-        below = map_panels.services_and_volumes(cluster, "", False)
-        picture = cluster_map.to_html(cluster_map.cluster_map(snapshot(cluster)), below=below)
+        picture = cluster.show().html
     output = _shorten(_ANSI.sub("", output))
     return {"title": title[:200], "output": output, "changes": changes.take(), "picture": picture}
 

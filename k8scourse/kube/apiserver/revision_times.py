@@ -1,4 +1,4 @@
-"""The write time of each revision."""
+"""The time and the author of each revision."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ MAX_REVISIONS = 200_000
 
 
 class RevisionTimes:
-    """A storage listener that records the virtual time of each revision."""
+    """A storage listener that records the virtual time and the writing component of each revision."""
 
     __slots__ = ("_engine", "_store", "_times")
 
-    def __init__(self, engine: Engine, store: Store, times: SharedLog[int] | None = None) -> None:
+    def __init__(self, engine: Engine, store: Store, times: SharedLog[tuple[int, str]] | None = None) -> None:
         self._engine = engine
         self._store = store
         # The first write has revision 2.
-        self._times: SharedLog[int] = SharedLog(first=2, limit=MAX_REVISIONS) if times is None else times
+        self._times: SharedLog[tuple[int, str]] = SharedLog(first=2, limit=MAX_REVISIONS) if times is None else times
 
     def changed(self, group_resource: str, old: Object | None, new: Object | None) -> None:
         """Record the current time for all new revisions."""
@@ -29,10 +29,17 @@ class RevisionTimes:
         while self._times.end <= newest:
             if newest - self._times.end > MAX_REVISIONS:  # an etcd restore bumped the revision
                 self._times = SharedLog(first=newest, limit=MAX_REVISIONS)
-            self._times.append(self._engine.now)
+            self._times.append((self._engine.now, self._engine.running))
 
     def __getitem__(self, revision: int) -> int:
         """Return the time of *revision* in ns since the Unix epoch, clamped to the retained range."""
+        return self._entry(revision)[0]
+
+    def author(self, revision: int) -> str:
+        """Return the component that wrote *revision*, or "" for a client."""
+        return self._entry(revision)[1]
+
+    def _entry(self, revision: int) -> tuple[int, str]:
         return self._times[min(max(revision, self._times.first), self._times.end - 1)]
 
     def revision_at(self, time: int) -> int:
@@ -40,7 +47,7 @@ class RevisionTimes:
         low, high = self._times.first, self._times.end
         while low < high:
             middle = (low + high) // 2
-            if self._times[middle] <= time:
+            if self._times[middle][0] <= time:
                 low = middle + 1
             else:
                 high = middle

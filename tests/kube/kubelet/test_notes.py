@@ -14,7 +14,7 @@ from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
 from k8scourse.views.transcript import Transcript
-from k8scourse.widgets.cluster_map import ClusterMap
+from k8scourse.widgets.live_picture import LivePicture
 
 RUN_UNKNOWN = "kubectl create deployment app --image=myuser/myapp:v1 --replicas=2"
 TAKE_ANY_ARGUMENT = {"true", ":", "echo", "printf", "test", "[", "[[", "expr"}
@@ -76,7 +76,7 @@ def test_a_note_appears_below_a_cell_on_the_map_and_in_a_session():
     entries = cluster.terminal().transcript(RUN_UNKNOWN)
     note = entries[0][1].notes[0]
     assert note in Transcript(entries)._repr_html_()
-    assert note in ClusterMap(cluster).html
+    assert note in LivePicture(cluster).html
     assert note in Session(Cluster(nodes=1)).apply(Action("line", RUN_UNKNOWN))
 
 

@@ -1,0 +1,19 @@
+import "../styles/picture.css";
+import { frame, watchKernel } from "../dom.js";
+import { Picture } from "./picture.js";
+
+/**
+ * Renders the live picture.
+ * @param {{model: any, el: HTMLElement}} context
+ * @returns {() => void} cleanup
+ */
+export function renderPicture({ model, el }) {
+  const root = frame(el, "live", "Live picture of the cluster");
+  const picture = new Picture(model, root);
+  const unwatch = watchKernel(model, root, () => picture.dispose());
+  return () => {
+    unwatch();
+    picture.dispose();
+    root.remove();
+  };
+}

@@ -1,0 +1,181 @@
+import { Channel } from "../channel.js";
+import { element, replaceHtml } from "../dom.js";
+import { Stage } from "./stage.js";
+import { Visitors } from "./visitors.js";
+
+/** A story is played in about this time, unless its captions would become too brief to read. */
+const STORY_MS = 7000;
+const MIN_STEP_MS = 700;
+const MAX_STEP_MS = 1300;
+const EVENTS = ["change:story", "change:present", "change:preview"];
+const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+function iconButton(symbol, label, onclick) {
+  const properties = { type: "button", className: "k8s-lp-icon", title: label, "aria-label": label, onclick };
+  return element("button", properties, symbol);
+}
+
+/** Plays the steps that the kernel sends, and then shows the present state. */
+export class Picture {
+  #story;
+  /** The number of the step that is shown. */
+  #number;
+  #timer = 0;
+  /** Whether the learner has gone back. New steps then wait, until the next command. */
+  #isHeld = false;
+  #selected = "";
+
+  constructor(model, root) {
+    this.model = model;
+    this.root = root;
+    this.channel = new Channel(model);
+    this.visitors = new Visitors();
+    this.stage = new Stage(this.visitors.browser);
+    this.health = element("div");
+    this.caption = element("div", { className: "k8s-lp-caption", role: "status" });
+    this.position = element("span");
+    this.back = iconButton("‹", "Previous step", () => this.#go(-1));
+    this.forward = iconButton("›", "Next step", () => this.#go(1));
+    const replay = iconButton("↻", "Play again", () => this.#playFromStart());
+    this.steps = element("div", { className: "k8s-lp-steps" }, this.back, this.position, this.forward, replay);
+    this.detailsText = element("div", { "aria-live": "polite" });
+    const close = iconButton("×", "Close the details", () => this.#closeDetails());
+    this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
+    const bar = element("div", { className: "k8s-lp-bar" }, this.caption, this.steps);
+    root.prepend(this.health, this.stage.dom, this.details, this.visitors.strip, bar);
+
+    this.stage.dom.onclick = ({ target }) => {
+      const key = /** @type {Element} */ (target).closest("button")?.dataset.key ?? "";
+      void this.#select(key === this.#selected ? "" : key);
+    };
+    root.onkeydown = (event) => this.#onKey(event);
+    this.update = () => this.#update();
+    for (const name of EVENTS) model.on(name, this.update);
+    this.#story = model.get("story");
+    this.#number = this.#story.at(-1)?.number ?? 0;
+    this.#draw();
+  }
+
+  dispose() {
+    for (const name of EVENTS) this.model.off(name, this.update);
+    clearTimeout(this.#timer);
+    this.visitors.stop();
+    this.stage.observer.disconnect();
+    this.channel.close();
+  }
+
+  get #index() {
+    const index = this.#story.findIndex((step) => step.number === this.#number);
+    return Math.max(index, 0);
+  }
+
+  #update() {
+    const known = this.#story.at(-1)?.number ?? 0;
+    this.#story = this.model.get("story");
+    if (this.#selected && this.#story.at(-1)?.number > known) void this.#select(this.#selected);
+    // A story without any known step comes from a new command, which skips what is still playing.
+    if (this.#story[0]?.number > known) this.#playFromStart();
+    else if (this.#story.length && (this.#isHeld || this.#timer)) this.#draw();
+    else this.#play(this.#index + 1);
+  }
+
+  #playFromStart() {
+    this.#isHeld = false;
+    this.#play(0);
+  }
+
+  #play(index) {
+    clearTimeout(this.#timer);
+    this.#timer = 0;
+    if (index < this.#story.length) {
+      this.#number = this.#story[index].number;
+      const duration = Math.max(MIN_STEP_MS, Math.min(MAX_STEP_MS, STORY_MS / this.#story.length));
+      this.#timer = setTimeout(() => this.#play(this.#index + 1), duration);
+    }
+    this.#draw();
+  }
+
+  #go(distance) {
+    const step = this.#story[this.#index + distance];
+    if (!step) return;
+    clearTimeout(this.#timer);
+    this.#timer = 0;
+    this.#number = step.number;
+    this.#isHeld = step !== this.#story.at(-1);
+    this.#draw();
+  }
+
+  #draw() {
+    const index = this.#index;
+    const step = this.#story[index];
+    const isPast = Boolean(step && (this.#timer || this.#isHeld));
+    const present = this.model.get("present");
+    const preview = this.model.get("preview");
+    const isPreview = Boolean(preview.scene) && !this.#timer;
+    const { scene, traffic } = isPast ? step : present;
+    const requests = traffic?.requests ?? [];
+
+    this.visitors.show(traffic);
+    this.stage.entrances = traffic?.entrances ?? [];
+    this.stage.show(isPreview ? preview.scene : scene);
+    this.visitors.send(isPreview ? [] : requests, this.stage);
+    const failing = requests.filter((request) => !request.answered).map((request) => request.path.at(-1));
+    for (const node of this.stage.objects) {
+      node.classList.toggle("k8s-lp-active", isPast && step.keys.includes(node.dataset.key));
+      node.toggleAttribute("data-fails", !isPreview && failing.includes(node.dataset.key));
+    }
+    this.#markSelection();
+
+    const hint = "Each change plays here. Select an object to learn more about it.";
+    replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? hint));
+    replaceHtml(this.health, present.health);
+    this.root.classList.toggle("k8s-lp-previewing", isPreview);
+    this.root.dataset.playing = String(Boolean(this.#timer));
+    this.steps.hidden = isPreview || this.#story.length < 2;
+    this.position.textContent = `${index + 1} of ${this.#story.length}`;
+    // A disabled button would lose the keyboard focus.
+    this.back.ariaDisabled = String(index === 0);
+    this.forward.ariaDisabled = String(index === this.#story.length - 1);
+  }
+
+  /** All objects share one tab stop, and the arrow keys move between them. */
+  #markSelection() {
+    const objects = this.stage.objects;
+    const stop = objects.find((node) => node === document.activeElement) ?? objects[0];
+    for (const node of objects) {
+      node.tabIndex = node === stop ? 0 : -1;
+      node.ariaExpanded = String(node.dataset.key === this.#selected);
+    }
+  }
+
+  get #selectedNode() {
+    return this.stage.objects.find((node) => node.dataset.key === this.#selected);
+  }
+
+  async #select(key) {
+    this.#selected = key;
+    this.#markSelection();
+    const response = key && (await this.channel.ask("details", { key }, 60000));
+    if (key !== this.#selected) return;
+    this.details.hidden = !response;
+    if (!response) return;
+    replaceHtml(this.detailsText, response.html);
+    const { left, width } = this.root.getBoundingClientRect();
+    this.details.classList.toggle("k8s-lp-right", this.#selectedNode?.getBoundingClientRect().right < left + width / 2);
+  }
+
+  #closeDetails() {
+    this.#selectedNode?.focus();
+    void this.#select("");
+  }
+
+  #onKey(event) {
+    if (event.key === "Escape") this.#closeDetails();
+    const objects = this.stage.objects;
+    const index = objects.indexOf(event.target);
+    if (index < 0 || !(event.key in MOVES)) return;
+    event.preventDefault();
+    objects[index + MOVES[event.key]]?.focus();
+    this.#markSelection();
+  }
+}

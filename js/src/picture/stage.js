@@ -1,0 +1,161 @@
+import { select } from "d3-selection";
+import { linkHorizontal, linkVertical } from "d3-shape";
+import "d3-transition";
+import morphdom from "morphdom";
+import { element } from "../dom.js";
+
+const MOVE_MS = 450;
+/** Below this scale the text is too small to read, so the picture scrolls instead. */
+const MIN_SCALE = 0.66;
+const MAX_SCALE = 1.15;
+/** Pods are rearranged only if that makes the picture this much larger. */
+const WORTHWHILE_GAIN = 1.12;
+const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-lp-browser";
+
+export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/** Shows scenes. The browser lays them out, and objects move from their old places to the new ones. */
+export class Stage {
+  #html = "";
+  #columns = 1;
+  #scale = 1;
+  /** @type {Map<string, {x: number, y: number, width: number, height: number}>} */
+  #boxes = new Map();
+  /** The keys of the objects that visitors connect to. */
+  entrances = [];
+
+  /** @param {HTMLElement} browser the visitors' frame, which comes before the scene */
+  constructor(browser) {
+    this.scene = element("div");
+    this.leaving = element("div", { className: "k8s-lp-scene k8s-lp-leaving", inert: true });
+    this.requests = element("div", { className: "k8s-lp-requests" });
+    this.canvas = element("div", { className: "k8s-lp-canvas" }, browser, this.scene, this.leaving);
+    this.wires = select(this.canvas).append("svg").attr("class", "k8s-lp-wires").attr("aria-hidden", "true");
+    this.canvas.append(this.requests);
+    this.sizer = element("div", { className: "k8s-lp-sizer" }, this.canvas);
+    this.dom = element("div", { className: "k8s-lp-viewport" }, this.sizer);
+    this.observer = new ResizeObserver(() => this.#layOut(0));
+    this.observer.observe(this.dom, { box: "border-box" });
+  }
+
+  /** @returns {HTMLElement[]} the objects of the scene */
+  get objects() {
+    return [...this.scene.querySelectorAll("button")];
+  }
+
+  /** @param {string} html a scene from the kernel, which escapes all text */
+  show(html) {
+    if (html === this.#html) return this.#drawWires(MOVE_MS);
+    const isAnimated = this.#html !== "" && !prefersStillness();
+    this.#html = html;
+    const canvasBefore = this.canvas.getBoundingClientRect();
+    const scaleBefore = this.#scale;
+    const before = new Map(this.#movingParts().map((node) => [node, this.#boxOf(node)]));
+    morphdom(this.scene, html, { getNodeKey: (node) => /** @type {HTMLElement} */ (node).dataset?.uid });
+    this.#layOut(isAnimated ? MOVE_MS : 0);
+    if (!isAnimated) return;
+    const { left, top } = this.sizer.getBoundingClientRect();
+    const transform = `translate(${canvasBefore.left - left}px, ${canvasBefore.top - top}px) scale(${scaleBefore})`;
+    arrive(this.canvas, { transform });
+    this.#move(before);
+  }
+
+  /** Returns an SVG path through the objects that are drawn, or "" if there is none to go to. */
+  pathThrough(keys) {
+    const boxes = keys.map((key) => this.#boxes.get(key)).filter(Boolean);
+    const parts = boxes.slice(1).map((box, index) => wire(boxes[index], box));
+    return parts.join("").replace(/(?!^)M/g, "L");
+  }
+
+  /** @returns {HTMLElement[]} */
+  #movingParts() {
+    const parts = /** @type {HTMLElement[]} */ ([...this.canvas.querySelectorAll(`${CARDS}, .k8s-lp-node`)]);
+    return parts.filter((node) => !this.leaving.contains(node));
+  }
+
+  /** The place that the layout gives to a node, whatever animation is running. */
+  #boxOf(node) {
+    const box = { x: 0, y: 0, width: node.offsetWidth, height: node.offsetHeight };
+    for (let part = node; part && part !== this.canvas; part = part.offsetParent) {
+      box.x += part.offsetLeft;
+      box.y += part.offsetTop;
+    }
+    return box;
+  }
+
+  #move(before) {
+    const after = new Map(this.#movingParts().map((node) => [node, this.#boxOf(node)]));
+    const shift = (node, axis) => (before.has(node) ? before.get(node)[axis] - after.get(node)[axis] : 0);
+    for (const node of after.keys()) {
+      // A Pod already moves with its node.
+      const parent = node.parentElement.closest(".k8s-lp-node");
+      const x = shift(node, "x") - shift(parent, "x");
+      const y = shift(node, "y") - shift(parent, "y");
+      if (!before.has(node)) arrive(node, { opacity: 0, transform: "scale(0.6)" });
+      else if (x || y) arrive(node, { transform: `translate(${x}px, ${y}px)` });
+    }
+    for (const [node, { x, y, width }] of before) {
+      if (after.has(node) || !node.matches(CARDS)) continue;
+      Object.assign(node.style, { position: "absolute", left: `${x}px`, top: `${y}px`, width: `${width}px` });
+      this.leaving.append(node);
+      node.animate({ opacity: 0, transform: "scale(0.6)" }, MOVE_MS).onfinish = () => node.remove();
+    }
+  }
+
+  #layOut(duration) {
+    const { offsetWidth, offsetHeight } = this.dom;
+    if (!offsetWidth) return;
+    const scaleWith = (columns) => {
+      this.canvas.style.setProperty("--columns", String(columns));
+      return Math.min(MAX_SCALE, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
+    };
+    let best = scaleWith(this.#columns) * WORTHWHILE_GAIN;
+    for (let columns = 1; columns <= 5 && best < MAX_SCALE; columns++) {
+      const scale = scaleWith(columns);
+      if (scale <= best) continue;
+      best = scale;
+      this.#columns = columns;
+    }
+    const fitting = scaleWith(this.#columns);
+    this.#scale = Math.max(MIN_SCALE, fitting);
+    this.dom.classList.toggle("k8s-lp-scrolls", fitting < MIN_SCALE);
+    this.canvas.style.transform = `scale(${this.#scale})`;
+    this.sizer.style.width = `${Math.floor(this.canvas.offsetWidth * this.#scale)}px`;
+    this.sizer.style.height = `${Math.floor(this.canvas.offsetHeight * this.#scale)}px`;
+    this.#boxes = new Map(this.#movingParts().map((node) => [node.dataset.key, this.#boxOf(node)]));
+    this.#drawWires(duration);
+  }
+
+  #drawWires(duration) {
+    const links = this.entrances.map((to) => ["visitors", to, "route"]);
+    for (const { dataset } of this.objects) {
+      for (const [to, kind] of JSON.parse(dataset.links ?? "[]")) links.push([dataset.key, to, kind]);
+    }
+    const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));
+    const shape = ([from, to]) => this.pathThrough([from, to]);
+    const paths = this.wires
+      .selectAll("path")
+      .data(drawn, ([from, to]) => `${from} ${to}`)
+      .join((enter) => enter.append("path").attr("d", shape).attr("stroke-opacity", 0))
+      .attr("class", ([, , kind]) => kind);
+    const changing = duration && !prefersStillness() ? paths.transition().duration(duration) : paths.interrupt();
+    changing.attr("d", shape).attr("stroke-opacity", 1);
+  }
+}
+
+/** Animates a node from a style to its present one. */
+function arrive(node, style) {
+  node.animate([{ ...style, offset: 0 }], { duration: MOVE_MS, easing: "cubic-bezier(0.65, 0, 0.35, 1)" });
+}
+
+/** Returns a curve between the facing sides of two boxes. */
+function wire(from, to) {
+  const isRight = to.x >= from.x + from.width;
+  if (isRight || from.x >= to.x + to.width) {
+    const source = [from.x + (isRight ? from.width : 0), from.y + from.height / 2];
+    return linkHorizontal()({ source, target: [to.x + (isRight ? 0 : to.width), to.y + to.height / 2] });
+  }
+  const isBelow = to.y > from.y;
+  const source = [from.x + from.width / 2, from.y + (isBelow ? from.height : 0)];
+  return linkVertical()({ source, target: [to.x + to.width / 2, to.y + (isBelow ? 0 : to.height)] });
+}

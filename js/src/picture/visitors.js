@@ -1,0 +1,90 @@
+import { select } from "d3-selection";
+import DOMPurify from "dompurify";
+import { element } from "../dom.js";
+import { prefersStillness } from "./stage.js";
+
+const REQUEST_MS = 260;
+const TRAVEL_MS = 950;
+/** Requests stop when nothing new arrives, because none are sent while the clock stands still. */
+const REQUESTS_PER_FRAME = 12;
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+
+/** The visitors' browser, their moving requests, and the strip with the results so far. */
+export class Visitors {
+  #timer = 0;
+  #sent = 0;
+  #remaining = 0;
+  #requests = [];
+  #page = null;
+
+  constructor() {
+    this.address = element("div", { className: "k8s-lp-address" });
+    this.error = element("div", { className: "k8s-lp-error" });
+    this.page = element("div", { className: "k8s-lp-page" }, this.error);
+    const properties = { className: "k8s-lp-browser", role: "group", "aria-label": "What visitors see" };
+    this.browser = element("div", { ...properties, "data-key": "visitors" }, this.address, this.page);
+    this.counts = element("span");
+    this.bars = element("div", { className: "k8s-lp-bars" });
+    this.strip = element("div", { className: "k8s-lp-strip" }, this.counts, this.bars);
+  }
+
+  /** Shows the page and the counts. `traffic` is null if the cluster has no visitors. */
+  show(traffic) {
+    this.browser.hidden = !traffic;
+    this.strip.hidden = !traffic;
+    if (!traffic) return;
+    this.address.textContent = traffic.url;
+    this.error.textContent = traffic.error;
+    if (!traffic.error) this.#showPage(traffic.page);
+    this.counts.textContent = `Requests: ${traffic.answered} answered, ${traffic.failed} failed`;
+    this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed.`;
+    select(this.bars)
+      .selectAll("i")
+      .data(traffic.bars)
+      .join("i")
+      .classed("k8s-lp-failed", (isAnswered) => !isAnswered);
+  }
+
+  /** Sends requests across a stage for a while, in place of the earlier ones. */
+  send(requests, stage) {
+    this.#requests = requests;
+    this.#remaining = requests.length && !prefersStillness() ? REQUESTS_PER_FRAME : 0;
+    this.#timer ||= setInterval(() => this.#sendNext(stage), REQUEST_MS);
+  }
+
+  stop() {
+    clearInterval(this.#timer);
+    this.#timer = 0;
+  }
+
+  #sendNext(stage) {
+    if (this.#remaining-- <= 0) return this.stop();
+    const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
+    const route = stage.pathThrough(["visitors", ...path]);
+    if (!route) return;
+    const dot = element("i", { className: answered ? "" : "k8s-lp-failed" });
+    dot.style.offsetPath = `path("${route}")`;
+    stage.requests.append(dot);
+    // A failed request stays for a moment in front of the object that did not serve it.
+    const stop = "calc(100% - 9px)";
+    const frames = answered ? { offsetDistance: ["0%", "100%"] } : { offsetDistance: ["0%", stop, stop] };
+    dot.animate(frames, answered ? TRAVEL_MS : 2 * TRAVEL_MS).onfinish = () => dot.remove();
+  }
+
+  /** The page is hostile input. The sandbox stops scripts, the policy stops downloads, and no link can be followed. */
+  #showPage(page) {
+    if (page === this.#page) return;
+    this.#page = page;
+    // Neither of them stops `<link rel=preconnect>` or a nested frame from opening a connection.
+    const body = DOMPurify.sanitize(page, { WHOLE_DOCUMENT: true });
+    const style = /<\w/.test(page) ? "" : "body { font: 26px monospace; white-space: pre-wrap; }";
+    const head = `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
+    const srcdoc = `<!doctype html>${head}<style>html { overflow: hidden; } ${style}</style>${body}`;
+    const frame = element("iframe", { sandbox: "", inert: true, title: "The page that visitors get", srcdoc });
+    // The new frame loads behind the old one, so that the page does not flicker.
+    frame.onload = () => {
+      while (frame.nextSibling && frame.nextSibling !== this.error) frame.nextSibling.remove();
+    };
+    this.page.prepend(frame);
+  }
+}

@@ -1,0 +1,171 @@
+"""Visitors, who request one URL at a steady rate while virtual time passes.
+
+They only observe. Their requests leave no trace in the cluster, and their results depend on its history alone.
+A request is traced after something on its path may have changed, and the requests in between are only counted.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Mapping
+from copy import copy
+from typing import TYPE_CHECKING, NamedTuple
+
+from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.kube.kubelet.pod_network import reply_of
+from k8scourse.kube.machinery.duration import MINUTE, SECOND
+from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.networking import request_trace
+from k8scourse.kube.networking.request import OUTSIDE, Tracer
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.control_plane import ControlPlane
+
+MAX_PERIODS = 500
+_SETTLING_TIME = 3 * MINUTE
+"""For this long after a write, any timer may change a result: a server begins to listen, or a volume is updated."""
+_UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes)/")
+_CLIENT = {"metadata": {"name": "visitor", "namespace": "default"}, "spec": {}, "status": {"podIP": "10.244.0.250"}}
+"""The default source: an address in the cluster's network that uses the cluster's DNS."""
+_ROUTERS = (request_trace.INGRESS, request_trace.GATEWAY, request_trace.ROUTE, request_trace.SERVICE)
+
+
+class Visit(NamedTuple):
+    """The result of one request."""
+
+    outcome: str
+    """One of the outcomes of a `RequestTrace`."""
+    code: int | None = None
+    path: tuple[str, ...] = ()
+    """The objects that the request reached, in order, as Kind/namespace/name."""
+    page: str = ""
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether the visitor got a page or a redirect."""
+        return self.code is not None and self.code < 400
+
+
+class _Period(NamedTuple):
+    """Consecutive requests during which nothing changed. `visits` has their results by place in the cycle."""
+
+    first: int
+    failed_before: int
+    visits: Mapping[int, Visit]
+
+
+class Visitors:
+    """The requests so far. They are numbered by their time, and begin once the URL's host name exists."""
+
+    def __init__(self, config: VisitorsConfig) -> None:
+        self.config = config
+        # Proxies choose backends in turn, so results repeat. A Gateway's weights need the longer cycle.
+        self._cycle = 100 if config.source == OUTSIDE else 12
+        self._periods: tuple[_Period, ...] = ()
+        self._first = 0
+        self._end = 0
+        self._is_current = False
+        self._revision = 0
+        self._steps = 0
+        self._changed_at = 0
+
+    def fork(self) -> Visitors:
+        """Return an independent copy. All state is immutable."""
+        return copy(self)
+
+    def note_change(self) -> None:
+        """Trace the next requests again, after a change that wrote no object."""
+        self._is_current = False
+
+    def send_until(self, cluster: ControlPlane, end: int) -> None:
+        """Send the requests from now until just before *end*, in nanoseconds. No timer may be due before then."""
+        self._detect_changes(cluster)
+        numbers = range(self._number_at(cluster.now), self._number_at(end))
+        if not numbers:
+            return
+        if not self._periods:
+            if self._is_current or self._visit(cluster, 0).outcome == request_trace.NO_SUCH_NAME:
+                self._is_current = True
+                return
+            self._first = numbers.start
+        if not self._is_current:
+            period = _Period(numbers.start, self._failed_before(numbers.start), {})
+            self._periods = (*self._periods[-MAX_PERIODS:], period)
+            self._is_current = True
+        self._end = numbers.stop
+        period = self._periods[-1]
+        if len(period.visits) < self._cycle:
+            places = [number % self._cycle for number in numbers[: self._cycle]]
+            visits = {place: self._visit(cluster, place) for place in places if place not in period.visits}
+            self._periods = (*self._periods[:-1], period._replace(visits={**period.visits, **visits}))
+
+    def counts(self, time: int) -> tuple[int, int]:
+        """Return the numbers of answered and of failed requests before *time*, in nanoseconds."""
+        number = max(self._first, min(self._number_at(time), self._end))
+        failed = self._failed_before(number)
+        return number - self._first - failed, failed
+
+    def visits(self, cluster: ControlPlane, time: int, count: int) -> list[Visit]:
+        """Return the results of up to *count* requests from *time* onward, until the next change."""
+        first = self._number_at(time)
+        places = [number % self._cycle for number in range(first, first + count)]
+        if time >= cluster.now:
+            return [self._visit(cluster, place) for place in places]
+        period = self._period_of(first)
+        return [period.visits[place] for place in places if place in period.visits] if period else []
+
+    def _number_at(self, time: int) -> int:
+        """Return the number of the first request at or after *time*."""
+        return -(-time * self.config.rate // SECOND)
+
+    def _period_of(self, number: int) -> _Period | None:
+        index = bisect_right(self._periods, number, key=lambda period: period.first)
+        return self._periods[index - 1] if index else None
+
+    def _failed_before(self, number: int) -> int:
+        period = self._period_of(number)
+        if period is None:
+            return self._periods[0].failed_before if self._periods else 0
+        failed = period.failed_before
+        for place, visit in period.visits.items():
+            if not visit.is_answered:
+                first = period.first + (place - period.first) % self._cycle
+                failed += len(range(first, number, self._cycle))
+        return failed
+
+    def _detect_changes(self, cluster: ControlPlane) -> None:
+        store = cluster.store
+        if store.revision != self._revision:
+            is_restored = not store.oldest <= self._revision < store.revision
+            if is_restored or not all(_UNRELATED_KEY.match(change.key) for change in store.changes(self._revision)):
+                self._changed_at = cluster.now
+                self._is_current = False
+        if cluster.steps != self._steps and cluster.now < self._changed_at + _SETTLING_TIME:
+            self._is_current = False
+        self._revision = store.revision
+        self._steps = cluster.steps
+
+    def _visit(self, cluster: ControlPlane, place: int) -> Visit:
+        source = self.config.source
+        servers = cluster.servers
+        try:
+            trace = Tracer(
+                cluster.informers,
+                servers,
+                source or "visitor",
+                self.config.url,
+                network=cluster.network,
+                attempt=place,
+                sender=None if source else _CLIENT,
+            ).trace()
+        except ApiError:  # The Pod that sends the requests is not running.
+            return Visit(request_trace.NO_SUCH_NAME)
+        path = []
+        for hop in trace.hops:
+            name = hop.name.partition(":")[0]
+            if hop.kind in _ROUTERS:
+                path.append(f"{hop.kind}/{name}")
+            elif hop.kind == request_trace.ENDPOINT and (endpoint := cluster.network.at(name)).namespace:
+                path.append(f"Pod/{endpoint.namespace}/{endpoint.name}")
+        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, servers).page)

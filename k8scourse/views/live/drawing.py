@@ -1,0 +1,140 @@
+"""Renders a scene as HTML and as text. The browser adds the lines and the motion; a still picture needs neither."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
+from k8scourse.kube.machinery.status import not_found
+from k8scourse.views.drawing.markup import Child, Html, element, prose, view
+from k8scourse.views.drawing.picture import Picture
+from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage, objects_of
+from k8scourse.views.live.story import queues_at
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_COLORS = 6
+_SHORT_KINDS = {"HorizontalPodAutoscaler": "Autoscaler", "PersistentVolumeClaim": "Volume claim"}
+
+
+def caption_html(caption: str) -> Html:
+    """Render a caption's names in bold and its values as code."""
+    return Html(re.sub(r"\*\*(.+?)\*\*", r"<b>\1</b>", prose(caption)))
+
+
+@dataclass(frozen=True)
+class Drawing:
+    """How to draw a scene: with buttons or without, and which objects to mark as a preview."""
+
+    is_interactive: bool = False
+    previewed: Container[str] = ()
+
+    def html(self, scene: Scene) -> Html:
+        """Render the columns that have content."""
+        side = self._cards(scene.owners) + self._cards(scene.data)
+        if scene.unscheduled:
+            title = element("span", "Waiting for a node", class_="k8s-lp-kind")
+            side.append(element("div", title, self._cards(scene.unscheduled), class_="k8s-lp-tray", data_uid="tray"))
+        columns = {
+            "routes": self._cards(scene.routes),
+            "services": self._cards(scene.services),
+            "nodes": self._cards(scene.nodes),
+            "side": side,
+        }
+        children = []
+        for name, cards in columns.items():
+            if cards:
+                children.append(element("div", cards, class_=f"k8s-lp-column k8s-lp-{name}", data_uid=name))
+        return element("div", children, class_="k8s-lp-scene")
+
+    def _cards(self, cards: Sequence[Card | None]) -> list[Html]:
+        if len(cards) > MAX_CARDS:
+            cards = list(filter(None, cards))
+        drawn = [self._card(card) if card else element("span", class_="k8s-lp-place") for card in cards[:MAX_CARDS]]
+        if len(cards) > MAX_CARDS:
+            drawn.append(element("span", f"and {len(cards) - MAX_CARDS} more", class_="k8s-lp-kind"))
+        return drawn
+
+    def _card(self, card: Card) -> Html:
+        namespace = card.key.split("/")[1]
+        kind = _SHORT_KINDS.get(card.kind, card.kind) + ("" if namespace in ("", "default") else f" in {namespace}")
+        badges = []
+        for badge in card.badges:
+            color = badge.color % _COLORS if badge.color >= 0 else "none"
+            badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
+        notes = [element("span", note, class_="k8s-lp-note") for note in card.notes]
+        content: Child = (
+            element("span", kind, class_="k8s-lp-kind") if kind != "Pod" else None,
+            element("b", card.label),
+            element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
+            element("span", card.status, class_="k8s-lp-status") if card.status else None,
+            notes,
+        )
+        drawn = element(
+            "button" if self.is_interactive else "div",
+            content,
+            class_="k8s-lp-head" if card.kind == "Node" else "k8s-lp-pod" if card.kind == "Pod" else "k8s-lp-box",
+            type="button" if self.is_interactive else None,
+            title=_describe(card),
+            data_uid=card.uid,
+            data_key=card.key,
+            data_state=card.state,
+            data_links=json.dumps(card.links) if card.links and self.is_interactive else None,
+            data_preview="true" if card.key in self.previewed else None,
+        )
+        if card.kind != "Node":
+            return drawn
+        pods = element("div", self._cards(card.pods), class_="k8s-lp-pods")
+        return element("div", drawn, pods, class_="k8s-lp-node", data_uid=f"{card.uid}-pods", data_state=card.state)
+
+
+def _describe(card: Card) -> str:
+    name = card.label if " " in card.label else card.key.partition("/")[2].removeprefix("default/").lstrip("/")
+    return f"{card.kind} {name}: {', '.join(filter(None, [card.status, *card.notes]))}".removesuffix(": ")
+
+
+def to_text(scene: Scene) -> str:
+    """Return one line for each object, with the Pods below their nodes."""
+    lines = []
+    for card in (*scene.routes, *scene.services, *scene.nodes, *scene.unscheduled, *scene.owners, *scene.data):
+        lines.append(_describe(card))
+        lines += [f"  {_describe(pod)}" for pod in card.pods if pod]
+    return "\n".join(lines)
+
+
+def still_html(scene: Scene, *more: Child) -> Html:
+    """Render a scene with its style sheet, for a page without a kernel."""
+    return view("still", "Cluster", Drawing().html(scene), more, style="live")
+
+
+def node_verdicts(reasons: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Return a sentence for each node, given its reasons for rejecting a Pod."""
+    return {node: f"rejects it: {'; '.join(texts)}" if texts else "accepts it" for node, texts in reasons.items()}
+
+
+def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
+    """Draw a cluster's present state.
+
+    Args:
+        cluster: The cluster to show.
+        pod: An optional "namespace/name". Each node then says whether it accepts that Pod.
+
+    Returns:
+        The still picture.
+
+    Raises:
+        ApiError: 404 if the Pod does not exist.
+    """
+    objects = objects_of(cluster)
+    scene = Stage().scene(objects, queues_at(cluster, objects, cluster.now))
+    if pod:
+        if (reasons := filter_reasons_by_node(cluster, pod)) is None:
+            raise not_found("pods", pod.partition("/")[2])
+        verdicts = node_verdicts(reasons)
+        scene = replace(scene, nodes=[replace(node, status=verdicts[node.label]) for node in scene.nodes])
+    return Picture(asdict(scene), to_text(scene), still_html(scene))

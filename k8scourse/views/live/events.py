@@ -1,0 +1,237 @@
+"""Decides which writes a teacher would mention, and words them. Names are in `**`, and literal values in backticks."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from k8scourse.kube.component_helpers.pod_status import pod_condition
+from k8scourse.kube.component_helpers.taints import taint_text
+from k8scourse.kube.kinds.core.node import node_status
+from k8scourse.kube.kinds.core.pod.columns import pod_status
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.views.live import scene
+from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of, pod_state
+
+_ACTORS = {
+    "": "**You**",
+    "kube-scheduler": "The **scheduler**",
+    "deployment-controller": "The **Deployment controller**",
+    "replicaset-controller": "The **ReplicaSet controller**",
+    "statefulset-controller": "The **StatefulSet controller**",
+    "daemonset-controller": "The **DaemonSet controller**",
+    "job-controller": "The **Job controller**",
+    "cronjob-controller": "The **CronJob controller**",
+    "garbage-collector-controller": "The **garbage collector**",
+    "horizontal-pod-autoscaler-controller": "The **HorizontalPodAutoscaler**",
+    "persistentvolume-binder-controller": "The **volume controller**",
+    "node-lifecycle-controller": "The **node controller**",
+    "csi-provisioner": "The **storage driver**",
+    "keda-operator": "**KEDA**",
+    "keda-operator-jobs": "**KEDA**",
+}
+_FOLLOWED_KINDS = (*scene.OWNERS, *scene.SCALERS, *scene.DATA, "Service", "PersistentVolume", "Namespace")
+"""A controller's work on other kinds is bookkeeping."""
+_FAILURES = {
+    "ErrImagePull": "cannot pull the image of {}.",
+    "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
+    "CrashLoopBackOff": "waits before it restarts {} again.",
+    "OOMKilled": "reports that {} ran out of memory.",
+    "Error": "reports that {} exited with an error.",
+    "Completed": "reports that the program in {} has exited.",
+    "Evicted": "evicted {}.",
+}
+
+
+class Event(NamedTuple):
+    """A change worth a caption. Events with the same `sentence` can share one."""
+
+    sentence: str
+    """The caption, with `{}` in place of the subjects."""
+    subject: str
+    key: str
+    """The object to highlight."""
+    rank: int = 2
+    """0 or 1 for a detail that a long story leaves out, in this order."""
+
+
+def event_of(author: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
+    """Return the event for a write by the component *author*, or None. *objects* is the state before the write."""
+    obj = new or old
+    if obj is None or scene.is_system(obj) or obj["kind"] in ("Event", "Lease"):
+        return None
+    actor = _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
+    if obj["kind"] == "EndpointSlice":
+        return _endpoints_event(old, new, objects) if new else None
+    if obj["kind"] == "Pod":
+        event = _pod_event(author, actor, old, new, obj)
+    elif obj["kind"] == "Node" and old and new:
+        event = _node_event(actor, old, new)
+    elif obj["kind"] == "ReplicaSet" and author == "deployment-controller" and new:
+        return _rollout_event(actor, old, new, objects)
+    elif not author or obj["kind"] in _FOLLOWED_KINDS:
+        event = _object_event(actor, old, new, obj)
+    else:
+        return None
+    # An eviction first writes only a condition.
+    if event is None and not author and old and new and old.get("status") == new.get("status"):
+        return _about(obj, f"{actor} changed {_changed_part(old, new)}{{}}.")
+    return event
+
+
+def _about(obj: Object, sentence: str, rank: int = 2) -> Event:
+    name = f"**{label_of(obj)}**"
+    return Event(sentence, name if obj["kind"] in ("Pod", "Node") else f"the {obj['kind']} {name}", key_of(obj), rank)
+
+
+def _is_deletion(old: Object, new: Object | None) -> bool:
+    return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
+
+
+def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
+    if old is None:
+        return _about(obj, f"{actor} created {{}}.")
+    if new is None and not _is_deletion(old, new):
+        return _about(obj, "The **API server** removed {}, because no finalizer is left.", 1)
+    if new is None or _is_deletion(old, new):
+        return _about(obj, f"{actor} deleted {{}}.")
+    before = get_path(old, "spec.replicas")
+    after = get_path(new, "spec.replicas")
+    if obj["kind"] in scene.OWNERS and before != after:
+        return _about(obj, f"{actor} scaled {{}} from {before} to {after}.")
+    if (
+        obj["kind"] == "PersistentVolumeClaim"
+        and get_path(old, "status.phase") != get_path(new, "status.phase") == "Bound"
+    ):
+        return _about(obj, f"{actor} bound {{}} to a volume.")
+    return None
+
+
+def _changed_part(old: Object, new: Object) -> str:
+    parts = {
+        "spec.template.spec.containers[0].image": "the image of ",
+        "spec.template": "the Pod template of ",
+        "spec.selector": "the selector of ",
+        "spec": "",
+        "data": "the data of ",
+        "metadata.labels": "the labels of ",
+        "metadata.finalizers": "the finalizers of ",
+    }
+    return next((words for path, words in parts.items() if get_path(old, path) != get_path(new, path)), "")
+
+
+def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects) -> Event | None:
+    """Describe how a Deployment's controller scales its ReplicaSets."""
+    replicas = new["spec"]["replicas"]
+    if replicas == (old["spec"]["replicas"] if old else 0):
+        return None
+    owner = controller_key(new)
+    size = "1 Pod" if replicas == 1 else f"{replicas} Pods"
+    others = [obj for obj in objects.values() if obj["kind"] == "ReplicaSet" and controller_key(obj) == owner]
+    is_rollout = any(obj["spec"]["replicas"] and key_of(obj) != key_of(new) for obj in others)
+    subject = f"**{owner.rpartition('/')[2]}**"
+    if old is None:
+        return Event(f"{actor} created a {'new ' * is_rollout}ReplicaSet of {size} for {{}}.", subject, owner)
+    if not is_rollout:
+        return Event(f"{actor} scaled the ReplicaSet of {{}} to {size}.", subject, owner, 1)
+    age = "new" if _revision(new) >= max(map(_revision, others)) else "old"
+    direction = "up" if replicas > old["spec"]["replicas"] else "down"
+    return Event(f"{actor} scaled the {age} ReplicaSet of {{}} {direction} to {size}.", subject, owner)
+
+
+def _revision(replica_set: Object) -> int:
+    text = get_path(replica_set, ("metadata", "annotations", "deployment.kubernetes.io/revision")) or ""
+    return int(text) if text.isdecimal() else 0
+
+
+def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, pod: Object) -> Event | None:
+    is_replica = author == "replicaset-controller"
+    if old is None:
+        return (
+            _about(pod, f"{actor} counted too few Pods, and created {{}}.", 1)
+            if is_replica
+            else _about(pod, f"{actor} created {{}}.")
+        )
+    if _is_deletion(old, new):
+        if is_replica:
+            return _about(pod, f"{actor} counted too many Pods, and deleted {{}}.", 1)
+        if author == "kube-scheduler":
+            return _about(pod, f"{actor} preempted {{}} to make room for a Pod with a higher priority.")
+        return _about(pod, f"{actor} {'evicted' if pod_condition(pod, 'DisruptionTarget') else 'deleted'} {{}}.")
+    if new is None:
+        return _about(pod, f"{actor} {'stopped' if author == 'kubelet' else 'removed'} {{}}.", 0)
+    if (node := new["spec"].get("nodeName")) != old["spec"].get("nodeName"):
+        return Event(f"{actor} chose {{}}.", f"**{node}** for **{label_of(pod)}**", key_of(pod), 1)
+    if author == "kube-scheduler" and not pod_condition(old, "PodScheduled") and pod_condition(new, "PodScheduled"):
+        return _about(pod, f"{actor} found no suitable node for {{}}.")
+    return _status_event(actor, old, new)
+
+
+def _status_event(actor: str, old: Object, new: Object) -> Event | None:
+    before = pod_state(old)
+    after = pod_state(new)
+    status = pod_status(new)
+    if after == "failing" and status != pod_status(old):
+        words = _FAILURES.get(status.removeprefix("Init:"), f"reports `{status}` for {{}}.")
+        return _about(new, f"{actor} {words}", 1 if before == "failing" else 2)
+    if _restarts(new) > _restarts(old):
+        return _about(new, f"{actor} restarted a container of {{}}.")
+    if after == before:
+        return None
+    if after == "ready":
+        return _about(new, f"{actor} started {{}}." if before == "starting" else f"{actor} marked {{}} as ready.")
+    if after == "unready":
+        return _about(
+            new,
+            f"{actor} started {{}}, and waits for readiness."
+            if before == "starting"
+            else f"{actor} marked {{}} as not ready.",
+        )
+    return _about(new, f"{actor} reports that {{}} finished successfully.") if after == "done" else None
+
+
+def _restarts(pod: Object) -> int:
+    return sum(status.get("restartCount", 0) for status in get_path(pod, "status.containerStatuses") or ())
+
+
+def _node_event(actor: str, old: Object, new: Object) -> Event | None:
+    is_cordoned = bool(get_path(new, "spec.unschedulable"))
+    if is_cordoned != bool(get_path(old, "spec.unschedulable")):
+        return _about(
+            new, f"{actor} cordoned {{}}, which keeps new Pods away." if is_cordoned else f"{actor} uncordoned {{}}."
+        )
+    if node_status(old) != node_status(new):
+        return _about(new, f"{actor} marked {{}} as `{node_status(new).partition(',')[0]}`.")
+    before, after = ({taint_text(taint) for taint in get_path(node, "spec.taints") or ()} for node in (old, new))
+    for taint in sorted(before ^ after):
+        # This one only repeats that the node is cordoned.
+        if not taint.startswith("node.kubernetes.io/unschedulable"):
+            words = f"added the taint `{taint}` to" if taint in after else f"removed the taint `{taint}` from"
+            return _about(new, f"{actor} {words} {{}}.")
+    return None
+
+
+def _endpoints_event(old: Object | None, new: Object, objects: Objects) -> Event | None:
+    before = scene.endpoints_of(old)
+    after = scene.endpoints_of(new)
+    name = scene.service_name(new)
+    key = f"Service/{new['metadata']['namespace']}/{name}"
+    if not any(after.values()):
+        is_news = old is None or any(before.values())
+        return (
+            Event("No ready Pod is behind {}, so requests fail.", f"the Service **{name}**", key) if is_news else None
+        )
+    added = [pod for pod in after if after[pod] and not before.get(pod)]
+    removed = [pod for pod in before if before[pod] and not after.get(pod)]
+    names = [f"**{label_of(objects[pod])}**" for pod in added or removed if pod in objects]
+    if not names:
+        return None
+    verb = "now sends" if added else "no longer sends"
+    return Event(f"The Service **{name}** {verb} requests to {{}}.", enumeration(names), key, int(bool(added)))
+
+
+def enumeration(subjects: list[str]) -> str:
+    """Join up to three subjects with "and", and count any others."""
+    if len(subjects) > 3:
+        return f"{subjects[0]}, {subjects[1]} and {len(subjects) - 2} more"
+    return " and ".join(filter(None, [", ".join(subjects[:-1]), subjects[-1]]))

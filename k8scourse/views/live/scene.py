@@ -1,0 +1,370 @@
+"""What the picture shows at one moment, as plain data."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import count
+from typing import TYPE_CHECKING, Literal
+
+from k8scourse.analysis.snapshot import workload_name
+from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
+from k8scourse.kube.component_helpers.taints import taint_text
+from k8scourse.kube.kinds.core.node import node_status
+from k8scourse.kube.kinds.core.pod.columns import pod_status
+from k8scourse.kube.machinery.fieldpath import all_fields, get_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.text import pluralize
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+MAX_PODS = 30
+"""With more Pods, those with the same node, owner and state share a card."""
+MAX_CARDS = 12
+"""The number of cards in one column or on one node. The others are counted."""
+
+ROUTES = ("Gateway", "Ingress", "HTTPRoute")
+OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "CronJob", "Job", "ReplicaSet")
+SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
+DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
+_KINDS = ("Node", "Pod", "Service", "EndpointSlice", *ROUTES, *OWNERS, *SCALERS, *DATA)
+_SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
+_SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
+_STARTING = ("ContainerCreating", "PodInitializing", "Pending")
+_DATA_REFERENCES = {
+    ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
+    ("secret", "secretName"): "Secret",
+    **{(source, "name"): "Secret" for source in ("secretRef", "secretKeyRef")},
+    **{(source, "name"): "ConfigMap" for source in ("configMap", "configMapRef", "configMapKeyRef")},
+}
+
+State = Literal["plain", "ready", "pending", "starting", "unready", "failing", "terminating", "done"]
+Objects = Mapping[str, Object]
+"""Objects by `key_of`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Badge:
+    """A container of a Pod, or a replica of an owner. Pods from the same template have the same `color`."""
+
+    text: str
+    color: int
+    is_ready: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Card:
+    """One object in the picture."""
+
+    key: str
+    uid: str
+    kind: str
+    label: str
+    state: State = "plain"
+    status: str = ""
+    notes: Sequence[str] = ()
+    badges: Sequence[Badge] = ()
+    links: Sequence[tuple[str, str]] = ()
+    """The lines that start here: the key of the other end, and `route`, `idle`, `owns` or `uses`."""
+    pods: Sequence[Card | None] = ()
+    """The Pods of a node by their place. A place stays empty until a new Pod takes it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Scene:
+    """The columns of the picture, in the direction of a request."""
+
+    routes: list[Card]
+    services: list[Card]
+    nodes: list[Card]
+    owners: list[Card]
+    unscheduled: list[Card]
+    data: list[Card]
+
+
+def key_of(obj: Object) -> str:
+    """Return Kind/namespace/name."""
+    return _key_beside(obj, obj["kind"], obj["metadata"]["name"])
+
+
+def label_of(obj: Object) -> str:
+    """Return an object's name. A Pod's template hash is left out, so that the part that differs remains readable."""
+    template = get_path(obj, "metadata.labels.pod-template-hash") if obj["kind"] == "Pod" else ""
+    return obj["metadata"]["name"].replace(f"-{template}-", "-…") if template else obj["metadata"]["name"]
+
+
+def is_system(obj: Object) -> bool:
+    """Return whether an object belongs to Kubernetes or to an addon, and not to the learner's application."""
+    namespace = obj["metadata"].get("namespace", "")
+    is_built_in = obj["metadata"]["name"] in _SYSTEM_NAMES or obj.get("type") == "helm.sh/release.v1"
+    return is_built_in or namespace.startswith("kube-") or namespace in _SYSTEM_NAMESPACES
+
+
+def objects_of(cluster: BaseCluster) -> dict[str, Object]:
+    """Return the present objects that a scene can show. This works while the API server is down."""
+    objects = {}
+    for resource in cluster.view.registry:
+        if resource.kind in _KINDS:
+            objects |= {key_of(obj): obj for obj in cluster.view.informers.list(resource.group_resource)}
+    return objects
+
+
+def pod_state(pod: Object) -> State:
+    """Return how a Pod is drawn."""
+    status = pod_status(pod) or "Pending"
+    if "deletionTimestamp" in pod["metadata"]:
+        return "terminating"
+    if not pod["spec"].get("nodeName"):
+        return "pending"
+    if is_pod_ready(pod):
+        return "ready"
+    if get_path(pod, "status.phase") == "Succeeded":
+        return "done"
+    if status in _STARTING or (status.startswith("Init:") and "/" in status):
+        return "starting"
+    return "unready" if status in ("Running", "NotReady") else "failing"
+
+
+def endpoints_of(endpoint_slice: Object | None) -> dict[str, bool]:
+    """Return whether each Pod in an EndpointSlice gets requests, by its key."""
+    endpoints = {}
+    for endpoint in (endpoint_slice or {}).get("endpoints") or ():
+        name = get_path(endpoint, "targetRef.name") or endpoint["addresses"][0]
+        endpoints[_key_beside(endpoint_slice or {}, "Pod", name)] = get_path(endpoint, "conditions.ready") is not False
+    return endpoints
+
+
+def service_name(endpoint_slice: Object) -> str:
+    """Return the name of the Service to which an EndpointSlice belongs."""
+    return get_path(endpoint_slice, ("metadata", "labels", "kubernetes.io/service-name")) or ""
+
+
+def controller_key(obj: Object) -> str:
+    """Return the key of an object's controller, or ""."""
+    for owner in obj["metadata"].get("ownerReferences") or ():
+        if owner.get("controller"):
+            return _key_beside(obj, owner["kind"], owner["name"])
+    return ""
+
+
+def _key_beside(obj: Object, kind: str, name: str) -> str:
+    return f"{kind}/{obj['metadata'].get('namespace', '')}/{name}"
+
+
+@dataclass
+class Stage:
+    """Builds consecutive scenes, in which Pods keep their places and colors.
+
+    Attributes:
+        hides_causes: Leave out taints, selectors and image tags, which a learner is meant to look up.
+    """
+
+    hides_causes: bool = False
+    _places: dict[str, int] = field(default_factory=dict)
+    _colors: dict[str, int] = field(default_factory=dict)
+
+    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
+        """Return the scene for *objects*, given the latest value that each KEDA object has read."""
+        by_kind: dict[str, list[Object]] = {kind: [] for kind in _KINDS}
+        system_pods = []
+        for obj in objects.values():
+            if obj["kind"] in by_kind and not is_system(obj):
+                by_kind[obj["kind"]].append(obj)
+            elif obj["kind"] == "Pod":
+                system_pods.append(obj)
+        pods_by_node: dict[str, list[Object]] = {}
+        pods_by_owner: dict[str, list[Object]] = {}
+        for pod in by_kind["Pod"]:
+            node = pod["spec"].get("nodeName")
+            pods_by_node.setdefault(node if f"Node//{node}" in objects else "", []).append(pod)
+            pods_by_owner.setdefault(_top_owner(pod, objects), []).append(pod)
+            self._color(pod)
+
+        is_grouped = len(by_kind["Pod"]) > MAX_PODS
+        scene = Scene([], [], [], [], self._pod_cards(pods_by_node.get("", []), is_grouped), [])
+        places: dict[str, int] = {}
+        for node in by_kind["Node"]:
+            pods = pods_by_node.get(node["metadata"]["name"], [])
+            system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
+            seated = self._seat(self._pod_cards(pods, is_grouped), places)
+            scene.nodes.append(replace(self._node(node, pods, system), pods=seated))
+        self._places = places
+        for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
+            for obj in sorted(by_kind[kind], key=key_of):
+                if kind in ROUTES:
+                    scene.routes.append(_route(obj))
+                elif kind == "Service":
+                    scene.services.append(self._service(obj, by_kind["EndpointSlice"]))
+                elif kind in DATA:
+                    scene.data.append(_data(obj))
+                elif controller_key(obj) in objects:
+                    continue  # Its owner's card stands for it.
+                elif kind in OWNERS:
+                    scene.owners.append(self._owner(obj, pods_by_owner.get(key_of(obj), [])))
+                else:
+                    scene.owners.append(_scaler(obj, queues.get(key_of(obj)), pods_by_owner.get(key_of(obj), [])))
+        return scene
+
+    def _color(self, pod: Object) -> int:
+        labels = pod["metadata"].get("labels") or {}
+        template = labels.get("pod-template-hash") or labels.get("controller-revision-hash")
+        return self._colors.setdefault(template or pod["spec"]["containers"][0]["image"], len(self._colors))
+
+    def _seat(self, cards: list[Card], places: dict[str, int]) -> list[Card | None]:
+        """Give each Pod the place that it had, or else the first free one, and record it in *places*."""
+        seated = {self._places[card.uid]: card for card in cards if card.uid in self._places}
+        for card in cards:
+            if card.uid not in self._places:
+                seated[next(place for place in count() if place not in seated)] = card
+        places.update({card.uid: place for place, card in seated.items()})
+        return [seated.get(place) for place in range(max(seated, default=-1) + 1)]
+
+    def _pod_cards(self, pods: list[Object], is_grouped: bool) -> list[Card]:
+        if not is_grouped:
+            return [self._pod(pod) for pod in pods]
+        groups: dict[tuple[str, State], list[Object]] = {}
+        for pod in pods:
+            groups.setdefault((controller_key(pod) or key_of(pod), pod_state(pod)), []).append(pod)
+        cards = []
+        for first, *others in groups.values():
+            card = self._pod(first)
+            cards.append(replace(card, label=f"{len(others) + 1} × {workload_name(first)}") if others else card)
+        return cards
+
+    def _pod(self, pod: Object) -> Card:
+        state = pod_state(pod)
+        status = {"ready": "Ready", "unready": "Not ready", "terminating": "Terminating"}.get(state)
+        statuses = []
+        for key in ("initContainerStatuses", "containerStatuses"):
+            statuses += get_path(pod, ("status", key)) or ()
+        ready = [container["name"] for container in statuses if container.get("ready")]
+        sidecars = [container for container in pod["spec"].get("initContainers", ()) if container.get("restartPolicy")]
+        badges = []
+        for container in (*pod["spec"]["containers"], *sidecars):
+            tag = container["image"].rpartition("/")[2].partition(":")[2].partition("-")[0]
+            text = tag if 0 < len(tag) <= 4 and not self.hides_causes else container["name"][0]
+            badges.append(Badge(text, self._color(pod), container["name"] in ready))
+        restarts = sum(container.get("restartCount", 0) for container in statuses)
+        links = []
+        for path, name in all_fields(pod["spec"]):
+            if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:  # pyright: ignore[reportArgumentType]
+                links.append((_key_beside(pod, kind, name), "uses"))
+        notes = [pluralize(restarts, "restart")] if restarts else []
+        return replace(
+            _card(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links
+        )
+
+    def _node(self, node: Object, pods: list[Object], system: list[Object]) -> Card:
+        status = node_status(node)
+        facts = [] if status == "Ready" else [status.removeprefix("Ready,")]
+        if any(map(pod_requests, pods)) and not self.hides_causes:
+            facts.append(_free_capacity(node, [*pods, *system]))
+        if system:
+            facts.append(pluralize(len(system), "system Pod"))
+        taints = [] if self.hides_causes else [taint_text(taint) for taint in get_path(node, "spec.taints") or ()]
+        return replace(
+            _card(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts)), notes=taints
+        )
+
+    def _service(self, service: Object, slices: list[Object]) -> Card:
+        spec = service["spec"]
+        if spec.get("externalName"):
+            return _card(service, "plain", spec["externalName"])
+        endpoints: dict[str, bool] = {}
+        for endpoint_slice in slices:
+            if _key_beside(endpoint_slice, "Service", service_name(endpoint_slice)) == key_of(service):
+                endpoints |= endpoints_of(endpoint_slice)
+        ready = sum(endpoints.values())
+        card = (
+            _card(service, "plain", pluralize(ready, "endpoint"))
+            if ready
+            else _card(service, "failing", "No endpoints")
+        )
+        selector = [] if self.hides_causes else [f"{key}={value}" for key, value in spec.get("selector", {}).items()]
+        links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
+        return replace(card, notes=selector, links=links)
+
+    def _owner(self, owner: Object, pods: list[Object]) -> Card:
+        links = [(key_of(pod), "owns") for pod in pods]
+        spec = owner["spec"]
+        if owner["kind"] == "CronJob":
+            return replace(_card(owner, "plain", "Suspended" if spec.get("suspend") else spec["schedule"]), links=links)
+        if owner["kind"] == "Job":
+            status = f"{get_path(owner, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed"
+            return replace(_card(owner, "plain", status), links=links)
+        # Counting the Pods keeps the card in step with them. The owner's own status follows a moment later.
+        active = [pod for pod in pods if pod_state(pod) != "terminating" and not is_terminal(pod)]
+        desired = spec.get("replicas", get_path(owner, "status.desiredNumberScheduled") or 0)
+        ready = sum(map(is_pod_ready, active))
+        badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in active]
+        badges += [Badge("", -1, False)] * min(desired - len(badges), MAX_CARDS)
+        card = _card(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
+        return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), links=links)
+
+
+def _card(obj: Object, state: State, status: str) -> Card:
+    if "deletionTimestamp" in obj["metadata"]:
+        return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), "terminating", "Terminating")
+    return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), state, status)
+
+
+def _top_owner(pod: Object, objects: Objects) -> str:
+    """Return the key of a Pod's controller, or of that controller's own, such as a Deployment."""
+    key = controller_key(pod)
+    above = controller_key(objects[key]) if key in objects else ""
+    return above if above in objects else key
+
+
+def _free_capacity(node: Object, pods: list[Object]) -> str:
+    allocatable = parse_resources(get_path(node, "status.allocatable") or {})
+    free = Counter({name: amount.as_float() for name, amount in allocatable.items()})
+    for pod in pods:
+        if not is_terminal(pod):
+            free.subtract({name: amount.as_float() for name, amount in pod_requests(pod).items()})
+    return f"{round(free['cpu'], 2):g} CPU, {round(free['memory'] / 2**30, 1):g} Gi free"
+
+
+def _route(route: Object) -> Card:
+    hosts = []
+    links = []
+    for path, value in all_fields(route.get("spec")):
+        if isinstance(value, str) and (path[-1] in ("host", "hostname") or path[0] == "hostnames"):
+            hosts.append(value)
+        elif path[-1] == "service" or path[-2:-1] in (("backendRefs",), ("parentRefs",)):
+            kind = "Gateway" if path[0] == "parentRefs" else "Service"
+            namespace = value.get("namespace", route["metadata"]["namespace"])
+            links.append((f"{kind}/{namespace}/{value['name']}", "route"))
+    return replace(_card(route, "plain", hosts[0] if hosts else ""), links=links)
+
+
+def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
+    spec = scaler["spec"]
+    limits = (
+        spec.get("minReplicas", spec.get("minReplicaCount", 0)),
+        spec.get("maxReplicas", spec.get("maxReplicaCount", 100)),
+    )
+    links = [(key_of(pod), "owns") for pod in pods]
+    if target := spec.get("scaleTargetRef"):
+        links.append((_key_beside(scaler, target.get("kind", "Deployment"), target["name"]), "owns"))
+    notes = list(_readings(scaler, queue))
+    return replace(_card(scaler, "plain", "{} to {} Pods".format(*limits)), notes=notes, links=links)
+
+
+def _readings(scaler: Object, queue: float | None) -> Iterator[str]:
+    if queue is not None:
+        yield f"last poll: {queue:g}"
+    for metric in get_path(scaler, "status.currentMetrics") or ():
+        if percent := get_path(metric, "resource.current.averageUtilization"):
+            yield f"{metric['resource']['name']}: {percent}%"
+
+
+def _data(obj: Object) -> Card:
+    if obj["kind"] != "PersistentVolumeClaim":
+        return _card(obj, "plain", "")
+    phase = get_path(obj, "status.phase") or "Pending"
+    if phase == "Bound":
+        return _card(obj, "plain", f"Bound, {get_path(obj, 'status.capacity.storage')}")
+    return _card(obj, "pending" if phase == "Pending" else "failing", phase)

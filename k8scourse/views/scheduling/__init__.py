@@ -1,1 +1,0 @@
-"""Scheduling views: the cluster map, taints and tolerations, and why nodes were filtered out."""

@@ -1,0 +1,160 @@
+"""The live picture: it plays what happens in a cluster, and shows what the visitors get."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from copy import deepcopy
+from typing import TYPE_CHECKING
+
+import traitlets
+
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.simulation.engine import StepLimitError
+from k8scourse.views.drawing.markup import Glyph, Html, element, glyph
+from k8scourse.views.live.details import details
+from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
+from k8scourse.views.live.events import enumeration
+from k8scourse.views.live.scene import Objects, Scene, Stage, objects_of
+from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
+from k8scourse.views.live.traffic import traffic_at
+from k8scourse.widgets.base import CourseWidget, Message
+
+if TYPE_CHECKING:
+    from k8scourse.api import Cluster
+
+MAX_STORY_LENGTH = 30
+"""The number of steps through which a learner can go back."""
+_MAX_PREVIEW_STEPS = 500
+
+
+class LivePicture(CourseWidget):
+    """Shows nodes, Pods, their owners and Services, and plays each change with a caption that says who made it.
+
+    Args:
+        cluster: The cluster to show. If it has `visitors`, the picture also shows their requests and their page.
+        checks: Health checks to display by name, such as those of an `Incident`. They must not modify the cluster.
+        has_history: Whether the last command before the picture was opened can be played.
+        hides_causes: Show only symptoms, for a task in which the learner is to find their cause.
+
+    Example:
+        >>> cluster = Cluster(nodes=2, start_delays=True, visitors={"url": "http://web"})
+        >>> _ = cluster.kubectl("create deployment web --image=nginx:1.27 --replicas=3")
+        >>> _ = cluster.kubectl("expose deployment web --port=80")
+        >>> cluster.run("1m")
+        >>> LivePicture(cluster)
+        <LivePicture 2 nodes, 3 pods>
+    """
+
+    _renderer = traitlets.Unicode("picture").tag(sync=True)
+    story = traitlets.List().tag(sync=True)
+    """The steps since the last command. Each has a `number`, a `caption`, the `keys` to highlight, and a frame."""
+    present = traitlets.Dict().tag(sync=True)
+    """The frame for the present state: its `scene` as HTML, and its `traffic`."""
+    preview = traitlets.Dict().tag(sync=True)
+    """The `scene` and `caption` for a manifest that is not applied yet, or nothing."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        *,
+        checks: Mapping[str, Callable[[Cluster], bool]] | None = None,
+        has_history: bool = True,
+        hides_causes: bool = False,
+    ) -> None:
+        self._checks = dict(checks or {})
+        self._stage = Stage(hides_causes)
+        self._store = cluster.view.store
+        self._revision = before_last_command(cluster) if has_history else cluster.revision
+        self._step_count = 0
+        super().__init__(cluster)
+
+    def __repr__(self) -> str:
+        nodes, pods = (len(self.cluster.view.informers.list(resource)) for resource in ("nodes", "pods"))
+        return f"<LivePicture {pluralize(nodes, 'node')}, {pluralize(pods, 'pod')}>"
+
+    def refresh(self) -> None:
+        cluster = self.cluster
+        # After Undo or a restore, the history is no longer the one that was shown.
+        is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
+        steps = steps_since(cluster, self._revision) if is_continued else []
+        story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
+        story += self._frames(steps)
+        self._store = cluster.view.store
+        self._revision = cluster.revision
+        self._scene = self._scene_of(objects_of(cluster), cluster.now)
+        self._health = self._health_checks()
+        with self.hold_sync():
+            self.story = story[-MAX_STORY_LENGTH:]
+            self.present = {**self._frame(self._scene, cluster.now), "health": self._health}
+            if not self._bundle:
+                self.html = self.static_html()
+
+    def show_preview(self, path: str) -> None:
+        """Show what applying a manifest would change. The cluster itself does not change.
+
+        Args:
+            path: A file in the cluster's workspace, or "" to end the preview.
+        """
+        self.preview = self._preview_of(path) if path else {}
+
+    def describe(self) -> str:
+        """Return the picture as plain text."""
+        return to_text(self._scene)
+
+    def static_html(self) -> str:
+        return still_html(self._scene, self._health)
+
+    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
+        return {"details": self._details}
+
+    def _details(self, message: Message) -> Message:
+        return {"html": details(self.cluster, str(message["key"]), hides_causes=self._stage.hides_causes)}
+
+    def _frames(self, steps: list[Step]) -> list[Message]:
+        frames = []
+        for index, step in enumerate(steps):
+            self._step_count += 1
+            # Requests see only the result of a moment, so they change with its last step.
+            is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
+            frame = self._frame(self._scene_of(step.objects, step.time), step.time, is_result=is_result)
+            frames.append(
+                {**frame, "number": self._step_count, "caption": caption_html(step.caption), "keys": step.keys}
+            )
+        return frames
+
+    def _scene_of(self, objects: Objects, time: int) -> Scene:
+        return self._stage.scene(objects, queues_at(self.cluster, objects, time))
+
+    def _frame(self, scene: Scene, time: int, *, is_result: bool = True) -> Message:
+        traffic = traffic_at(self.cluster, time, is_result=is_result)
+        return {"scene": Drawing(is_interactive=True).html(scene), "traffic": traffic}
+
+    def _preview_of(self, path: str) -> Message:
+        fork = self.cluster.fork()
+        fork.limit_steps(_MAX_PREVIEW_STEPS)
+        try:
+            if not fork.kubectl(["apply", "-f", path]).ok:
+                return {}  # The editor marks the error.
+        except StepLimitError:
+            return {}
+        writes = list(writes_since(fork, self.cluster.revision))
+        changes = []
+        for write in writes:
+            if not write.author:
+                kind, _, name = write.key.split("/", 2)
+                changes.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
+        if not changes:
+            return {}
+        # The copy keeps Pods that never come to exist from taking places and colors.
+        scene = deepcopy(self._stage).scene(objects_of(fork), {})
+        drawing = Drawing(is_interactive=True, previewed={write.key for write in writes})
+        return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
+
+    def _health_checks(self) -> Html:
+        items = []
+        for name, check in self._checks.items():
+            if check(self.cluster):
+                items.append(element("span", glyph(Glyph("check", "good")), f" {name}: healthy"))
+            else:
+                items.append(element("span", glyph(Glyph("cross", "bad")), f" {name}: failing"))
+        return element("div", items, class_="k8s-lp-health")
