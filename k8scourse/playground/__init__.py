@@ -1,4 +1,4 @@
-"""The playground: an editor, cluster map, kubectl, and clock on one page whose URL encodes the cluster.
+"""The playground: an editor, live picture, kubectl, and clock on one page whose URL encodes the cluster.
 
 `Playground` is the Python backend. The frontend is in lite/playground/.
 """

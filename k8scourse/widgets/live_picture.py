@@ -78,6 +78,8 @@ class LivePicture(CourseWidget):
         is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
         steps = steps_since(cluster, self._revision) if is_continued else []
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
+        if not story:
+            self._stage.forget_room()
         story += self._frames(steps)
         self._store = cluster.view.store
         self._revision = cluster.revision
@@ -111,12 +113,13 @@ class LivePicture(CourseWidget):
         return {"html": details(self.cluster, str(message["key"]), hides_causes=self._stage.hides_causes)}
 
     def _frames(self, steps: list[Step]) -> list[Message]:
+        scenes = [self._scene_of(step.objects, step.time) for step in steps]
         frames = []
         for index, step in enumerate(steps):
             self._step_count += 1
             # Requests see only the result of a moment, so they change with its last step.
             is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
-            frame = self._frame(self._scene_of(step.objects, step.time), step.time, is_result=is_result)
+            frame = self._frame(scenes[index], step.time, is_result=is_result)
             frames.append(
                 {**frame, "number": self._step_count, "caption": caption_html(step.caption), "keys": step.keys}
             )
@@ -127,7 +130,7 @@ class LivePicture(CourseWidget):
 
     def _frame(self, scene: Scene, time: int, *, is_result: bool = True) -> Message:
         traffic = traffic_at(self.cluster, time, is_result=is_result)
-        return {"scene": Drawing(is_interactive=True).html(scene), "traffic": traffic}
+        return {"scene": Drawing(is_interactive=True).html(self._stage.with_room(scene)), "traffic": traffic}
 
     def _preview_of(self, path: str) -> Message:
         fork = self.cluster.fork()

@@ -7,6 +7,7 @@ const REQUEST_MS = 260;
 const TRAVEL_MS = 950;
 /** Requests stop when nothing new arrives, because none are sent while the clock stands still. */
 const REQUESTS_PER_FRAME = 12;
+const NARROW_PAGE = "html { overflow: hidden; } body { box-sizing: border-box; max-width: 100%; padding: 0 12px; }";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 /** The visitors' browser, their moving requests, and the strip with the results so far. */
@@ -61,14 +62,16 @@ export class Visitors {
     if (this.#remaining-- <= 0) return this.stop();
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
     const route = stage.pathThrough(["visitors", ...path]);
-    if (!route) return;
-    const dot = element("i", { className: answered ? "" : "k8s-lp-failed" });
+    // Failed requests would pile up at the place where they stop.
+    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failed")].some((dot) => dot.dataset.route === route);
+    if (!route || isBlocked) return;
+    const dot = element("i", { className: answered ? "" : "k8s-lp-failed", "data-route": route });
     dot.style.offsetPath = `path("${route}")`;
     stage.requests.append(dot);
     // A failed request stays for a moment in front of the object that did not serve it.
     const stop = "calc(100% - 9px)";
     const frames = answered ? { offsetDistance: ["0%", "100%"] } : { offsetDistance: ["0%", stop, stop] };
-    dot.animate(frames, answered ? TRAVEL_MS : 2 * TRAVEL_MS).onfinish = () => dot.remove();
+    dot.animate(frames, answered ? TRAVEL_MS : 1.5 * TRAVEL_MS).onfinish = () => dot.remove();
   }
 
   /** The page is hostile input. The sandbox stops scripts, the policy stops downloads, and no link can be followed. */
@@ -79,7 +82,7 @@ export class Visitors {
     const body = DOMPurify.sanitize(page, { WHOLE_DOCUMENT: true });
     const style = /<\w/.test(page) ? "" : "body { font: 26px monospace; white-space: pre-wrap; }";
     const head = `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
-    const srcdoc = `<!doctype html>${head}<style>html { overflow: hidden; } ${style}</style>${body}`;
+    const srcdoc = `<!doctype html>${head}<style>${NARROW_PAGE} ${style}</style>${body}`;
     const frame = element("iframe", { sandbox: "", inert: true, title: "The page that visitors get", srcdoc });
     // The new frame loads behind the old one, so that the page does not flicker.
     frame.onload = () => {

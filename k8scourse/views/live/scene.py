@@ -164,6 +164,7 @@ class Stage:
 
     hides_causes: bool = False
     _places: dict[str, int] = field(default_factory=dict)
+    _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -190,6 +191,7 @@ class Stage:
             pods = pods_by_node.get(node["metadata"]["name"], [])
             system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
             seated = self._seat(self._pod_cards(pods, is_grouped), places)
+            self._room[key_of(node)] = max(len(seated), self._room.get(key_of(node), 0))
             scene.nodes.append(replace(self._node(node, pods, system), pods=seated))
         self._places = places
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
@@ -197,7 +199,7 @@ class Stage:
                 if kind in ROUTES:
                     scene.routes.append(_route(obj))
                 elif kind == "Service":
-                    scene.services.append(self._service(obj, by_kind["EndpointSlice"]))
+                    scene.services.append(self._service(obj, by_kind["EndpointSlice"], objects))
                 elif kind in DATA:
                     scene.data.append(_data(obj))
                 elif controller_key(obj) in objects:
@@ -207,6 +209,18 @@ class Stage:
                 else:
                     scene.owners.append(_scaler(obj, queues.get(key_of(obj)), pods_by_owner.get(key_of(obj), [])))
         return scene
+
+    def with_room(self, scene: Scene) -> Scene:
+        """Give each node as many places as it has needed since `forget_room`, so that nodes do not move."""
+        nodes = []
+        for node in scene.nodes:
+            empty = [None] * (self._room.get(node.key, 0) - len(node.pods))
+            nodes.append(replace(node, pods=[*node.pods, *empty]))
+        return replace(scene, nodes=nodes)
+
+    def forget_room(self) -> None:
+        """Let the nodes shrink."""
+        self._room = {}
 
     def _color(self, pod: Object) -> int:
         labels = pod["metadata"].get("labels") or {}
@@ -269,7 +283,7 @@ class Stage:
             _card(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts)), notes=taints
         )
 
-    def _service(self, service: Object, slices: list[Object]) -> Card:
+    def _service(self, service: Object, slices: list[Object], objects: Objects) -> Card:
         spec = service["spec"]
         if spec.get("externalName"):
             return _card(service, "plain", spec["externalName"])
@@ -277,6 +291,10 @@ class Stage:
         for endpoint_slice in slices:
             if _key_beside(endpoint_slice, "Service", service_name(endpoint_slice)) == key_of(service):
                 endpoints |= endpoints_of(endpoint_slice)
+        if spec.get("selector"):
+            # A deleted Pod leaves the EndpointSlice within the same moment, but several steps later.
+            for key in endpoints:
+                endpoints[key] &= key in objects and pod_state(objects[key]) != "terminating"
         ready = sum(endpoints.values())
         card = (
             _card(service, "plain", pluralize(ready, "endpoint"))
