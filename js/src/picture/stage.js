@@ -10,6 +10,8 @@ const MIN_SCALE = 0.66;
 const MAX_SCALE = 1.15;
 /** Pods are rearranged only if that makes the picture this much larger. */
 const WORTHWHILE_GAIN = 1.12;
+/** More lines would hide the Pods, whose color also shows their owner. */
+const MAX_OWNER_WIRES = 8;
 const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-lp-browser";
 
 export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -17,7 +19,7 @@ export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduc
 /** Shows scenes. The browser lays them out, and objects move from their old places to the new ones. */
 export class Stage {
   #html = "";
-  #columns = 1;
+  #columns = 2;
   #scale = 1;
   /** @type {Map<string, {x: number, y: number, width: number, height: number}>} */
   #boxes = new Map();
@@ -129,7 +131,10 @@ export class Stage {
   #drawWires(duration) {
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
     for (const { dataset } of this.objects) {
-      for (const [to, kind] of JSON.parse(dataset.links ?? "[]")) links.push([dataset.key, to, kind]);
+      const own = JSON.parse(dataset.links ?? "[]");
+      for (const [to, kind] of own) {
+        if (kind !== "owns" || own.length <= MAX_OWNER_WIRES) links.push([dataset.key, to, kind]);
+      }
     }
     const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));
     const shape = ([from, to]) => this.pathThrough([from, to]);

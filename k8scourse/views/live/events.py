@@ -26,12 +26,26 @@ _ACTORS = {
     "horizontal-pod-autoscaler-controller": "The **HorizontalPodAutoscaler**",
     "persistentvolume-binder-controller": "The **volume controller**",
     "node-lifecycle-controller": "The **node controller**",
+    "replicationcontroller-controller": "The **ReplicationController**",
+    "ttl-after-finished-controller": "The **TTL controller**",
+    "pod-garbage-collector-controller": "The **Pod garbage collector**",
+    "ebs-csi-provisioner": "The **storage driver**",
     "csi-provisioner": "The **storage driver**",
+    "persistentvolume-attach-detach-controller": "The **volume controller**",
+    "velero": "**Velero**",
     "keda-operator": "**KEDA**",
     "keda-operator-jobs": "**KEDA**",
 }
 _FOLLOWED_KINDS = (*scene.OWNERS, *scene.SCALERS, *scene.DATA, "Service", "PersistentVolume", "Namespace")
 """A controller's work on other kinds is bookkeeping."""
+_WARNINGS = {
+    "FailedCreate": "could not create a Pod for {}.",
+    "FailedMount": "cannot mount a volume of {}.",
+    "FailedAttachVolume": "cannot attach a volume for {}.",
+    "ProvisioningFailed": "could not create a volume for {}.",
+    "Unhealthy": "probed {}, and the probe failed.",
+}
+"""The reasons of Kubernetes Events about failures that change no object."""
 _FAILURES = {
     "ErrImagePull": "cannot pull the image of {}.",
     "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
@@ -58,9 +72,11 @@ class Event(NamedTuple):
 def event_of(author: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
     """Return the event for a write by the component *author*, or None. *objects* is the state before the write."""
     obj = new or old
-    if obj is None or scene.is_system(obj) or obj["kind"] in ("Event", "Lease"):
+    if obj is None or scene.is_system(obj) or obj["kind"] == "Lease":
         return None
     actor = _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
+    if obj["kind"] == "Event":
+        return None if old else _warning_event(actor, obj, objects)
     if obj["kind"] == "EndpointSlice":
         return _endpoints_event(old, new, objects) if new else None
     if obj["kind"] == "Pod":
@@ -81,7 +97,16 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
 
 def _about(obj: Object, sentence: str, rank: int = 2) -> Event:
     name = f"**{label_of(obj)}**"
-    return Event(sentence, name if obj["kind"] in ("Pod", "Node") else f"the {obj['kind']} {name}", key_of(obj), rank)
+    # A generated name is recognizable as a Pod's, and several of them make a caption long.
+    is_obvious = obj["kind"] == "Node" or (obj["kind"] == "Pod" and controller_key(obj))
+    return Event(sentence, name if is_obvious else f"the {obj['kind']} {name}", key_of(obj), rank)
+
+
+def _warning_event(actor: str, warning: Object, objects: Objects) -> Event | None:
+    reference = warning.get("involvedObject", {})
+    obj = objects.get("/".join(reference.get(part, "") for part in ("kind", "namespace", "name")))
+    words = _WARNINGS.get(warning.get("reason", ""))
+    return _about(obj, f"{actor} {words}", 1) if obj and words else None
 
 
 def _is_deletion(old: Object, new: Object | None) -> bool:
@@ -115,6 +140,7 @@ def _changed_part(old: Object, new: Object) -> str:
         "spec": "",
         "data": "the data of ",
         "metadata.labels": "the labels of ",
+        "metadata.annotations": "the annotations of ",
         "metadata.finalizers": "the finalizers of ",
     }
     return next((words for path, words in parts.items() if get_path(old, path) != get_path(new, path)), "")
@@ -147,11 +173,9 @@ def _revision(replica_set: Object) -> int:
 def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, pod: Object) -> Event | None:
     is_replica = author == "replicaset-controller"
     if old is None:
-        return (
-            _about(pod, f"{actor} counted too few Pods, and created {{}}.", 1)
-            if is_replica
-            else _about(pod, f"{actor} created {{}}.")
-        )
+        if is_replica:
+            return _about(pod, f"{actor} counted too few Pods, and created {{}}.", 1)
+        return _about(pod, f"{actor} created {{}}.")
     if _is_deletion(old, new):
         if is_replica:
             return _about(pod, f"{actor} counted too many Pods, and deleted {{}}.", 1)
@@ -178,15 +202,10 @@ def _status_event(actor: str, old: Object, new: Object) -> Event | None:
         return _about(new, f"{actor} restarted a container of {{}}.")
     if after == before:
         return None
-    if after == "ready":
-        return _about(new, f"{actor} started {{}}." if before == "starting" else f"{actor} marked {{}} as ready.")
-    if after == "unready":
-        return _about(
-            new,
-            f"{actor} started {{}}, and waits for readiness."
-            if before == "starting"
-            else f"{actor} marked {{}} as not ready.",
-        )
+    if before == "starting" and after in ("ready", "unready"):
+        return _about(new, f"{actor} started {{}}{'' if after == 'ready' else ', and waits for readiness'}.")
+    if after in ("ready", "unready"):
+        return _about(new, f"{actor} marked {{}} as {'ready' if after == 'ready' else 'not ready'}.")
     return _about(new, f"{actor} reports that {{}} finished successfully.") if after == "done" else None
 
 
@@ -201,7 +220,9 @@ def _node_event(actor: str, old: Object, new: Object) -> Event | None:
             new, f"{actor} cordoned {{}}, which keeps new Pods away." if is_cordoned else f"{actor} uncordoned {{}}."
         )
     if node_status(old) != node_status(new):
-        return _about(new, f"{actor} marked {{}} as `{node_status(new).partition(',')[0]}`.")
+        if node_status(new).startswith("Ready"):
+            return _about(new, "The **kubelet** reports that {} is ready.")
+        return _about(new, f"{actor} marked {{}} as `NotReady`.")
     before, after = ({taint_text(taint) for taint in get_path(node, "spec.taints") or ()} for node in (old, new))
     for taint in sorted(before ^ after):
         # This one only repeats that the node is cordoned.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import count
@@ -14,7 +14,7 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_termina
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
-from k8scourse.kube.machinery.fieldpath import all_fields, get_path
+from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 
@@ -34,7 +34,7 @@ _KINDS = ("Node", "Pod", "Service", "EndpointSlice", *ROUTES, *OWNERS, *SCALERS,
 _SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
 _SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
-_DATA_REFERENCES = {
+_DATA_REFERENCES: dict[Path, str] = {
     ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
     ("secret", "secretName"): "Secret",
     **{(source, "name"): "Secret" for source in ("secretRef", "secretKeyRef")},
@@ -264,7 +264,7 @@ class Stage:
         restarts = sum(container.get("restartCount", 0) for container in statuses)
         links = []
         for path, name in all_fields(pod["spec"]):
-            if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:  # pyright: ignore[reportArgumentType]
+            if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
                 links.append((_key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
         return replace(
@@ -338,10 +338,11 @@ def _top_owner(pod: Object, objects: Objects) -> str:
 
 def _free_capacity(node: Object, pods: list[Object]) -> str:
     allocatable = parse_resources(get_path(node, "status.allocatable") or {})
-    free = Counter({name: amount.as_float() for name, amount in allocatable.items()})
+    free = defaultdict(float, {name: amount.as_float() for name, amount in allocatable.items()})
     for pod in pods:
         if not is_terminal(pod):
-            free.subtract({name: amount.as_float() for name, amount in pod_requests(pod).items()})
+            for name, amount in pod_requests(pod).items():
+                free[name] -= amount.as_float()
     return f"{round(free['cpu'], 2):g} CPU, {round(free['memory'] / 2**30, 1):g} Gi free"
 
 
@@ -360,20 +361,19 @@ def _route(route: Object) -> Card:
 
 def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
     spec = scaler["spec"]
-    limits = (
-        spec.get("minReplicas", spec.get("minReplicaCount", 0)),
-        spec.get("maxReplicas", spec.get("maxReplicaCount", 100)),
-    )
+    minimum = spec.get("minReplicas", spec.get("minReplicaCount", 0))
+    maximum = spec.get("maxReplicas", spec.get("maxReplicaCount", 100))
     links = [(key_of(pod), "owns") for pod in pods]
     if target := spec.get("scaleTargetRef"):
         links.append((_key_beside(scaler, target.get("kind", "Deployment"), target["name"]), "owns"))
     notes = list(_readings(scaler, queue))
-    return replace(_card(scaler, "plain", "{} to {} Pods".format(*limits)), notes=notes, links=links)
+    return replace(_card(scaler, "plain", f"{minimum} to {maximum} Pods"), notes=notes, links=links)
 
 
 def _readings(scaler: Object, queue: float | None) -> Iterator[str]:
     if queue is not None:
-        yield f"last poll: {queue:g}"
+        is_queue = get_path(scaler, "spec.triggers[0].type") in ("rabbitmq", "redis", "kafka", "aws-sqs-queue")
+        yield f"{'queue' if is_queue else 'metric'} at last poll: {queue:g}"
     for metric in get_path(scaler, "status.currentMetrics") or ():
         if percent := get_path(metric, "resource.current.averageUtilization"):
             yield f"{metric['resource']['name']}: {percent}%"

@@ -57,7 +57,7 @@ def writes_since(cluster: BaseCluster, revision: int) -> Iterator[Write]:
         new = change.record.value if change.record else None
         obj = new or old
         # etcdctl can store any text, also under the key of an object.
-        if isinstance(obj, dict) and isinstance(old, dict | None) and obj.get("kind", "Event") != "Event":
+        if isinstance(obj, dict) and isinstance(old, dict | None) and "kind" in obj:
             yield Write(
                 change.revision,
                 view.time_of(change.revision),
