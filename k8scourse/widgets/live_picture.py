@@ -88,8 +88,7 @@ class LivePicture(CourseWidget):
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
             self.present = {**self._frame(self._scene, cluster.now), "health": self._health}
-            if not self._bundle:
-                self.html = self.static_html()
+            self.html = self.static_html()
 
     def show_preview(self, path: str) -> None:
         """Show what applying a manifest would change. The cluster itself does not change.

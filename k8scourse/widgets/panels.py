@@ -39,7 +39,7 @@ class PanelTabs:
         self._panels = panels
         self._selected = next(iter(panels), "")
         self._drawn: object = None
-        self.draft = ("", "")
+        self.draft: tuple[str, str] = ("", "")
         """The path and the text of the manifest that is being edited, for the preview."""
         self.widget: CourseWidget | None = None
 

@@ -71,17 +71,6 @@ def test_scaling_chart_explains_steps_and_keeps_its_zoom_across_edits(run_notebo
     assert_accessible(root)
 
 
-def test_map_replays_a_request_and_inspects_objects(run_notebook):
-    root = rendered(run_notebook([example("LivePicture"), "cluster.kubectl('run extra --image=nginx')"]))
-    root.locator("[data-pod='default/extra']").click()
-    root.get_by_role("button", name="Events").click()
-    expect(root.locator(".k8s-inspector")).to_contain_text("Scheduled")
-    root.get_by_role("button", name="Replay").click()
-    expect(root.locator("[aria-current]").first).to_have_text("Scheduler")
-    expect(root.get_by_role("slider")).to_have_attribute("aria-valuetext", "Latest")
-    assert_accessible(root)
-
-
 def test_etcd_sliders_update_the_chart_without_moving(run_notebook):
     root = rendered(run_notebook([example("EtcdPerformance")]))
     sliders = root.get_by_role("slider")

@@ -299,7 +299,7 @@ def type_while_a_cell_runs(learner: Learner) -> None:
     learner.page.mouse.click(terminal["x"] + 50, terminal["y"] + 50)
     learner.page.keyboard.type("kubectl run a-pod-of-my-own --image=nginx:1.27 --labels=typed=by-hand\n", delay=20)
     learner.expect_terminal("pod/a-pod-of-my-own created")
-    expect(learner.dock.locator(".k8s-wb-panels")).to_contain_text(re.compile(r"a-pod-of-my-own\s*Running"))
+    expect(learner.dock.locator(".k8s-wb-panels")).to_contain_text(re.compile(r"a-pod-of-my-own\S*Ready"))
     learner.look("22-time-passes")
 
 

@@ -55,4 +55,4 @@ def test_kubectl_in_a_cell_reads_the_cluster_of_the_notebook(run_notebook: Run) 
 
 def test_widgets_show_what_others_do_while_no_cell_runs(run_notebook: Run) -> None:
     page = run_notebook([MAKE, "LivePicture(cluster)", LATER])
-    expect(page.locator(".k8s-map-widget button[data-pod]")).to_have_count(3)
+    expect(page.locator(".k8s-live .k8s-lp-pod")).to_have_count(3)

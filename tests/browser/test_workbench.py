@@ -34,8 +34,8 @@ def bench(run_notebook: Callable[..., Page], request: pytest.FixtureRequest) -> 
 def test_editor_terminal_and_map_share_one_cluster(bench: WorkbenchPage, lab: Lab) -> None:
     bench.write(POD.replace("web", "second"))
     bench.click("Apply")
-    cluster_map = bench.root.locator(".k8s-wb-panels")
-    expect(cluster_map).to_contain_text("second")
+    picture = bench.root.locator(".k8s-wb-panels")
+    expect(picture).to_contain_text("second")
     assert "second" in (lab.work / "files/lab/pod.yaml").read_text()
     bench.run("sed -i s/second/third/ pod.yaml")
     expect(bench.editor).to_contain_text("third")
@@ -48,7 +48,7 @@ def test_editor_terminal_and_map_share_one_cluster(bench: WorkbenchPage, lab: La
     expect(bench.clock).to_have_text(f"00:00:{seconds}")
     assert axe_findings(bench.page, bench.root) == []
     bench.click("Start over")
-    expect(cluster_map).not_to_contain_text("second")
+    expect(picture).not_to_contain_text("second")
 
 
 def test_completion_history_and_line_editing(bench: WorkbenchPage) -> None:

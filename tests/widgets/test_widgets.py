@@ -150,15 +150,6 @@ def test_a_closed_widget_is_forgotten(cluster: Cluster) -> None:
     assert picture not in open_widgets()
 
 
-def test_a_chosen_pod_is_asked_about_on_every_node(cluster: Cluster) -> None:
-    cluster.apply(POD)
-    cluster.kubectl("taint nodes n2 gpu=true:NoSchedule")
-    picture = LivePicture(cluster, selected="gpu-pod")
-    assert "n2  Ready  taints: gpu=true:NoSchedule\n    no: node(s) had untolerated taint(s)" in picture.describe()
-    send(picture, kind="select", pod="")
-    assert "no: " not in picture.describe()
-
-
 def test_without_the_bundle_widgets_say_so_to_the_page(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("K8SCOURSE_NO_JS", "1")
     assert LivePicture(cluster)._bundle == ""

@@ -352,7 +352,7 @@ def _route(route: Object) -> Card:
     for path, value in all_fields(route.get("spec")):
         if isinstance(value, str) and (path[-1] in ("host", "hostname") or path[0] == "hostnames"):
             hosts.append(value)
-        elif path[-1] == "service" or path[-2:-1] in (("backendRefs",), ("parentRefs",)):
+        elif isinstance(value, dict) and (path[-1] == "service" or path[-2:-1] in (("backendRefs",), ("parentRefs",))):
             kind = "Gateway" if path[0] == "parentRefs" else "Service"
             namespace = value.get("namespace", route["metadata"]["namespace"])
             links.append((f"{kind}/{namespace}/{value['name']}", "route"))

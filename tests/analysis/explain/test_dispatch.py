@@ -279,7 +279,7 @@ def test_the_map_shows_why_each_node_rejects() -> None:
     cluster = Cluster(nodes=GPU_NODES)
     cluster.apply(GPU_POD)
     picture = cluster.show("gpu-pod")
-    assert "no: node(s) had untolerated taint(s)" in str(picture)
+    assert "rejects it: node(s) had untolerated taint(s)" in str(picture)
     assert repr(cluster.show()) == str(cluster.show())
     assert "<section" in picture._repr_html_()
     with pytest.raises(ApiError):

@@ -13,8 +13,9 @@ from k8scourse.kube.shell.builtins import COMMAND_RUNNERS
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
+from k8scourse.views.live.details import details
+from k8scourse.views.live.scene import key_of
 from k8scourse.views.transcript import Transcript
-from k8scourse.widgets.live_picture import LivePicture
 
 RUN_UNKNOWN = "kubectl create deployment app --image=myuser/myapp:v1 --replicas=2"
 TAKE_ANY_ARGUMENT = {"true", ":", "echo", "printf", "test", "[", "[[", "expr"}
@@ -71,12 +72,12 @@ def test_an_assumption_is_noted_once_and_outside_the_streams():
     assert cluster.shell("kubectl scale deployment app --replicas=3").notes == ()
 
 
-def test_a_note_appears_below_a_cell_on_the_map_and_in_a_session():
+def test_a_note_appears_below_a_cell_in_the_picture_and_in_a_session():
     cluster = Cluster(nodes=1)
     entries = cluster.terminal().transcript(RUN_UNKNOWN)
     note = entries[0][1].notes[0]
     assert note in Transcript(entries)._repr_html_()
-    assert note in LivePicture(cluster).html
+    assert note in details(cluster, key_of(cluster.list("pods")[0]), hides_causes=False)
     assert note in Session(Cluster(nodes=1)).apply(Action("line", RUN_UNKNOWN))
 
 

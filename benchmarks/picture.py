@@ -1,0 +1,63 @@
+"""The cost of visitors, and the live picture's frame rate: python -m benchmarks.picture"""
+
+from __future__ import annotations
+
+import sys
+import tempfile
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
+
+from lab_in_browser import running_browser, running_lab
+
+from benchmarks.measure import Measurement, best_of, report
+from k8scourse import Cluster
+
+DEPLOY = "kubectl create deploy web --image=nginx --replicas={}; kubectl expose deploy web --port=80; sleep 10"
+CELL = f"""
+from k8scourse import Cluster
+from k8scourse.widgets import LivePicture
+cluster = Cluster(start_delays=True, visitors={{"url": "http://web"}})
+cluster.shell("{DEPLOY.format(30)}; kubectl delete pods --all; sleep 10")
+LivePicture(cluster)
+"""
+FRAME_SECONDS = """async () => {
+    const start = performance.now();
+    let frames = 0;
+    for (; performance.now() - start < 7000; frames++) await new Promise(requestAnimationFrame);
+    return 7 / frames;
+}"""
+
+
+def idle_day(**config: object) -> float:
+    """Return the CPU seconds for a virtual day in which nothing changes."""
+    cluster = Cluster.from_config({"start_delays": True, **config})
+    cluster.shell(DEPLOY.format(3))
+    return best_of(5, lambda: cluster.fork().run("24h"))
+
+
+def frame_times() -> tuple[float, float]:
+    """Return the seconds per frame while 30 Pods are replaced, and on an empty page."""
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        running_lab(Path(folder)) as lab,
+        running_browser(Path(folder)) as browser,
+    ):
+        page = browser.new_page()
+        empty = page.evaluate(FRAME_SECONDS)
+        lab.write_notebook("picture.ipynb", [CELL])
+        lab.open(page, "picture.ipynb")
+        lab.run_all(page)
+        page.get_by_role("button", name="Play again").click()
+        return page.evaluate(FRAME_SECONDS), empty
+
+
+def main() -> int:
+    visited = idle_day(visitors={"url": "http://web"})
+    day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
+    playing, empty = frame_times()
+    return report([day, Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)])
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,73 @@
+"""A story names who acted, in causal order, and ends in the present state."""
+
+import re
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from k8scourse import Cluster
+from k8scourse.views.live.drawing import to_text
+from k8scourse.views.live.scene import Stage, objects_of
+from k8scourse.views.live.story import MAX_STEPS, Step, steps_since
+
+COMMANDS = [
+    "kubectl delete pods --all",
+    "kubectl drain n1 --force; kubectl uncordon n1",
+    "kubectl expose deployment web --port=80",
+    "kubectl rollout restart deployment web",
+    "kubectl run crash --image=busybox -- false",
+    "kubectl scale deployment web --replicas=6",
+    "kubectl taint node n2 a:NoExecute",
+    "kubectl delete deployment web",
+    "etcdctl put note text",
+    "sleep 40",
+]
+
+
+def story(script: str) -> tuple[Cluster, list[Step]]:
+    cluster = Cluster(nodes=2, start_delays=True)
+    cluster.shell("kubectl create deployment web --image=nginx --replicas=3; sleep 10")
+    revision = cluster.revision
+    cluster.shell(script)
+    return cluster, steps_since(cluster, revision)
+
+
+def actors(steps: list[Step]) -> list[str]:
+    return [re.findall(r"\*\*(.+?)\*\*", step.caption)[0] for step in steps]
+
+
+def test_a_repair_shows_the_pods_go_and_their_replacements_arrive():
+    _, steps = story("kubectl delete pods --all; sleep 5")
+    assert actors(steps) == ["You", "kubelet", "ReplicaSet controller", "scheduler", "kubelet"]
+    scenes = [Stage().scene(step.objects, {}) for step in steps]
+    assert [len(scene.unscheduled) for scene in scenes] == [0, 0, 3, 0, 0]
+    assert [sum(badge.is_ready for badge in scene.owners[0].badges) for scene in scenes] == [0, 0, 0, 0, 3]
+
+
+def test_a_rollout_never_shows_fewer_ready_pods_than_it_had():
+    _, steps = story("kubectl set image deployment/web nginx=httpd; sleep 30")
+    owners = [Stage().scene(step.objects, {}).owners[0] for step in steps]
+    assert {sum(badge.is_ready for badge in owner.badges) for owner in owners} == {3, 4}
+
+
+@pytest.mark.parametrize(
+    ("script", "actor"),
+    [
+        ("kubectl create quota q --hard=pods=3; kubectl scale deploy web --replicas=4", "ReplicaSet controller"),
+        ("kubectl cordon n1 n2; kubectl run late --image=nginx", "scheduler"),
+    ],
+)
+def test_a_story_ends_with_the_component_that_cannot_go_on(script, actor):
+    assert actors(story(script)[1])[-1] == actor
+
+
+@pytest.mark.slow
+@settings(max_examples=25)
+@given(st.lists(st.sampled_from(COMMANDS), max_size=5))
+def test_any_story_is_short_and_ends_in_the_present(commands):
+    cluster, steps = story("\n".join(["kubectl create configmap first", *commands]))
+    assert len(steps) <= MAX_STEPS
+    assert [step.time for step in steps] == sorted(step.time for step in steps)
+    told, present = (to_text(Stage().scene(objects, {})) for objects in (steps[-1].objects, objects_of(cluster)))
+    assert sorted(told.splitlines()) == sorted(present.splitlines())

@@ -1,0 +1,74 @@
+"""The kernel's side of the live picture."""
+
+import pytest
+
+from k8scourse import Cluster, MemoryWorkspace
+from k8scourse.widgets import LivePicture, Workbench
+
+SERVICE = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
+
+
+@pytest.fixture
+def cluster():
+    return Cluster(nodes=1, start_delays=True, visitors={"url": "http://web"}, workspace=MemoryWorkspace())
+
+
+def captions_after(picture, script):
+    picture.cluster.shell(script)
+    picture.refresh()
+    return [step["caption"] for step in picture.story]
+
+
+def test_time_continues_a_story_and_a_command_begins_a_new_one(cluster):
+    picture = LivePicture(cluster)
+    begun = captions_after(picture, "kubectl run web --image=nginx")
+    assert captions_after(picture, "kubectl get pods; sleep 5")[:-1] == begun
+    assert len(captions_after(picture, "kubectl label pod web a=b")) == 1
+
+
+def test_names_in_captions_are_escaped(cluster):
+    [caption] = captions_after(LivePicture(cluster), "kubectl create role '<img src=x>' --verb=get --resource=pods")
+    assert "&lt;img" in caption
+
+
+def test_a_restored_cluster_has_no_story(cluster):
+    picture = LivePicture(cluster)
+    saved = cluster.fork()
+    captions_after(picture, "kubectl run web --image=nginx")
+    cluster.restore(saved)
+    assert captions_after(picture, "") == []
+    assert "web" not in picture.describe()
+
+
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_details_give_the_command_and_the_reason_unless_it_is_to_be_found(cluster, hides_causes):
+    cluster.shell("kubectl taint node n1 gpu:NoSchedule; kubectl run web --image=nginx")
+    state = cluster.revision, cluster.view.steps
+    html = LivePicture(cluster, hides_causes=hides_causes).message_handlers()["details"]({"key": "Pod/default/web"})[
+        "html"
+    ]
+    assert "kubectl describe pod web" in html
+    assert ("untolerated taint" in html) != hides_causes
+    assert (cluster.revision, cluster.view.steps) == state
+
+
+def test_an_edited_manifest_is_previewed_until_it_is_applied(cluster):
+    workbench = Workbench(cluster, "web.yaml")
+    handlers = workbench.message_handlers()
+
+    def preview_after(*action):
+        handlers["act"]({"action": list(action)})
+        handlers["update"]({})
+        return workbench.panels.widget.preview
+
+    assert preview_after("write", "web.yaml", "kind: [") == {}
+    assert "Service/default/web" in preview_after("write", "web.yaml", f"---\n{SERVICE}")["scene"]
+    assert not cluster.kubectl("get service web").ok
+    assert preview_after("line", "kubectl apply -f web.yaml") == {}
+
+
+def test_health_checks_are_shown(cluster):
+    checks = {"web": lambda checked: bool(checked.list("pods"))}
+    assert ": failing" in LivePicture(cluster, checks=checks).html
+    cluster.kubectl("run web --image=nginx")
+    assert ": healthy" in LivePicture(cluster, checks=checks).html
