@@ -229,9 +229,9 @@ class ControlPlane:
         """The component that wrote *revision*, or "" for a client."""
         return self._times.author(revision)
 
-    def visits(self, time: int, count: int) -> list[Visit]:
-        """The results of up to *count* of the visitors' requests from *time* onward."""
-        return self.visitors.visits(self, time, count) if self.visitors else []
+    def visits(self, time: int) -> list[Visit]:
+        """The results of a few of the visitors' requests at *time*."""
+        return self.visitors.visits(self, time) if self.visitors else []
 
     @property
     def servers(self) -> ContainerServers:

@@ -153,8 +153,8 @@ class ClusterView(Protocol):
         """The counts of the visitors' requests, if the configuration has visitors."""
         ...
 
-    def visits(self, time: int, count: int) -> list[Visit]:
-        """Return the results of up to *count* of the visitors' requests from *time* onward."""
+    def visits(self, time: int) -> list[Visit]:
+        """Return the results of a few of the visitors' requests at *time*."""
         ...
 
     def scheduling(self, pod: str, *, namespace: str = ...) -> Scheduling:

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from k8scourse.cluster.control_plane import ControlPlane
 
 MAX_PERIODS = 500
+_SAMPLE = 6
+"""This many requests are traced even for a brief period, so that a picture can show where they would go."""
 _SETTLING_TIME = 3 * MINUTE
 """For this long after a write, any timer may change a result: a server begins to listen, or a volume is updated."""
 _UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes)/")
@@ -96,7 +98,7 @@ class Visitors:
         self._end = numbers.stop
         period = self._periods[-1]
         if len(period.visits) < self._cycle:
-            places = [number % self._cycle for number in numbers[: self._cycle]]
+            places = self._places(numbers.start, max(len(numbers), _SAMPLE))
             visits = {place: self._visit(cluster, place) for place in places if place not in period.visits}
             self._periods = (*self._periods[:-1], period._replace(visits={**period.visits, **visits}))
 
@@ -106,14 +108,17 @@ class Visitors:
         failed = self._failed_before(number)
         return number - self._first - failed, failed
 
-    def visits(self, cluster: ControlPlane, time: int, count: int) -> list[Visit]:
-        """Return the results of up to *count* requests from *time* onward, until the next change."""
+    def visits(self, cluster: ControlPlane, time: int) -> list[Visit]:
+        """Return the results of a few requests in the state that the cluster had at *time*."""
         first = self._number_at(time)
-        places = [number % self._cycle for number in range(first, first + count)]
         if time >= cluster.now:
-            return [self._visit(cluster, place) for place in places]
+            return [self._visit(cluster, place) for place in self._places(first, _SAMPLE)]
         period = self._period_of(first)
-        return [period.visits[place] for place in places if place in period.visits] if period else []
+        return list(period.visits.values())[:_SAMPLE] if period else []
+
+    def _places(self, first: int, count: int) -> list[int]:
+        """Return the places in the cycle of *count* requests from the number *first* onward."""
+        return [number % self._cycle for number in range(first, first + min(count, self._cycle))]
 
     def _number_at(self, time: int) -> int:
         """Return the number of the first request at or after *time*."""

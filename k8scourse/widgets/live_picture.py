@@ -66,6 +66,7 @@ class LivePicture(CourseWidget):
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._step_count = 0
+        self._trouble = ""
         super().__init__(cluster)
 
     def __repr__(self) -> str:
@@ -76,18 +77,21 @@ class LivePicture(CourseWidget):
         cluster = self.cluster
         # After Undo or a restore, the history is no longer the one that was shown.
         is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
-        steps = steps_since(cluster, self._revision) if is_continued else []
+        steps = steps_since(cluster, self._revision, told=len(self.story)) if is_continued else []
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
             self._stage.forget_room()
         story += self._frames(steps)
         self._store = cluster.view.store
         self._revision = cluster.revision
-        self._scene = self._scene_of(objects_of(cluster), cluster.now)
+        objects = objects_of(cluster)
+        self._scene = self._scene_of(objects, cluster.now)
+        present = self._frame(self._scene, traffic_at(cluster, objects, cluster.now))
+        story += self._news_from_visitors(present)
         self._health = self._health_checks()
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**self._frame(self._scene, cluster.now), "health": self._health}
+            self.present = {**present, "health": self._health}
             self.html = self.static_html()
 
     def show_preview(self, path: str) -> None:
@@ -115,20 +119,31 @@ class LivePicture(CourseWidget):
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
         frames = []
         for index, step in enumerate(steps):
-            self._step_count += 1
-            # Requests see only the result of a moment, so they change with its last step.
             is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
-            frame = self._frame(scenes[index], step.time, is_result=is_result)
-            frames.append(
-                {**frame, "number": self._step_count, "caption": caption_html(step.caption), "keys": step.keys}
-            )
+            frame = self._frame(scenes[index], traffic_at(self.cluster, step.objects, step.time, is_result=is_result))
+            frames.append(self._numbered(frame, step.caption, step.keys))
+            if is_result:
+                frames += self._news_from_visitors(frame)
         return frames
+
+    def _news_from_visitors(self, frame: Message) -> list[Message]:
+        """Return a step if requests have begun to fail, or work again, for a reason that no object shows."""
+        traffic = frame["traffic"]
+        if traffic is None or traffic["trouble"] == self._trouble:
+            return []
+        self._trouble = traffic["trouble"]
+        if not self._trouble and traffic["error"]:
+            return []
+        return [self._numbered(frame, self._trouble or "The **visitors** get the page again.", [])]
+
+    def _numbered(self, frame: Message, caption: str, keys: list[str]) -> Message:
+        self._step_count += 1
+        return {**frame, "number": self._step_count, "caption": caption_html(caption), "keys": keys}
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
         return self._stage.scene(objects, queues_at(self.cluster, objects, time))
 
-    def _frame(self, scene: Scene, time: int, *, is_result: bool = True) -> Message:
-        traffic = traffic_at(self.cluster, time, is_result=is_result)
+    def _frame(self, scene: Scene, traffic: Message | None) -> Message:
         return {"scene": Drawing(is_interactive=True).html(self._stage.with_room(scene)), "traffic": traffic}
 
     def _preview_of(self, path: str) -> Message:

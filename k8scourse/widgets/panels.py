@@ -9,6 +9,7 @@ import traitlets
 
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import element
+from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.live_picture import LivePicture
 
@@ -39,6 +40,7 @@ class PanelTabs:
         self._panels = panels
         self._selected = next(iter(panels), "")
         self._drawn: object = None
+        self._subject: object = None
         self.draft: tuple[str, str] = ("", "")
         """The path and the text of the manifest that is being edited, for the preview."""
         self.widget: CourseWidget | None = None
@@ -62,9 +64,11 @@ class PanelTabs:
         """Draw the present state."""
         if not self.is_stale(cluster):
             return
-        # Some pictures are about a particular object, which may have been created since.
-        if self.widget is not None and (self.widget.cluster is not cluster or isinstance(self.widget, Placeholder)):
+        # Some pictures are about a particular object or namespace, and follow the learner to another one.
+        subject = cluster, _SUBJECTS[self._selected](cluster) if self._selected in _SUBJECTS else None
+        if subject != self._subject or isinstance(self.widget, Placeholder):
             self.close()
+        self._subject = subject
         try:
             if self.widget is None:
                 self.widget = self._panels[self._selected](cluster)
@@ -90,6 +94,28 @@ def _state(cluster: Cluster) -> object:
     return cluster, cluster.revision, cluster.view.images_revision, cluster.view.visitors and cluster.now
 
 
+def _namespace_of_last_binding(cluster: Cluster) -> str | None:
+    bindings = cluster.view.informers.list("rolebindings.rbac.authorization.k8s.io")
+    own = [binding["metadata"] for binding in bindings if not is_system(binding)]
+    return max(own, key=lambda metadata: int(metadata["resourceVersion"]))["namespace"] if own else None
+
+
+def _last_image(cluster: Cluster) -> str:
+    names = cluster.control.image_builder.names if cluster.view.images_revision else ()
+    return names[-1] if names else ""
+
+
+def _last_autoscaler(cluster: Cluster) -> tuple[str, str] | None:
+    for resource, prefix in (("scaledobjects.keda.sh", ""), ("horizontalpodautoscalers.autoscaling", "hpa/")):
+        if autoscalers := cluster.view.informers.list(resource):
+            metadata = autoscalers[-1]["metadata"]
+            return metadata["namespace"], prefix + metadata["name"]
+    return None
+
+
+_SUBJECTS = {"Permissions": _namespace_of_last_binding, "Layers": _last_image, "Scaling": _last_autoscaler}
+
+
 # The other pictures are imported when they are first shown.
 
 
@@ -102,10 +128,7 @@ def _connections(cluster: Cluster) -> CourseWidget:
 def _permissions(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.access_matrix import AccessMatrix
 
-    bindings = cluster.view.informers.list("rolebindings.rbac.authorization.k8s.io")
-    namespaces = [binding["metadata"]["namespace"] for binding in bindings]
-    namespace = next((name for name in namespaces if not name.startswith("kube-")), None)
-    return AccessMatrix(cluster, namespace=namespace)
+    return AccessMatrix(cluster, namespace=_namespace_of_last_binding(cluster))
 
 
 def _storage(cluster: Cluster) -> CourseWidget:
@@ -117,20 +140,18 @@ def _storage(cluster: Cluster) -> CourseWidget:
 def _scaling(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.scaling_timeline import ScalingTimeline
 
-    for kind in ("scaledobjects.keda.sh", "horizontalpodautoscalers.autoscaling"):
-        for autoscaler in cluster.view.informers.list(kind):
-            metadata = autoscaler["metadata"]
-            name = metadata["name"] if kind.endswith("keda.sh") else f"hpa/{metadata['name']}"
-            return ScalingTimeline(cluster, name, namespace=metadata["namespace"])
+    if autoscaler := _last_autoscaler(cluster):
+        namespace, name = autoscaler
+        return ScalingTimeline(cluster, name, namespace=namespace)
     return Placeholder(cluster, "The autoscaler's decisions appear here once a ScaledObject or an HPA exists.")
 
 
 def _layers(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.layer_explorer import LayerExplorer
 
-    if not cluster.view.images_revision or not cluster.control.image_builder.names:
-        return Placeholder(cluster, "The layers of your image appear here after you select Build.")
-    return LayerExplorer(cluster, cluster.control.image_builder.names[-1])
+    if not _last_image(cluster):
+        return Placeholder(cluster, "The layers of an image appear here after you build it.")
+    return LayerExplorer(cluster, _last_image(cluster))
 
 
 def _owners(cluster: Cluster) -> CourseWidget:

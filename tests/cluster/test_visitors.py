@@ -33,7 +33,7 @@ def test_one_bad_pod_of_three_fails_a_third_of_the_requests():
     cluster = visited()
     cluster.shell(f"{INTRUDER}; sleep 600")
     assert counts(cluster) == (1200, 600)
-    failed = [visit.path for visit in cluster.view.visits(cluster.now, 3) if not visit.is_answered]
+    failed = [visit.path for visit in cluster.view.visits(cluster.now)[:3] if not visit.is_answered]
     assert failed == [("Service/default/web", "Pod/default/wrong")]
 
 
@@ -51,7 +51,7 @@ def test_counts_depend_neither_on_looking_nor_on_how_time_is_divided(millisecond
     unwatched = watched.fork()
     for duration in milliseconds:
         watched.run(f"{duration}ms")
-        watched.view.visits(watched.now, 6)
+        watched.view.visits(watched.now)
     unwatched.run(f"{sum(milliseconds)}ms")
     assert counts(watched) == counts(unwatched)
 

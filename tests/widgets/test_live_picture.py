@@ -72,3 +72,12 @@ def test_health_checks_are_shown(cluster):
     assert ": failing" in LivePicture(cluster, checks=checks).html
     cluster.kubectl("run web --image=nginx")
     assert ": healthy" in LivePicture(cluster, checks=checks).html
+
+
+def test_a_ready_pod_that_refuses_requests_gets_a_step_and_so_does_the_recovery(cluster):
+    picture = LivePicture(cluster)
+    script = "kubectl run web --image=photo-shop:2.0; kubectl expose pod web --port=80 --target-port=8080; sleep 60"
+    captions_after(picture, script)
+    failing, recovered = (step["traffic"] for step in picture.story[-2:])
+    assert failing["requests"][0] == {"path": ("Service/default/web", "Pod/default/web"), "answered": False}
+    assert "Photo shop" in recovered["page"]

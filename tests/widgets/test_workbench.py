@@ -14,7 +14,7 @@ from k8scourse.course.loader import exercise_ids, find_task, load_solution, task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.widgets import TaskWorkbench, Workbench
-from k8scourse.widgets.panels import PANELS
+from k8scourse.widgets.panels import PANELS, PanelTabs
 from k8scourse.widgets.workbench import BaseWorkbench
 
 
@@ -209,3 +209,13 @@ def test_every_dockerfile_solution_passes_through_the_build_button(seed: str, tm
 @pytest.mark.parametrize("title", PANELS)
 def test_a_picture_can_be_drawn_for_an_empty_cluster(title: str) -> None:
     assert PANELS[title](Cluster(nodes=1)).static_html()
+
+
+def test_the_permissions_follow_the_namespace_of_the_last_binding() -> None:
+    cluster = Cluster(nodes=1)
+    tabs = PanelTabs({"Permissions": PANELS["Permissions"]})
+    for namespace in ("shop", "office"):
+        cluster.kubectl(f"create namespace {namespace}")
+        cluster.kubectl(f"create rolebinding ann --clusterrole=view --user=ann -n {namespace}")
+        tabs.update(cluster)
+        assert f"namespace {namespace}" in repr(tabs.widget)

@@ -7,7 +7,7 @@ const REQUEST_MS = 260;
 const TRAVEL_MS = 950;
 /** Requests stop when nothing new arrives, because none are sent while the clock stands still. */
 const REQUESTS_PER_FRAME = 12;
-const NARROW_PAGE = "html { overflow: hidden; } body { box-sizing: border-box; max-width: 100%; padding: 0 12px; }";
+const NARROW_PAGE = "html { overflow: hidden } body { max-width: 100% } :where(body > h1, body > p) { margin: 12px }";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
 /** The visitors' browser, their moving requests, and the strip with the results so far. */

@@ -317,7 +317,7 @@ class Stage:
         active = [pod for pod in pods if pod_state(pod) != "terminating" and not is_terminal(pod)]
         desired = spec.get("replicas", get_path(owner, "status.desiredNumberScheduled") or 0)
         ready = sum(map(is_pod_ready, active))
-        badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in active]
+        badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in sorted(active, key=self._color)]
         badges += [Badge("", -1, False)] * min(desired - len(badges), MAX_CARDS)
         card = _card(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
         return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), links=links)

@@ -79,14 +79,17 @@ def before_last_command(cluster: BaseCluster) -> int:
     return revision
 
 
-def steps_since(cluster: BaseCluster, revision: int) -> list[Step]:
-    """Return what has happened after a revision, in at most `MAX_STEPS` steps."""
+def steps_since(cluster: BaseCluster, revision: int, *, told: int = 0) -> list[Step]:
+    """Return what has happened after a revision, in at most `MAX_STEPS` steps.
+
+    *told* is the number of steps that the story already has. A long one omits details, to keep up with the clock.
+    """
     writes = list(writes_since(cluster, revision))
     objects = objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)
     steps = []
-    for group in _shortened(_grouped(writes, dict(objects))):
+    for group in _shortened(_grouped(writes, dict(objects)), told):
         for write in group.writes:
             _put(objects, write.key, write.new)
         subjects = list(dict.fromkeys(event.subject for event in group.events))
@@ -155,10 +158,11 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
     return len(groups) - 1
 
 
-def _shortened(groups: list[_Group]) -> list[_Group]:
+def _shortened(groups: list[_Group], told: int) -> list[_Group]:
     """Fold details into the step before them, and then skip the middle, until few enough steps remain."""
+    room = MAX_STEPS if any(group.is_command for group in groups) else MAX_STEPS - 2 * told
     for rank in (0, 1):
-        if len(groups) <= MAX_STEPS:
+        if len(groups) <= max(room, 2):
             return groups
         kept = groups[:1]
         for group in groups[1:]:

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.networking import request_trace
+from k8scourse.views.live.events import enumeration
+from k8scourse.views.live.scene import Objects, label_of, pod_state
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -15,7 +17,6 @@ if TYPE_CHECKING:
 
 MAX_BARS = 80
 MAX_PAGE_LENGTH = 50_000
-_SHOWN_REQUESTS = 6
 _BAR_SECONDS = (1, 2, 5, 10)
 _PHRASES = {status.value: status.phrase for status in HTTPStatus}
 _ERRORS = {
@@ -27,32 +28,55 @@ _ERRORS = {
 }
 
 
-def traffic_at(cluster: BaseCluster, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
+def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: bool = True) -> dict[str, Any] | None:
     """Return some requests, the page of one, and the counts so far, or None if the cluster has no visitors.
 
-    *time* is in nanoseconds. Unless *is_result* is set, the cluster is still changing at that moment: no request is
-    on its way, and the browser shows the page from before.
+    *time* is in nanoseconds. Requests see only the result of all steps at that moment. Until then, which *is_result*
+    says, the earlier requests go on to those of their Pods that are still in *objects*.
     """
     visitors = cluster.view.visitors
     if visitors is None:
         return None
-    visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate, _SHOWN_REQUESTS)
-    answered, failed = visitors.counts(time)
+    visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate)
     # One failure among many successes is what a learner needs to notice.
     shown = min(visits, key=lambda visit: visit.is_answered, default=None)
+    moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
+    answered, failed = visitors.counts(time)
     seconds = (answered + failed) // visitors.config.rate
     bar_seconds = next((length for length in _BAR_SECONDS if length * MAX_BARS >= seconds), _BAR_SECONDS[-1])
     return {
         "url": visitors.config.url,
-        "requests": [{"path": visit.path, "answered": visit.is_answered} for visit in visits if is_result],
+        "requests": [{"path": visit.path, "answered": visit.is_answered} for visit in moving],
         "entrances": shown.path[:1] if shown else (),
         "page": shown.page[:MAX_PAGE_LENGTH] if shown else "",
         "error": _error(shown) if shown else _ERRORS[request_trace.NO_SUCH_NAME],
+        "trouble": _trouble(visits, objects),
         "answered": answered,
         "failed": failed,
         "bars": _bars(visitors, time, bar_seconds * SECOND),
         "bar_seconds": bar_seconds,
     }
+
+
+def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:
+    last = objects.get(visit.path[-1]) if visit.path else None
+    return last is not None and last["kind"] == "Pod" and pod_state(last) == "ready"
+
+
+def _trouble(visits: list[Visit], objects: Objects) -> str:
+    """Return a caption for failed requests that no change of an object explains, or ""."""
+    failed = [visit for visit in visits if not visit.is_answered and visit.path]
+    at_pods = [visit for visit in failed if _reaches_ready_pod(visit, objects)]
+    if at_pods:
+        pods = sorted({f"**{label_of(objects[visit.path[-1]])}**" for visit in at_pods})
+        verb = "counts" if len(pods) == 1 else "count"
+        result = "nothing listens on the port" if at_pods[0].code is None else f"visitors get `{_error(at_pods[0])}`"
+        return f"{enumeration(pods)} {verb} as ready, but {result}."
+    if any(visit.outcome == request_trace.TIMED_OUT for visit in failed):
+        return "The **network** drops requests, so they time out."
+    if any(visit.outcome == request_trace.REFUSED for visit in failed):
+        return "Some requests go to an address at which no server is running."
+    return ""
 
 
 def _error(visit: Visit) -> str:
