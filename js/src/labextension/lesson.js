@@ -122,16 +122,14 @@ export class Lesson {
 
   /** Records how far the lesson is scrolled, before the page is reloaded or closed. */
   rememberPlace() {
-    remember(`place ${this.path}`, this.#reader.middleCell?.model.id ?? null);
+    remember(`place ${this.path}`, this.#reader.place);
   }
 
   #returnToPlace() {
-    const id = recall(`place ${this.path}`);
-    const cell = this.#cells.find(({ model }) => model.id === id);
-    if (!cell) return;
+    const place = recall(`place ${this.path}`);
+    if (!place) return;
     remember(`place ${this.path}`, null);
-    this.panel.content.activeCellIndex = this.#cells.indexOf(cell);
-    void this.panel.revealed.then(() => this.panel.content.scrollToCell(cell, "center"));
+    this.#reader.returnTo(place);
   }
 
   get path() {
@@ -246,7 +244,7 @@ export class Lesson {
   revealTask(target) {
     const cell = this.#taskCell(target);
     this.startTask(cell ? taskOf(sourceOf(cell)) : target);
-    if (cell && !this.#exercise) void this.panel.content.scrollToCell(cell, "center");
+    if (cell && !this.#exercise) this.#reader.goTo(cell);
   }
 
   /** Moves on to what follows a task in this lesson. Returns false if nothing does. */

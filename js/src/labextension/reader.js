@@ -11,6 +11,7 @@ export class Reader {
   #notebook;
   #onChange;
   #timer = 0;
+  #returning = new AbortController();
   #isSteering = false;
 
   /**
@@ -56,11 +57,32 @@ export class Reader {
     return tasks;
   }
 
-  /** The cell in the middle of the view, or undefined if the notebook is not scrolled. */
-  get middleCell() {
-    if (this.#notebook.outerNode.scrollTop === 0) return undefined;
+  /** The cell in the middle of the view and its position in the window, or null if the notebook is not scrolled. */
+  get place() {
+    if (this.#notebook.outerNode.scrollTop === 0) return null;
     const { top, height } = this.#notebook.node.getBoundingClientRect();
-    return this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > top + height / 2);
+    const cell = this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > top + height / 2);
+    return cell ? { id: cell.model.id, top: cell.node.getBoundingClientRect().top } : null;
+  }
+
+  /** Scrolls to an earlier `place`. The cells above it grow as they are rendered, so it is kept until the first input. */
+  returnTo({ id, top }) {
+    const { widgets, outerNode, viewportNode } = this.#notebook;
+    const cell = widgets.find(({ model }) => model.id === id);
+    if (!cell) return;
+    this.#notebook.activeCellIndex = widgets.indexOf(cell);
+    const align = () => {
+      const box = cell.node.getBoundingClientRect();
+      if (box.width > 0 && Math.abs(box.top - top) > 1) outerNode.scrollTop += box.top - top;
+    };
+    const observer = new ResizeObserver(align);
+    for (const node of [viewportNode, ...widgets.map((widget) => widget.node)]) observer.observe(node);
+    const { signal } = this.#returning;
+    signal.addEventListener("abort", () => observer.disconnect());
+    outerNode.addEventListener("scroll", align, { signal });
+    for (const type of ["pointerdown", "wheel", "keydown"]) {
+      addEventListener(type, () => this.#returning.abort(), { capture: true, passive: true, signal });
+    }
   }
 
   /** Attributes further scrolling to the notebook, as after running a cell, until the reader moves again. */
@@ -72,6 +94,12 @@ export class Reader {
   follow() {
     this.#isSteering = true;
     this.lookSoon();
+  }
+
+  /** Scrolls to a cell, in preference to an earlier place. */
+  goTo(cell) {
+    this.#returning.abort();
+    void this.#notebook.scrollToCell(cell, "center");
   }
 
   lookSoon() {
