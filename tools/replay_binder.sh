@@ -32,14 +32,26 @@ create_base_environment() {
 }
 
 # As on Binder, the clone is the home folder, and nothing but the environment provides Python.
-install_course() (
+in_image() (
 	export PATH=$PWD/environment/bin:/usr/bin:/bin HOME=$PWD/home
 	unset PYTHONPATH
 	cd home
-	pip install --quiet --no-cache-dir -r binder/requirements.txt
-	binder/postBuild
-	pip check
+	"$@"
 )
+
+# Like a layer of Binder's image, the dependencies are kept until the files that define them change.
+install_dependencies() {
+	layer=layer-$(cat "$repository/tools/replay_binder.sh" home/binder/{runtime,requirements}.txt | git hash-object --stdin)
+	if [ -d "$layer" ]; then
+		cp -al "$layer" environment
+		return
+	fi
+	rm -rf layer-*
+	create_base_environment
+	in_image pip install --quiet --no-cache-dir -r binder/requirements.txt
+	cp -al environment layer-unfinished
+	mv layer-unfinished "$layer"
+}
 
 # The script deletes folders, so it works only in a folder of its own.
 if [ ! -f "$1/built-commit" ]; then
@@ -56,8 +68,9 @@ else
 	: > built-commit
 	rm -rf repo2docker environment home built-home
 	git clone --quiet "$repository" home
-	create_base_environment
-	install_course
+	install_dependencies
+	in_image binder/postBuild
+	in_image pip check
 	cp -a home built-home
 	echo "$commit" > built-commit
 fi
