@@ -86,10 +86,13 @@ def compare_waiting(page: Page, place: str) -> list[Measurement]:
 
 
 def memory_growth(page: Page) -> tuple[float, float]:
-    """Return the megabytes of the server and its kernels after one lesson and after the last, following Next links."""
+    """Return the megabytes of the server and its kernels after one lesson and after the last, selecting Next."""
     processes = psutil.Process().children()
     (server,) = (process for process in processes if "jupyterlab" in process.cmdline())
     page.evaluate(_OPEN, LESSON[0])
+    page.get_by_role("button", name="Course", exact=True).click()
+    page.get_by_label("Complete course").check()
+    page.keyboard.press("Escape")
     sizes: list[float] = []
     for lesson in course_outline().chapters[0].pages[1 : VISITED_LESSONS + 1]:
         page.wait_for_function(
@@ -100,7 +103,7 @@ def memory_growth(page: Page) -> tuple[float, float]:
         time.sleep(3)  # The previous kernel is stopped in the background.
         sizes.append(sum(one.memory_info().rss for one in (server, *server.children(recursive=True))) / 1e6)
         page.evaluate("() => jupyterapp.shell.currentWidget.content.scrollToItem(1e6)")
-        page.locator(".jp-NotebookPanel:visible strong", has_text="Next:").last.get_by_role("link").click()
+        page.get_by_role("button", name="Next:").click()
     return sizes[0], sizes[-1]
 
 

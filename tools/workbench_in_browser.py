@@ -15,7 +15,7 @@ class WorkbenchPage:
         self.editor = self.root.locator(".k8s-wb-code .cm-content")
         self.input = self.root.get_by_label("Terminal input")
         self.log = self.root.get_by_role("log")
-        self.clock = self.root.get_by_role("timer", name="Virtual time")
+        self.clock = self.root.get_by_title("Virtual time")
 
     def paste(self, text: str) -> None:
         """Paste *text* into the terminal."""
@@ -35,6 +35,11 @@ class WorkbenchPage:
     def click(self, name: str) -> None:
         """Click the button or tab labeled *name*."""
         self.root.get_by_role("button", name=name, exact=True).click()
+
+    def choose(self, name: str) -> None:
+        """Select an item of the menu beside the clock."""
+        self.clock.click()
+        self.click(name)
 
     def reveal(self) -> WorkbenchPage:
         """Scroll the notebook to the workbench. JupyterLab does not render cells that are off screen."""

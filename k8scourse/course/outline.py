@@ -174,7 +174,7 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
 
 
 def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, Any]:
-    """Return the outline as JSON data for the course panel, with paths relative to the working folder.
+    """Return the outline as JSON data for the Course menu, with paths relative to the working folder.
 
     Args:
         outline: The outline.

@@ -247,6 +247,7 @@ class TaskWorkbench(BaseWorkbench):
             "id": attempt.key,
             "title": task.title,
             "text": instance.text,
+            "rules": instance.text.removeprefix(task.definition(attempt.variant)["task"].strip()).strip(),
             "goals": goals,
             "subject": _MILESTONE_SUBJECT if task.project else subject,
             "summary": "" if result is None else summary_of(result),

@@ -249,7 +249,7 @@ class Workbench(BaseWorkbench):
 
 
 class Terminal(Workbench):
-    """A terminal with history and tab completion. `kubectl edit`, `vi` and `nano` open an editor above it.
+    """A terminal with history and tab completion. `kubectl edit`, `vi` and `nano` open an editor beside it.
 
     Args:
         cluster: The cluster to run commands on.

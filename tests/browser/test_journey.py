@@ -28,6 +28,7 @@ from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.effort import long_except
 
 TASK = find_task("concepts/fix-image-and-port")
 EXERCISE = find_task("concepts/zero-downtime-update")
@@ -36,6 +37,7 @@ LESSON = "notebooks/01-basics/01-services.ipynb"
 FIRST_LESSON = "01-core-concepts/01-first-application.ipynb"
 MAX_MEMORY_MB = 1000
 """Half of what a server on mybinder.org has."""
+STRAY_KEYS = (*"abdmrvxyz10M", "Enter", "ArrowLeft", "Control+Backspace", "Control+Shift+M", "Control+Shift+ArrowUp")
 LESSON_CELLS = (
     "%reload_ext k8scourse\n%lesson basics/services {nodes: 2}",
     "# Services\n\nA Service gives a group of Pods one address. First, create a namespace.",
@@ -80,6 +82,9 @@ class Learner:
         self.panel = page.get_by_role("navigation", name="Course")
         self.dock = page.locator(".k8s-dock:visible")
         self.notebook = page.locator(".jp-NotebookPanel:visible")
+        self.bar = page.get_by_role("region", name="Course bar")
+        self.next = self.notebook.get_by_role("button", name="Next", exact=True)
+        self.goals = page.get_by_role("list", name="Goals")
         page.set_viewport_size({"width": 1366, "height": 768})
         theme = {"theme": f"JupyterLab {os.environ.get('K8SCOURSE_THEME', 'Light')}"}
         self.api("PUT", "lab/api/settings/@jupyterlab/apputils-extension:themes", {"raw": json.dumps(theme)})
@@ -98,7 +103,7 @@ class Learner:
 
     def show_panel(self) -> Locator:
         if not self.panel.is_visible():
-            self.page.get_by_role("tab", name="Course").click()
+            self.page.get_by_role("button", name="Course", exact=True).click()
         return self.panel
 
     def type(self, command: str) -> None:
@@ -126,32 +131,32 @@ class Learner:
         while len(self.api("GET", "api/sessions")) != 1:
             self.page.evaluate("() => new Promise(requestAnimationFrame)")
 
-    def expect_tab(self, name: str) -> None:
-        expect(self.page.locator(".k8s-dock-tab[aria-selected=true]")).to_contain_text(name)
+    def expect_cluster(self, name: str) -> None:
+        expect(self.dock.locator(".k8s-wb-owner")).to_contain_text(name)
 
     def scroll_to(self, target: Locator) -> None:
         """Turn the mouse wheel until *target* is in the upper half of the lesson."""
-        self.page.mouse.move(300, 400)
+        self.page.mouse.move(300, 200)
         self.page.mouse.wheel(0, target.evaluate("node => node.getBoundingClientRect().top") - 250)
         expect(target).to_be_in_viewport()
 
     def expect_solved(self) -> None:
-        expect(self.dock.get_by_role("button", name="Next")).to_be_in_viewport()
+        expect(self.next).to_be_in_viewport()
 
 
 def study_the_lesson(learner: Learner) -> None:
     learner.look("01-start")
-    assert axe_findings(learner.page, learner.panel) == []
-    learner.panel.get_by_role("button", name="Continue").click()
+    assert axe_findings(learner.page, learner.show_panel()) == []
+    learner.show_panel().get_by_role("button", name="Continue").click()
     learner.expect_notebook("Basics")
-    learner.panel.get_by_role("button", name="Continue Services").press("Enter")
+    learner.show_panel().get_by_role("button", name="Continue Services").press("Enter")
     learner.expect_notebook("Services")
     learner.expect_terminal("$")
     expect(learner.panel).to_be_hidden()
     expect(learner.notebook.get_by_text("%lesson")).to_be_hidden()
     cell = learner.run_cell("kubectl get namespace shop")
     expect(cell).to_contain_text("Active")
-    learner.expect_tab("Lesson cluster")
+    learner.expect_cluster("Lesson")
     learner.type("kubectl get namespaces")
     learner.expect_terminal("shop")
     learner.look("02-lesson")
@@ -159,10 +164,14 @@ def study_the_lesson(learner: Learner) -> None:
 
 def solve_the_task_in_the_terminal(learner: Learner) -> None:
     learner.notebook.locator("[data-k8s-task]").click()
-    expect(learner.dock.get_by_role("list", name="Goals")).to_be_in_viewport()
+    expect(learner.goals).to_be_in_viewport()
     learner.expect_terminal("$")
     for part in (".cm-editor", ".xterm-screen"):
         expect(learner.dock.locator(part)).to_be_in_viewport(ratio=0.99)
+    lines = learner.dock.locator(".cm-scroller").evaluate(
+        "editor => editor.clientHeight / editor.querySelector('.cm-line').offsetHeight"
+    )
+    assert lines >= 25
     learner.look("03-task")
     learner.type(f"kubectl set image deployment/{APP} main=nginx:1.27")
     learner.expect_terminal("image updated")
@@ -172,7 +181,7 @@ def solve_the_task_in_the_terminal(learner: Learner) -> None:
     learner.page.reload()
     learner.expect_solved()
     learner.expect_terminal("patched")
-    learner.dock.get_by_role("button", name="Next").click()
+    learner.next.click()
     expect(learner.notebook.get_by_role("heading", name="Summary")).to_be_in_viewport()
     learner.expect_terminal("kubectl get namespaces")
     learner.type("kubectl label namespace shop still=there")
@@ -201,11 +210,7 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     learner.dock.get_by_role("button", name="Apply").click()
     learner.expect_solved()
     expect(learner.notebook.locator(".jp-CodeCell", has_text="%%answer")).to_contain_text("readinessProbe")
-    learner.dock.get_by_role("button", name="Fill the window").click()
-    expect(learner.dock).to_have_css("width", re.compile(r"^13\d\d"))
-    learner.look("08-maximized")
-    learner.dock.get_by_role("button", name="Fill the window").click()
-    expect(learner.dock).to_have_css("width", re.compile(r"^7\d\d"))
+    learner.look("08-exercise-solved")
 
 
 @pytest.mark.journey
@@ -217,28 +222,29 @@ def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(p
         study_the_lesson(learner)
         solve_the_task_in_the_terminal(learner)
         solve_the_exercise_in_the_editor(learner)
-        expect(learner.show_panel()).to_contain_text(re.compile(r"Course\s*2 of"))
+        expect(learner.show_panel().get_by_text(re.compile(r"^1 of \d+ tasks"))).to_be_visible()
+        learner.panel.get_by_label("Complete course").check()
+        expect(learner.panel.get_by_text(re.compile(r"^2 of \d+ tasks"))).to_be_visible()
         learner.look("09-progress")
         with page.expect_download() as download:
-            learner.panel.get_by_role("button", name="Download my work").click()
+            learner.show_panel().get_by_role("button", name="Download my work").click()
         download.value.save_as(archive)
         page.goto("about:blank")
     with running_course(tmp_path / "binder", "/user/ada") as lab:
         learner = Learner(page, lab)
         with page.expect_file_chooser() as chooser:
-            learner.panel.get_by_role("button", name="Restore my work").click()
+            learner.show_panel().get_by_role("button", name="Restore my work").click()
         chooser.value.set_files(archive)
         expect(page.get_by_role("dialog")).to_contain_text("Tasks solved: 2")
         learner.look("10-restored")
         page.get_by_role("dialog").get_by_role("button", name="Ok").click()
-        learner.panel.get_by_text("Basics", exact=True).click()
-        learner.panel.get_by_role("button", name=f"{EXERCISE.title} , solved").click()
+        learner.show_panel().get_by_text("Basics", exact=True).click()
+        learner.show_panel().get_by_role("button", name=f"{EXERCISE.title} , solved").click()
         learner.expect_solved()
         learner.expect_terminal("before-the-break")
         learner.look("11-continued")
-        learner.dock.get_by_role("button", name="Next").click()
+        learner.next.click()
         learner.expect_notebook(course_outline().chapters[1].title)
-        expect(learner.panel).to_be_visible()
 
 
 @pytest.mark.usefixtures("short_course")
@@ -248,7 +254,7 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
     with running_course(tmp_path / "home") as lab:
         write_notebook(lab.work / "notebooks/01-basics/00-overview.ipynb", cells, exercise=f"a/b {{{trap}}}")
         learner = Learner(page, lab)
-        learner.panel.get_by_role("button", name="Overview").click()
+        learner.show_panel().get_by_role("button", name="Overview").click()
         learner.expect_terminal("$")
         expect(learner.notebook.get_by_text("%lesson")).to_be_visible()
         assert list(lab.work.rglob("ran")) == []
@@ -258,6 +264,7 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         expect(learner.run_cell("kubectl get namespace shop")).to_contain_text("Active")
         learner.type("sed -i s/shop/mine/ shop.yaml; grep name: shop.yaml")
         learner.expect_terminal("name: mine")
+        learner.bar.get_by_role("button", name="Full JupyterLab").click()
         learner.notebook.get_by_role("button", name="Restart the kernel", exact=True).click()
         page.get_by_role("dialog").get_by_role("button", name="Confirm Kernel Restart").click()
         expect(learner.dock.locator(".xterm-rows")).to_have_text(re.compile(r"its files are kept\.\$\s*$"))
@@ -278,12 +285,12 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
 
         # The file browser runs this command. The focus is in the terminal, but the notebook must not open there.
         page.evaluate("path => void jupyterapp.commands.execute('docmanager:open', {path})", LESSON)
-        learner.expect_tab("Lesson cluster")
+        learner.expect_cluster("Lesson")
         expect(learner.dock).to_have_css("width", re.compile(r"^7\d\d"))
 
 
 def type_before_the_first_workbench_has_started(learner: Learner) -> None:
-    learner.notebook.get_by_role("button", name="Open the workbench").click()
+    learner.notebook.get_by_role("button", name="Start", exact=True).click()
     learner.page.keyboard.type("kubectl run hello --image=nginx:1.27\n")
     learner.look("20-typed-ahead")
     learner.expect_solved()
@@ -306,21 +313,21 @@ def type_while_a_cell_runs(learner: Learner) -> None:
 def read_on_and_let_the_workbench_follow(learner: Learner) -> None:
     first_card, second_card = learner.notebook.locator(".k8s-task-card").all()
     learner.scroll_to(first_card)
-    learner.expect_tab("Task")
+    learner.expect_cluster("Task")
     learner.page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4 --replicas=3\n")
     learner.expect_solved()
     learner.look("23-followed")
     expect(learner.run_cell("kubectl delete pods")).to_contain_text("deleted")
-    learner.expect_tab("Lesson cluster")
+    learner.expect_cluster("Lesson")
     learner.page.keyboard.type("kubectl create configmap")
     learner.scroll_to(second_card)
     expect(learner.dock.get_by_role("button", name="Go to the task")).to_be_visible()
     learner.page.keyboard.type(" misplaced\n")
     learner.expect_terminal("configmap/misplaced created")
-    learner.expect_tab("Lesson cluster")
+    learner.expect_cluster("Lesson")
     learner.look("24-offer")
     learner.dock.get_by_role("button", name="Repeat in the task").click()
-    learner.expect_tab("Task")
+    learner.expect_cluster("Task")
     learner.expect_terminal("configmap/misplaced created")
     learner.page.reload()
     learner.expect_terminal("configmap/misplaced created")
@@ -328,10 +335,9 @@ def read_on_and_let_the_workbench_follow(learner: Learner) -> None:
 
 
 def press_stray_keys(learner: Learner) -> None:
-    keys = [*"abdmrvxyz10M", "Enter", "ArrowLeft", "Control+Backspace", "Control+Shift+M", "Control+Shift+ArrowUp"]
-    places = learner.notebook.locator(".jp-MarkdownCell h2, .k8s-task-card strong").all()
+    places = learner.notebook.locator(".jp-MarkdownCell h2, .k8s-task-card > p:first-child strong").all()
     chance = random.Random(1)
-    for key in keys:
+    for key in STRAY_KEYS:
         chance.choice(places).dblclick(position={"x": 5, "y": 5})
         learner.page.keyboard.press(key)
         learner.page.keyboard.press(key)
@@ -361,6 +367,7 @@ def test_a_careless_learner_gets_through_the_real_start_page_and_first_lesson(pa
             saved = (lab.work / "notebooks" / name).read_bytes()
             assert cell_sources(saved) == cell_sources((content_dir("notebooks") / name).read_bytes())
 
+        learner.bar.get_by_role("button", name="Full JupyterLab").click()
         page.get_by_role("menuitem", name="Edit").click()
         page.get_by_text("Protect this lesson").click()
         learner.notebook.get_by_role("heading", level=1).dblclick(position={"x": 5, "y": 5})
@@ -414,3 +421,145 @@ def test_a_handout_keeps_its_answers_from_the_assignment_to_the_grade(page: Page
     grades = next(csv.DictReader((course / "grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines()))
     assert grades["deployments/scale-out"] == "10"
     assert "Because nodes fail." in (course / "grades/homework/reports/ada.html").read_text("utf-8")
+
+
+def predict_and_run(learner: Learner) -> None:
+    explanation = learner.notebook.locator(".jp-RenderedMarkdown p", has_text="desired state")
+    prediction = learner.notebook.get_by_role("group", name="Prediction")
+    expect(prediction).to_be_attached()
+    expect(explanation).to_be_hidden()
+    prediction.locator("[data-right=false] summary").first.press("Enter")
+    expect(explanation).to_be_visible()
+    prediction.locator("[data-right=true] summary").click()
+    expect(prediction.locator("[data-chosen]")).to_have_attribute("data-right", "false")
+    assert axe_findings(learner.page, prediction.or_(learner.bar)) == []
+
+    creation = learner.notebook.locator(".jp-CodeCell", has_text="kubectl create deployment web")
+    creation.get_by_role("button", name="Copy").click()
+    learner.type(learner.page.evaluate("navigator.clipboard.readText()").splitlines()[0])
+    learner.expect_terminal("web created")
+    deletion = learner.notebook.locator(".jp-CodeCell", has_text="kubectl delete pods")
+    deletion.get_by_role("button", name="Run").press("Enter")
+    expect(deletion).to_contain_text("deleted")
+    expect(creation.locator(".jp-OutputArea-output")).to_have_count(0)
+
+
+def finish_a_task_beside_another_lesson(learner: Learner) -> None:
+    learner.notebook.locator("[data-k8s-task]").first.click()
+    learner.page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4\n")
+    learner.expect_terminal("gallery created")
+    expect(learner.notebook.locator(".k8s-task-card").first.get_by_role("list")).to_have_accessible_name("Goals")
+    learner.scroll_to(learner.notebook.get_by_role("heading", level=1))
+    expect(learner.goals).to_be_in_viewport(ratio=0.99)
+    learner.show_panel().get_by_role("button", name=re.compile("^Namespaces")).click()
+    learner.notebook.get_by_role("heading", name="Namespaces", level=1).click()
+    assert axe_findings(learner.page, learner.notebook.get_by_role("region", name="Open task")) == []
+    learner.page.keyboard.type("kubectl scale deployment gallery --replicas=3\n")
+    learner.look("30-consulting")
+    learner.next.click()
+    learner.expect_notebook("Your first application")
+
+
+def reset_the_lesson(learner: Learner) -> None:
+    first_cell = learner.notebook.locator(".jp-CodeCell", has_text="kubectl get nodes")
+    first_cell.locator(".cm-content").press("ControlOrMeta+End")
+    learner.page.keyboard.insert_text(" --damaged")
+    expect(first_cell).to_contain_text("--damaged")
+    learner.show_panel().get_by_role("button", name="Reset this lesson").click()
+    learner.page.get_by_role("dialog").get_by_role("button", name="Reset").click()
+    expect(first_cell).not_to_contain_text("--damaged")
+    expect(learner.notebook.locator("[data-chosen]")).to_have_count(0)
+    expect(learner.notebook.locator("[data-k8s-task]")).to_have_count(2)
+    expect(learner.run_cell("kubectl create deployment web")).to_contain_text("web created")
+    ending = learner.notebook.get_by_role("region", name="Your progress")
+    expect(ending.get_by_role("img", name="solved", exact=True)).to_have_count(1)
+    assert axe_findings(learner.page, ending) == []
+
+
+def follow_the_chosen_path(learner: Learner) -> None:
+    pages = course_outline().chapters[0].pages
+    index = next(index for index, page in enumerate(pages) if not page.core)
+    next_core = next(page for page in pages[index:] if page.core)
+    learner.show_panel().get_by_role("button", name=re.compile(f"^{pages[index - 1].title}")).click()
+    learner.expect_notebook(pages[index - 1].title)
+    button = learner.notebook.get_by_role("button", name="Next:")
+    expect(button).to_contain_text(next_core.title)
+    learner.show_panel().get_by_label("Complete course").check()
+    learner.page.keyboard.press("Escape")
+    button.press("Enter")
+    learner.expect_notebook(pages[index].title)
+
+
+def open_the_first_lesson(page: Page, lab: Lab) -> Learner:
+    learner = Learner(page, lab, "Kubernetes without a cluster")
+    learner.show_panel().get_by_role("button", name=re.compile("^Your first application")).click()
+    learner.expect_notebook("Your first application")
+    learner.expect_terminal("$")
+    return learner
+
+
+def test_a_reader_predicts_consults_another_lesson_resets_and_follows_a_path(page: Page, tmp_path: Path) -> None:
+    page.context.grant_permissions(["clipboard-read"])
+    with running_course(tmp_path) as lab:
+        learner = open_the_first_lesson(page, lab)
+        predict_and_run(learner)
+        finish_a_task_beside_another_lesson(learner)
+        reset_the_lesson(learner)
+        follow_the_chosen_path(learner)
+
+
+def act_at_random(page: Page, chance: random.Random) -> None:
+    """Scroll, click, drag or press a key in the lesson, except on what leads to another page."""
+    x = chance.randrange(5, 540)
+    y = chance.randrange(50, 760)
+    page.mouse.move(x, y)
+    action = chance.choice(["scroll", "click", "click", "drag", "key", "key", "key"])
+    if action == "scroll":
+        page.mouse.wheel(0, chance.randrange(-600, 700))
+    elif action == "key":
+        if not page.locator(":is(a, .k8s-ending button):focus").count():
+            key = chance.choice([*STRAY_KEYS, "Escape", "Delete", "Shift+Enter", "Shift+ArrowDown", "Control+z"])
+            page.keyboard.press(key)
+            page.keyboard.press(key)
+    elif page.evaluate("([x, y]) => !!document.elementFromPoint(x, y).closest('a, .k8s-ending')", [x, y]):
+        return
+    elif action == "click":
+        page.mouse.click(x, y, click_count=chance.choice([1, 2]))
+    else:
+        page.mouse.down()
+        page.mouse.move(x, chance.randrange(50, 760), steps=3)
+        page.mouse.up()
+
+
+def protected_content(notebook: Path) -> list[tuple[str, str]]:
+    """Return the ID of each cell, with its text unless the learner may edit that."""
+    content = []
+    for cell in json.loads(notebook.read_text(encoding="utf-8"))["cells"]:
+        source = "".join(cell["source"])
+        is_fixed = cell["cell_type"] != "code" or source.startswith(("%task", "%reload_ext"))
+        content.append((cell["id"], source if is_fixed else ""))
+    return content
+
+
+@pytest.mark.parametrize("seed", long_except(["1", "2", "3"], "1"))
+def test_random_keys_and_clicks_damage_neither_the_lesson_nor_the_work(page: Page, tmp_path: Path, seed: str) -> None:
+    with running_course(tmp_path) as lab:
+        learner = open_the_first_lesson(page, lab)
+        learner.notebook.locator("[data-k8s-task]").first.click()
+        page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4\n")
+        learner.expect_terminal("gallery created")
+        chance = random.Random(seed)
+        for _ in range(150):
+            act_at_random(page, chance)
+        learner.look(f"40-random-{seed}")
+        with page.expect_download():  # This waits until the notebook is saved.
+            learner.bar.get_by_role("button", name="Download my work").click()
+        original = protected_content(content_dir("notebooks") / FIRST_LESSON)
+        assert protected_content(lab.work / "notebooks" / FIRST_LESSON) == original
+        page.reload()
+        learner.expect_notebook("Your first application")
+        learner.notebook.get_by_role("region", name="Your progress").get_by_role("button").first.click()
+        learner.expect_cluster("gallery")
+        page.keyboard.press("Control+c")
+        learner.type("kubectl get deployment gallery -o jsonpath='found {.metadata.name}'")
+        learner.expect_terminal("found gallery")

@@ -67,14 +67,14 @@ def test_work_typed_during_the_download_is_run_and_stored_in_the_url(site: Site,
         expect(bench.editor).to_contain_text("apiVersion")
         bench.write(examples()["taints"].action_log.opening[0].text.replace("True", "true"))
         bench.click("Apply")
-        bench.click("+5 min")
+        bench.choose("Skip 5 minutes")
         expect(page.get_by_role("progressbar")).to_have_attribute("value", re.compile(r"0\.\d+"))
         held[0].continue_()
-        expect(bench.clock).to_contain_text("00:05:")
+        expect(bench.clock).to_have_text(re.compile("^05:"))
         page.get_by_role("button", name="Copy link").click()
         expect(page.locator("#status")).to_contain_text("link")
         page.reload()
-        expect(bench.clock).to_contain_text("00:05:")
+        expect(bench.clock).to_have_text(re.compile("^05:"))
         expect(why(page)).to_contain_text("Deployment default/train is healthy")
 
 

@@ -21,11 +21,12 @@ def test_a_missed_prediction_comes_back_and_a_right_answer_postpones_it(page: Pa
             page.evaluate("() => new Promise(requestAnimationFrame)")
         ((key, entry),) = json.loads(files[0].read_text()).items()
         files[0].write_text(json.dumps({key: {**entry, "due": "2020-01-01"}}))
-        page.get_by_role("tab", name="Course").click()
+        page.get_by_role("button", name="Course", exact=True).click()
         row = page.get_by_role("navigation", name="Course").get_by_role("button", name="Review and practice exam")
         expect(row).to_contain_text("1 due")
         row.click()
         expect(notebook.get_by_role("link", name="Your first application")).to_be_visible()
         page.locator(".jp-OutputArea details", has=page.get_by_text("Correct.", exact=True)).locator("summary").click()
+        page.get_by_role("button", name="Course", exact=True).click()
         expect(row).not_to_contain_text("due")
         assert json.loads(files[0].read_text())[key]["passes"] == 1

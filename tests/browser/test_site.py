@@ -161,10 +161,11 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     page.keyboard.insert_text(exercise_solution())
     dock.locator(".xterm-screen").click()
     page.keyboard.type("kubectl replace --force -f answer.yaml\n")
-    expect(dock.get_by_role("button", name="Next")).to_be_visible()
-    page.get_by_role("tab", name="Course").click()
+    expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
+    page.get_by_role("button", name="Course", exact=True).click()
     panel = page.get_by_role("navigation", name="Course")
-    expect(panel).to_contain_text(re.compile(r"Course\s*1 of"))
+    panel.get_by_label("Complete course").check()
+    expect(panel.get_by_text(re.compile(r"^1 of \d+ tasks"))).to_be_visible()
     with page.expect_download() as download:
         panel.get_by_role("button", name="Download my work").click()
     file = tmp_path / "my-work.zip"
@@ -172,13 +173,14 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     with zipfile.ZipFile(file, "a") as archive:
         assert [name for name in archive.namelist() if name.endswith(".ipynb")] == [EXERCISE]
         archive.writestr("notebooks/files/note.txt", "my own")
+    page.get_by_role("button", name="Course", exact=True).click()
     with page.expect_file_chooser() as chooser:
         panel.get_by_role("button", name="Restore my work").click()
     chooser.value.set_files(file)
     expect(page.get_by_role("dialog")).to_contain_text("Files added or updated: 1.")
     page.get_by_role("dialog").get_by_role("button", name="Ok").click()
     page.goto(f"{site.url}lab/index.html?path={EXERCISE}")
-    expect(dock.get_by_role("button", name="Next")).to_be_visible()
+    expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
 
 
 @whole_site
@@ -187,7 +189,7 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
     expect(learner.locator(".k8s-dock .cm-content")).to_be_visible()
     learner.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
     # The start page may bring back the tab of its own task, if an earlier test has opened it.
-    notebooks = learner.locator("#jp-main-dock-panel").get_by_role("tab").filter(has_text=".ipynb")
+    notebooks = learner.locator("#jp-main-dock-panel").locator("[role=tab]").filter(has_text=".ipynb")
     expect(notebooks).to_have_text(["00-start.ipynb"])
 
 

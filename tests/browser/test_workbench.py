@@ -39,15 +39,15 @@ def test_editor_terminal_and_map_share_one_cluster(bench: WorkbenchPage, lab: La
     assert "second" in (lab.work / "files/lab/pod.yaml").read_text()
     bench.run("sed -i s/second/third/ pod.yaml")
     expect(bench.editor).to_contain_text("third")
-    bench.click("Pause the clock")
-    expect(bench.root.get_by_role("button", name="Run the clock")).to_be_visible()
-    seconds = bench.clock.inner_text().removeprefix("00:00:")
-    bench.click("+1 min")
-    expect(bench.clock).to_have_text(f"00:01:{seconds}")
+    bench.choose("Pause the clock")
+    expect(bench.root.get_by_role("button", name="paused")).to_be_visible()
+    seconds = bench.clock.inner_text().removeprefix("00:")
+    bench.choose("Skip 1 minute")
+    expect(bench.clock).to_have_text(f"01:{seconds}")
     bench.click("Undo")
-    expect(bench.clock).to_have_text(f"00:00:{seconds}")
+    expect(bench.clock).to_have_text(f"00:{seconds}")
     assert axe_findings(bench.page, bench.root) == []
-    bench.click("Start over")
+    bench.choose("Start over")
     expect(picture).not_to_contain_text("second")
 
 
@@ -77,7 +77,7 @@ def test_a_narrow_terminal_scrolls_instead_of_wrapping_a_table(bench: WorkbenchP
 
 def test_ctrl_c_stops_a_watch(bench: WorkbenchPage) -> None:
     bench.run("kubectl get nodes -w", "Ready")
-    expect(bench.clock).not_to_have_text("00:00:00")
+    expect(bench.clock).not_to_have_text("00:00")
     bench.input.press("Control+c")
     bench.run("echo stopped", "stopped")
 
@@ -105,9 +105,9 @@ def open_task(run_notebook: Callable[..., Page], name: str) -> WorkbenchPage:
 
 def test_the_clock_runs_until_it_is_paused_and_goals_are_ticked_as_it_does(run_notebook: Callable[..., Page]) -> None:
     bench = open_task(run_notebook, "concepts/first-pod")
-    expect(bench.clock).not_to_have_text("00:00:00")
-    bench.click("Pause the clock")
-    expect(bench.root.get_by_role("button", name="Run the clock")).to_be_visible()
+    expect(bench.clock).not_to_have_text("00:00")
+    bench.choose("Pause the clock")
+    expect(bench.root.get_by_role("button", name="paused")).to_be_visible()
     bench.run("kubectl run hello --image=nginx:1.277", "created")
     expect(bench.root.get_by_role("img", name="done", exact=True)).to_have_count(1)
     bench.click("Check")
@@ -129,12 +129,12 @@ def test_a_warning_takes_back_only_the_command_that_broke_the_rule(run_notebook:
     expect(bench.log).not_to_contain_text("cordoned")
 
 
-def test_panes_can_be_resized_and_maximized(bench: WorkbenchPage) -> None:
+def test_panes_can_be_resized_and_hidden(bench: WorkbenchPage) -> None:
     terminal = bench.root.locator(".k8s-wb-terminal")
     before = terminal.bounding_box()["height"]
-    bench.root.get_by_role("separator", name="Size of the editor and picture").press("ArrowUp")
+    bench.root.get_by_role("separator", name="Size of the picture").press("ArrowUp")
     assert terminal.bounding_box()["height"] > before
-    bench.click("Maximize the terminal")
+    bench.choose("Hide the editor")
     expect(bench.editor).to_be_hidden()
     bench.run("vi pod.yaml", "")
     expect(bench.editor).to_be_focused()

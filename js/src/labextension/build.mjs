@@ -44,7 +44,7 @@ export async function buildLabExtension(dataDirectory) {
   const script = outputFiles[0].text;
   const load = `static/remoteEntry.${createHash("sha256").update(script).digest("hex").slice(0, 16)}.js`;
   const { version, license } = JSON.parse(readFileSync("package.json", "utf8"));
-  const description = "The course panel, docked workbenches, and YAML, Dockerfile and shell cells for k8scourse";
+  const description = "The Course menu, docked workbenches, and YAML, Dockerfile and shell cells for k8scourse";
   const jupyterlab = { extension: true, _build: { load, extension: "./extension" } };
   const folder = join(dataDirectory, "labextensions", "k8scourse");
   rmSync(folder, { recursive: true, force: true });

@@ -5,6 +5,7 @@ import { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirr
 import { Parser } from "@lezer/common";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
+import { wrapping } from "./wrapping.js";
 
 /** Turns the magic line into a comment, which keeps all positions unchanged. */
 const maskMagic = (text) => text.replace(/^%/, "#");
@@ -68,6 +69,7 @@ function extensions(language, send) {
       language,
     ),
     theme,
+    wrapping,
   ]);
 }
 

@@ -6,6 +6,7 @@ const OUTLINE = "course.json";
 const PROGRESS = "my-work/progress.json";
 /** Where the working folder may be, relative to the server's root. */
 const ROOTS = ["", "work"];
+export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
 
 /** The course outline and the learner's progress. A step is a page or an exercise. */
 export class Course {
@@ -62,9 +63,57 @@ export class Course {
     return this.steps.find((step) => step.path === path);
   }
 
+  /** Whether the learner has chosen all lessons, the project and the exercises instead of the core path. */
+  get takesEverything() {
+    return recall("complete path") === true;
+  }
+
+  set takesEverything(value) {
+    remember("complete path", value);
+    this.changed.emit(undefined);
+  }
+
+  get pathName() {
+    return this.takesEverything ? PATH_NAMES.complete : PATH_NAMES.core;
+  }
+
+  isOnPath = (step) => step.core === true || this.takesEverything;
+
+  /** The steps that progress counts, and that Next and Continue follow. */
+  get path() {
+    return this.steps.filter(this.isOnPath);
+  }
+
+  pathThrough(chapter) {
+    return [...chapter.pages, ...chapter.exercises].filter(this.isOnPath);
+  }
+
+  /** The chapter's pages on the path that have tasks. */
+  lessonsOf(chapter) {
+    return chapter.pages.filter((page) => this.isOnPath(page) && page.tasks.length > 0);
+  }
+
+  chapterOf(step) {
+    return this.outline?.chapters.find(({ pages, exercises }) => pages.includes(step) || exercises.includes(step));
+  }
+
+  /** Counts the tasks of `steps`. */
+  score(steps) {
+    const tasks = steps.flatMap((step) => step.tasks);
+    return { solved: tasks.filter(this.isSolved).length, total: tasks.length };
+  }
+
+  /** The next step on the path. A learner who is doing a chapter's exercises gets the next of those. */
   stepAfter(path) {
-    const index = this.steps.findIndex((step) => step.path === path);
-    return index < 0 ? undefined : this.steps[index + 1];
+    const step = this.stepAt(path);
+    if (!step) return undefined;
+    const later = this.steps.slice(this.steps.indexOf(step) + 1);
+    return this.chapterOf(step)?.exercises.includes(step) ? later[0] : later.find(this.isOnPath);
+  }
+
+  /** Returns the step or the reference page at `path`. */
+  pageAt(path) {
+    return this.stepAt(path) ?? this.outline?.reference.find((page) => page.path === path);
   }
 
   isReference(path) {
@@ -76,10 +125,11 @@ export class Course {
     if (this.stepAt(path) && path !== this.outline.start?.path) remember("visit", { path, time: Date.now() });
   }
 
-  /** Returns the first unfinished step from the learner's latest one on, or undefined if everything is done. */
+  /** Returns the path's first unfinished step from the learner's latest one on, or undefined if all are done. */
   nextStep(currentPath) {
     const visit = recall("visit");
-    const times = this.steps.map((step) =>
+    const steps = this.path;
+    const times = steps.map((step) =>
       Math.max(
         step.path === visit?.path ? visit.time : 0,
         ...step.tasks.map((task) => Date.parse(this.progress[task.id]?.opened) || 0),
@@ -87,7 +137,7 @@ export class Course {
     );
     const latest = times.indexOf(Math.max(...times));
     const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : step.path !== currentPath);
-    return this.steps.slice(latest).find(isOpen) ?? this.steps.find((step) => step.tasks.length && isOpen(step));
+    return steps.slice(latest).find(isOpen) ?? steps.find((step) => step.tasks.length && isOpen(step));
   }
 
   /** Lists the folders first, because a request for a missing file is logged as an error. */

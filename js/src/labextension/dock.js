@@ -14,6 +14,11 @@ export class Dock extends Panel {
   target = "";
   /** Emitted when the learner selects the dock's tab. */
   chosen = new Signal(this);
+  /** Emitted when the workbench has started or gone, or has shown or hidden its editor. */
+  changed = new Signal(this);
+  hasEditor = false;
+  /** The command lines that the learner has entered in the present workbench. */
+  typed = new Set();
   #rendermime;
   #output = null;
   #notice = new Widget();
@@ -51,8 +56,32 @@ export class Dock extends Panel {
     const listen = (type, listener) => this.node.addEventListener(type, listener, { capture: true });
     listen("keydown", (event) => this.#noteKey(event));
     listen("k8scourse:ready", ({ detail }) => this.#handOver(detail));
-    listen("k8scourse:command", ({ detail }) => this.#offered && this.#drawOffer(detail));
+    listen("k8scourse:close", () => this.close());
+    listen("k8scourse:editor", ({ detail }) => {
+      if (detail === this.hasEditor) return;
+      this.hasEditor = detail;
+      this.changed.emit(undefined);
+    });
+    listen("k8scourse:command", ({ detail }) => {
+      this.typed.add(detail.trim());
+      if (this.#offered) this.#drawOffer(detail);
+    });
+    listen("k8scourse:rewound", () => this.typed.clear());
     this.showWaiting();
+  }
+
+  get isReady() {
+    return Boolean(this.#workbench);
+  }
+
+  /** The live goals with their buttons, if the workbench leaves it to the lesson to show them. */
+  get goals() {
+    return this.#workbench?.goals ?? null;
+  }
+
+  /** Whether the learner has begun the task and has not solved it. */
+  get hasUnfinishedWork() {
+    return this.isReady && this.#workbench.hasWork() && !this.#workbench.isFinished();
   }
 
   get hasFocus() {
@@ -111,6 +140,8 @@ export class Dock extends Panel {
     if (this.hasFocus) workbench.focus();
     this.#typeAhead.value = "";
     this.#typeAhead.hidden = true;
+    this.hasEditor = workbench.hasEditor;
+    this.changed.emit(undefined);
   }
 
   /**
@@ -145,12 +176,14 @@ export class Dock extends Panel {
 
   #show(...content) {
     this.#workbench = null;
+    this.typed.clear();
     this.#typeAhead.hidden = false;
     if (this.hasFocus) this.focus();
     this.#output?.dispose();
     this.#output = null;
     this.#notice.node.replaceChildren(...content);
     this.#notice.show();
+    this.changed.emit(undefined);
   }
 
   /** JupyterLab may hide a tab in a way that keeps its size, and the workbench's clock would go on running. */

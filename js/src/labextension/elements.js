@@ -11,11 +11,30 @@ export function h(tag, attributes = {}, ...children) {
   return element;
 }
 
+/** Replaces the children of `parent` if they differ, and keeps the focus on the control with the same `data-key`. */
+export function redraw(parent, children) {
+  const draft = h("div", {}, ...children);
+  if (draft.innerHTML === parent.innerHTML) return;
+  const key = parent.querySelector(":focus")?.dataset.key;
+  parent.replaceChildren(...draft.childNodes);
+  if (key) parent.querySelector(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
+}
+
+/** A button for one of JupyterLab's commands. */
+export function commandButton(commands, id, className = "", content = commands.label(id)) {
+  const onclick = () => commands.execute(id);
+  const disabled = !commands.isEnabled(id);
+  return h("button", { type: "button", class: className, "data-key": id, disabled, onclick }, content);
+}
+
+/** The same numbers must be next to it as text. */
+export const progressBar = ({ solved, total }) =>
+  h("span", { class: "k8s-course-bar" }, h("span", { style: `width: ${total ? (100 * solved) / total : 0}%` }));
+
 const icon = (name, path) =>
   new LabIcon({
     name: `k8scourse:${name}`,
     svgstr: `<svg xmlns="http://www.w3.org/2000/svg" width="16" viewBox="0 0 24 24"><path class="jp-icon3" fill="#616161" fill-rule="evenodd" d="${path}"/></svg>`,
   });
 
-export const courseIcon = icon("course", "M12 3 0 9.5 12 16l9-4.9V17h2V10l1-.5zM5 14.5v3.2L12 21l7-3.3v-3.2l-7 3.8z");
 export const taskIcon = icon("task", "M5 2h2v1h14l-3.5 5.5L21 14H7v8H5z");

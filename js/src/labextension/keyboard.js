@@ -22,8 +22,11 @@ export function preventLateFocus(notebook) {
 export function redirectTyping(navigator) {
   const onKeyDown = (event) => {
     const { target, key } = event;
+    // Enter must press the button, and not begin to edit its cell.
+    if (key === "Enter" && target.matches(".k8s-lesson .jp-Cell :is(button, summary)"))
+      target.dataset.lmSuppressShortcuts = "true";
     if (event.ctrlKey || event.metaKey || event.altKey || target.closest(HANDLES_TEXT)) return;
-    const lesson = target === document.body ? navigator.activeLesson : navigator.lessonAt(target);
+    const lesson = target.matches("body, .k8s-bar *") ? navigator.activeLesson : navigator.lessonAt(target);
     if (!lesson || (lesson.panel.node.contains(target) && !isProtected(lesson.panel))) return;
     const cell = lesson.panel.content.activeCell;
     const entersLockedCell = key === "Enter" && !event.shiftKey && target === cell?.node && cell.readOnly;
@@ -31,7 +34,7 @@ export function redirectTyping(navigator) {
     if (!isText && !entersLockedCell) return;
     event.preventDefault();
     event.stopPropagation();
-    if (isText) lesson.type(key);
+    if (isText) navigator.type(lesson, key);
     else if (taskOf(sourceOf(cell))) lesson.startTask(taskOf(sourceOf(cell)));
   };
   addEventListener("keydown", onKeyDown, { capture: true });

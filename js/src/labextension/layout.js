@@ -1,21 +1,21 @@
-const DOCK_SHARE = 0.55;
-/** Below this window width, the course panel makes room for a workbench. */
-const WIDE_WINDOW_PX = 1600;
+import { MessageLoop } from "@lumino/messaging";
+import { Widget } from "@lumino/widgets";
 
-/** Places the current notebook's docks beside it, in JupyterLab's main area. */
+/** Places docks beside the current notebook, in JupyterLab's main area. */
 export class DockLayout {
   #shell;
   #shown = [];
   #notebook = null;
-  #share = DOCK_SHARE;
-  #hasFoldedSidebar = false;
+  /** The notebook's share of the width beside each kind of workbench. Dragging the border changes it. */
+  #shares = { withoutEditor: 0.41, withEditor: 0.31 };
+  #kind = "withoutEditor";
 
   /** @param {import("@jupyterlab/application").ILabShell} shell */
   constructor(shell) {
     this.#shell = shell;
     const keepShare = () => {
       const split = this.#split();
-      if (split) this.#share = split.layout.main.sizes[1];
+      if (split) this.#shares[this.#kind] = split.share;
     };
     const onPointerDown = ({ target }) => {
       if (target.matches(".lm-DockPanel-handle"))
@@ -27,46 +27,22 @@ export class DockLayout {
   /** Shows exactly `docks` beside the notebook `panel`, with `selected` in front. */
   show(panel, docks, selected = docks.at(-1)) {
     this.#keepOutOfDocks(panel);
-    for (const dock of this.#shown) if (!docks.includes(dock) && !dock.isDisposed) dock.parent = null;
     this.#notebook = panel;
+    for (const dock of this.#shown) if (!docks.includes(dock) && !dock.isDisposed) dock.parent = null;
     this.#shown = docks;
+    const isNewSplit = !docks.some(({ parent }) => parent);
     for (const dock of docks.filter(({ parent }) => !parent)) {
       const sibling = docks.find(({ parent }) => parent);
-      this.#add(dock, sibling ?? panel, sibling ? "tab-after" : "split-right");
-      this.#foldSidebar();
-      if (!sibling) this.#resize();
+      const mode = sibling ? "tab-after" : "split-right";
+      this.#shell.add(dock, "main", { ref: (sibling ?? panel).id, mode, activate: false });
     }
     // In the simple interface, only one widget is visible, and that must remain the notebook.
-    if (selected && this.#shell.mode === "multiple-document") selected.parent.selectWidget(selected);
-  }
-
-  /** Selects the course panel in the sidebar, folded if a workbench needs the room. */
-  showSidebar(id) {
-    this.#shell.activateById(id);
-    if (this.#shown.length) this.#foldSidebar();
+    if (!selected || this.#shell.mode !== "multiple-document") return;
+    if (!this.#isAmongDocks(panel)) selected.parent.selectWidget(selected);
+    const kind = selected.hasEditor ? "withEditor" : "withoutEditor";
+    if (kind === this.#kind && !isNewSplit) return;
+    this.#kind = kind;
     this.#resize();
-  }
-
-  /** Brings the sidebar back if a workbench made it fold and none is shown any more. */
-  unfoldSidebar() {
-    if (!this.#hasFoldedSidebar || this.#shown.some((dock) => !dock.isDisposed)) return;
-    this.#hasFoldedSidebar = false;
-    this.#shell.expandLeft();
-  }
-
-  /** Moves the docks into the notebook's group of tabs, where they fill the main area, or back. */
-  toggleMaximized(selected) {
-    const wasMaximized = this.#isAmongDocks(this.#notebook);
-    let previous = this.#notebook;
-    for (const dock of this.#shown.filter(({ parent }) => parent)) {
-      this.#add(dock, previous, wasMaximized && previous === this.#notebook ? "split-right" : "tab-after");
-      previous = dock;
-    }
-    if (wasMaximized) {
-      this.#resize();
-      this.#notebook.parent.selectWidget(this.#notebook);
-    }
-    this.#shell.activateById(selected.id);
   }
 
   /** JupyterLab opens a notebook next to the tab that has the focus. Next to a dock, that would make three columns. */
@@ -77,35 +53,27 @@ export class DockLayout {
   }
 
   #isAmongDocks(notebook) {
-    const sharesTabs = (area) =>
-      area.children?.some(sharesTabs) ??
-      (area.widgets.includes(notebook) && this.#shown.some((dock) => area.widgets.includes(dock)));
-    return sharesTabs(notebook.parent.saveLayout().main);
+    const tabs = [...(notebook.parent?.tabBars() ?? [])].find(({ titles }) => titles.includes(notebook.title));
+    return this.#shown.some((dock) => tabs?.titles.includes(dock.title));
   }
 
-  #add(dock, reference, mode) {
-    this.#shell.add(dock, "main", { ref: reference.id, mode, activate: false });
-  }
-
-  #foldSidebar() {
-    if (window.innerWidth >= WIDE_WINDOW_PX || this.#shell.leftCollapsed) return;
-    this.#hasFoldedSidebar = true;
-    this.#shell.collapseLeft();
-  }
-
-  /** Returns the main area's layout if it consists of the notebook on the left and the docks on the right. */
+  /** Describes the main area if it consists of the notebook on the left and the docks on the right. */
   #split() {
     const container = this.#shown.find(({ parent }) => parent)?.parent;
-    const layout = container?.saveLayout();
-    const { orientation, children } = layout?.main ?? {};
-    const isSimple = orientation === "horizontal" && children.length === 2;
-    return isSimple && children[1].widgets?.some((widget) => this.#shown.includes(widget)) && { container, layout };
+    const { orientation, children, sizes } = container?.saveLayout().main ?? {};
+    if (orientation !== "horizontal" || children.length !== 2) return undefined;
+    if (!children[1].widgets?.some((widget) => this.#shown.includes(widget))) return undefined;
+    return { container, share: sizes[0] };
   }
 
+  /** Moves the border as a drag would. Restoring a saved layout would take the focus from the terminal. */
   #resize() {
-    const split = this.#split();
-    if (!split) return;
-    split.layout.main.sizes = [1 - this.#share, this.#share];
-    split.container.restoreLayout(split.layout);
+    const container = this.#split()?.container;
+    if (!container) return;
+    MessageLoop.sendMessage(container, Widget.Msg.FitRequest);
+    const handle = [...container.handles()].find((node) => node.offsetHeight > node.offsetWidth);
+    if (!handle) return;
+    container.layout.moveHandle(handle, Math.round(this.#shares[this.#kind] * container.node.clientWidth), 0);
+    MessageLoop.sendMessage(container, Widget.Msg.UpdateRequest);
   }
 }

@@ -2,14 +2,27 @@ import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { ToolbarButton, terminalIcon } from "@jupyterlab/ui-components";
 import { writeAnswers, writtenAnswers } from "./answers.js";
+import { addCellButtons } from "./cell-buttons.js";
 import { Dock } from "./dock.js";
-import { taskIcon } from "./elements.js";
+import { h, redraw, taskIcon } from "./elements.js";
+import { GoalPlacement } from "./goals.js";
 import { LOAD_COURSE } from "./kernel.js";
 import { preventLateFocus } from "./keyboard.js";
 import { recall, remember } from "./memory.js";
-import { protectByDefault } from "./protection.js";
+import { coverExplanations, presentPredictions } from "./predictions.js";
+import { protectByDefault, setProtected } from "./protection.js";
 import { Reader } from "./reader.js";
-import { cardLine, isIndependent, isOnly, isSetup, isTaskTarget, magicLine, sourceOf, taskOf } from "./sources.js";
+import {
+  cardLine,
+  isIndependent,
+  isOnly,
+  isSetup,
+  isTaskTarget,
+  magicLine,
+  sourceOf,
+  takeTyped,
+  taskOf,
+} from "./sources.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
 /** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
@@ -44,7 +57,16 @@ export class Lesson {
   /** @type {NotebookPanel} */
   panel;
   #course;
-  #showDocks;
+  /** False while the last attempt to save the notebook has failed. */
+  isSaved = true;
+  #host;
+  #goals;
+  /** The notebook beside which the docks are shown: this one, or one that is being consulted. */
+  #besidePanel;
+  /** Whether to scroll to the task's card when its goals have arrived. */
+  #revealsGoals = false;
+  #ending = h("section", { class: "k8s-ending", "aria-label": "Your progress" });
+  #decorated = new WeakSet();
   /** @type {{cluster?: Dock, task?: Dock}} */
   #docks = {};
   #selected;
@@ -65,12 +87,21 @@ export class Lesson {
   /**
    * @param {NotebookPanel} panel
    * @param {Course} course
-   * @param {(lesson: Lesson) => void} showDocks Called when the docks or the selected one change.
+   * @param {object} host
+   * @param {() => void} host.showDocks Called when the docks or the selected one change.
+   * @param {() => void} host.claimDocks Called when the learner turns from reading this lesson to working in it.
+   * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
+   * @param {(step: object) => unknown[]} host.ending Returns the content of the card at the end.
    */
-  constructor(panel, course, showDocks) {
+  constructor(panel, course, host) {
     this.panel = panel;
+    this.#besidePanel = panel;
     this.#course = course;
-    this.#showDocks = showDocks;
+    this.#host = host;
+    this.#goals = new GoalPlacement({
+      reveal: () => host.revealTask(this.#docks.task.target),
+      close: this.#exercise ? undefined : () => this.#docks.task.close(),
+    });
     const { sessionContext, context } = panel;
     panel.addClass("k8s-lesson");
     sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shutdownOnDispose: true };
@@ -78,19 +109,27 @@ export class Lesson {
     sessionContext.statusChanged.connect(this.#followKernel, this);
     sessionContext.connectionStatusChanged.connect(this.#followKernel, this);
     queueSaves(context);
-    context.model.contentChanged.connect(() => this.#saveSoon());
+    context.model.contentChanged.connect(() => {
+      this.#saveSoon();
+      coverExplanations(this.#cells);
+    });
     panel.content.activeCellChanged.connect(() => this.#skipSetup());
-    course.changed.connect(this.#markSolvedCards, this);
+    course.changed.connect(this.#showProgress, this);
     panel.disposed.connect(() => {
-      course.changed.disconnect(this.#markSolvedCards, this);
+      course.changed.disconnect(this.#showProgress, this);
+      this.#goals.hide();
       for (const dock of this.docks) dock.dispose();
     });
-    context.model.cells.changed.connect(this.#makeTablesFocusable, this);
-    this.#makeTablesFocusable();
+    context.model.cells.changed.connect(this.#decorateCells, this);
+    this.#decorateCells();
     this.#hideSetup();
     this.#protect();
     preventLateFocus(panel.content);
-    this.#reader = new Reader(panel.content, (hasMoved) => this.#followReader(hasMoved));
+    this.#reader = new Reader(
+      panel.content,
+      (hasMoved) => this.#followReader(hasMoved),
+      () => this.#placeGoals(),
+    );
   }
 
   /** Opens the docks that belong to the notebook, and prepares its kernel. */
@@ -104,7 +143,7 @@ export class Lesson {
     if (hasCluster || this.#exercise) {
       const button = new ToolbarButton({
         icon: hasCluster ? terminalIcon : taskIcon,
-        label: hasCluster ? "Lesson cluster" : "Task",
+        label: hasCluster ? "Lesson's cluster" : "Task",
         tooltip: "Show the terminal and the editor beside this notebook",
         onClick: () => {
           if (hasCluster) this.openCluster();
@@ -134,6 +173,23 @@ export class Lesson {
 
   get path() {
     return this.panel.context.path;
+  }
+
+  get title() {
+    return this.#course.pageAt(this.path)?.title ?? this.panel.title.label;
+  }
+
+  /** The dock of the open task, if the learner has begun it and has not solved it. */
+  get unfinishedDock() {
+    return this.taskDock?.hasUnfinishedWork ? this.taskDock : undefined;
+  }
+
+  get isExercise() {
+    return Boolean(this.#exercise);
+  }
+
+  get taskDock() {
+    return this.docks.find((dock) => dock === this.#docks.task);
   }
 
   get docks() {
@@ -168,8 +224,40 @@ export class Lesson {
     return target && this.#cells.find((cell) => taskOf(sourceOf(cell))?.split(" ")[0] === target.split(" ")[0]);
   }
 
+  /** The element of the notebook that describes the open task. */
+  get #card() {
+    if (!this.taskDock) return undefined;
+    if (this.#exercise) return this.#cells[0]?.node;
+    const { target } = this.taskDock;
+    const cell = this.#taskCell(target);
+    const selector = cell ? "[data-k8s-task]" : `[data-k8s-task="${CSS.escape(target)}"]`;
+    return (cell ?? this.panel).node.querySelector(selector)?.parentElement;
+  }
+
+  /** Calls `rearrange`, which moves the docks, without losing the reader's place. */
+  keepPlace(rearrange) {
+    this.#reader.keepPlace(this.selectedDock === this.taskDock ? this.#card : undefined, rearrange);
+    if (!this.#revealsGoals || !this.taskDock?.isReady || !this.panel.isVisible) return;
+    this.#revealsGoals = false;
+    if (!this.#exercise) this.#card?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Shows the goals of the task, if its dock is in front, in the notebook `panel`. */
+  showGoalsIn(panel) {
+    this.#besidePanel = panel;
+    this.#placeGoals();
+  }
+
+  #placeGoals() {
+    const dock = this.taskDock;
+    const panel = this.#besidePanel;
+    if (!dock?.isVisible || !dock.isReady) this.#goals.hide();
+    else if (!panel?.isVisible) this.#goals.show(dock, undefined, dock.node);
+    else this.#goals.show(dock, panel === this.panel ? this.#card : undefined, panel.node);
+  }
+
   openCluster() {
-    this.#open("cluster", "", "Lesson cluster", terminalIcon);
+    this.#open("cluster", "", "Lesson's cluster", terminalIcon);
   }
 
   openTask(target) {
@@ -189,14 +277,17 @@ export class Lesson {
   startTask(target, text = "") {
     if (!isTaskTarget(target)) return;
     this.#reader.hold();
+    this.#host.claimDocks();
     this.openTask(target);
+    this.#revealsGoals = true;
+    this.#host.showDocks();
     this.selectedDock.focus(text);
   }
 
   /** Types `text` in the visible terminal or, if there is none, in that of the task in view. */
   type(text) {
     this.#reader.look();
-    this.#showDocks(this);
+    this.#host.showDocks();
     if (this.selectedDock) this.selectedDock.focus(text);
     else this.startTask(this.#reader.tasksInView[0] ?? this.#exercise, text);
   }
@@ -215,7 +306,7 @@ export class Lesson {
     const [target] = tasks;
     if (!target || tasks.includes(dock.target)) {
       dock.offer(null);
-    } else if (hasMoved && !dock.isTyping && !this.#declined.includes(target)) {
+    } else if (hasMoved && !dock.isTyping && !this.#declined.includes(target) && !this.#reader.hasCellToRun) {
       this.openTask(target);
     } else {
       this.#reader.hold();
@@ -226,6 +317,7 @@ export class Lesson {
   /** Brings the lesson's cluster forward for a cell that uses it. */
   #followCell(cell) {
     if (isIndependent(sourceOf(cell))) return;
+    this.#host.claimDocks();
     this.#reader.hold();
     this.#declined = [];
     const { cluster } = this.#docks;
@@ -236,15 +328,15 @@ export class Lesson {
   /** Only the learner's copies are protected, so that authors can edit the sources as usual. */
   #protect() {
     const isHandout = this.#cells.some((cell) => magicLine(sourceOf(cell), "handout"));
-    if (isHandout || this.#course.stepAt(this.path) || this.#course.isReference(this.path))
-      protectByDefault(this.panel);
+    if (isHandout || this.#course.pageAt(this.path)) protectByDefault(this.panel);
   }
 
   /** Opens a task and scrolls to its place in the lesson. */
   revealTask(target) {
     const cell = this.#taskCell(target);
     this.startTask(cell ? taskOf(sourceOf(cell)) : target);
-    if (cell && !this.#exercise) this.#reader.goTo(cell);
+    if (this.#exercise) this.#reader.goTo(this.#cells[0]);
+    else if (cell) this.#reader.goTo(cell);
   }
 
   /** Moves on to what follows a task in this lesson. Returns false if nothing does. */
@@ -272,6 +364,8 @@ export class Lesson {
   #createDock(kind, icon) {
     const dock = new Dock(this.panel.content.rendermime, icon);
     if (kind === "cluster") dock.node.dataset.k8sStorageKey = this.path;
+    else if (!this.#exercise) dock.node.dataset.k8sClosable = "true";
+    dock.changed.connect(() => this.#host.showDocks());
     const respectChoice = () => {
       this.#declined = this.#reader.tasksInView;
       this.#reader.lookSoon();
@@ -279,12 +373,13 @@ export class Lesson {
     dock.chosen.connect(() => {
       this.#selected = dock;
       respectChoice();
+      this.#host.claimDocks();
     });
     dock.disposed.connect(() => {
       if (this.panel.isDisposed) return;
       if (kind === "task") remember(`task ${this.path}`, null);
       respectChoice();
-      this.#showDocks(this);
+      this.#host.showDocks();
     });
     // A solved task stays until the reader moves on, even if the next card is already in view.
     dock.node.addEventListener("keydown", () => this.#reader.hold(), { capture: true });
@@ -300,7 +395,7 @@ export class Lesson {
     dock.target = target;
     dock.title.label = label;
     this.#selected = dock;
-    this.#showDocks(this);
+    this.#host.showDocks();
     if (this.#preparedKernel && !isCurrent) dock.connect(this.#preparedKernel);
     else if (!this.#preparedKernel && this.#kernelName) void this.reconnect();
     if (hadFocus && !dock.hasFocus) dock.focus();
@@ -367,7 +462,7 @@ export class Lesson {
   }
 
   /** Records the option of a prediction that the learner has opened, as soon as there is a kernel. */
-  recordPrediction(prediction) {
+  #recordPrediction(prediction) {
     this.#predictions.push(prediction);
     if (this.#preparedKernel) this.#sendPredictions();
   }
@@ -381,7 +476,9 @@ export class Lesson {
     }
   }
 
-  #markSolvedCards() {
+  #showProgress() {
+    const step = this.#course.stepAt(this.path);
+    if (step) redraw(this.#ending, this.#host.ending(step));
     for (const cell of this.#cells) {
       cell.toggleClass("k8s-task-solved", this.#course.isSolved({ id: taskOf(sourceOf(cell)) }));
     }
@@ -424,10 +521,26 @@ export class Lesson {
     this.#skipSetup();
   }
 
-  /** Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard. */
-  #makeTablesFocusable() {
-    for (const cell of this.#cells)
+  #decorateCells() {
+    for (const cell of this.#cells) {
+      if (this.#decorated.has(cell)) continue;
+      this.#decorated.add(cell);
+      if (cell instanceof CodeCell) void addCellButtons(cell, this.panel);
+      // Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard.
       if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
+      presentPredictions(cell, (prediction) => this.#recordPrediction(prediction));
+    }
+    coverExplanations(this.#cells);
+    void this.#placeEnding();
+  }
+
+  /** The card replaces the links to the neighboring pages, which do not know the learner's path. */
+  async #placeEnding() {
+    const last = this.#cells.findLast((cell) => cell.model.sharedModel.source.trim());
+    if (!last || !this.#course.stepAt(this.path)) return;
+    last.toggleClass("k8s-navigation-cell", last.model.sharedModel.source.startsWith("---\n\nPrevious: "));
+    await last.ready;
+    if (!last.isDisposed && this.#ending.parentNode !== last.node) last.node.append(this.#ending);
   }
 
   /** Running the invisible cell by accident would replace the cluster. */
@@ -469,7 +582,11 @@ export class Lesson {
     if (start < 0 || (isIndependent(source) && !isSetup(source))) return;
     const setup = upToCell[start];
     const ids = recall(`cells ${this.path}`)?.ids ?? [];
-    const ran = setup !== cell && ids[0] === setup.model.id ? ids : [];
+    const hasSameCluster = setup !== cell && ids[0] === setup.model.id;
+    // Repeating what the learner has typed in the terminal would fail with AlreadyExists.
+    const typedLines = this.#docks.cluster?.typed ?? new Set();
+    const typed = upToCell.filter((earlier) => takeTyped(sourceOf(earlier), typedLines));
+    const ran = hasSameCluster ? [...ids, ...typed.map(({ model }) => model.id)] : [];
     const missing = upToCell
       .slice(start, -1)
       .filter((earlier) => !ran.includes(earlier.model.id) && (earlier === setup || !isIndependent(sourceOf(earlier))));
@@ -495,6 +612,20 @@ export class Lesson {
     this.#hideSetup();
   }
 
+  /** Replaces all cells, and starts again with a new cluster. */
+  async reset(cells) {
+    const { model, sessionContext, content } = this.panel;
+    this.taskDock?.close();
+    model.sharedModel.deleteCellRange(0, model.cells.length);
+    model.sharedModel.insertCells(0, cells);
+    setProtected(this.panel, true);
+    this.#hideSetup();
+    this.#showProgress();
+    content.activeCellIndex = 0;
+    void content.scrollToItem(0);
+    await (this.kernel ? sessionContext.restartKernel() : this.reconnect());
+  }
+
   writeAnswers(answers) {
     const [, id] = /^%%answer +(\S+)/.exec(answers.cells[0] ?? "") ?? [];
     writeAnswers(this.panel.content, answers, { addsMissing: this.#exercise?.split(" ")[0] === id });
@@ -515,6 +646,11 @@ export class Lesson {
       return true;
     };
     this.#saving = this.#saving.then(saveChanges).catch(() => false);
+    void this.#saving.then((isSaved) => {
+      if (isSaved === this.isSaved) return;
+      this.isSaved = isSaved;
+      this.#course.changed.emit(undefined);
+    });
     return this.#saving;
   }
 }

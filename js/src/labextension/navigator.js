@@ -1,4 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
+import { isCourseView } from "./course-view.js";
+import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
 import { PANEL_ID } from "./panel.js";
 import { sourceOf, usesCourse } from "./sources.js";
@@ -17,6 +19,10 @@ export class Navigator {
   #course;
   #layout;
   #opening = Promise.resolve();
+  /** The lesson that stays open behind the current one, because the learner is only looking something up. */
+  #waiting;
+  /** The dock of its unfinished task, for as long as that stays in front. */
+  #keptDock;
 
   /**
    * @param {JupyterFrontEnd} app
@@ -55,6 +61,17 @@ export class Navigator {
     return this.lessonAt(this.#app.shell.currentWidget?.node);
   }
 
+  get currentLesson() {
+    return this.#lessons.get(this.#notebooks.currentWidget);
+  }
+
+  /** The lesson to which the learner can go back. After a reload, this is any other open one. */
+  get waitingLesson() {
+    const others = this.lessons.filter((lesson) => lesson !== this.currentLesson);
+    if (this.#waiting !== undefined) return others.find((lesson) => lesson === this.#waiting);
+    return others.find(({ path }) => this.#course.stepAt(path));
+  }
+
   get currentPath() {
     return this.#notebooks.currentWidget?.context.path;
   }
@@ -71,13 +88,22 @@ export class Navigator {
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
     const { path } = panel.context;
-    const isListed = this.#course.stepAt(path) || this.#course.isReference(path);
+    const isListed = this.#course.pageAt(path);
     const hasMagics = panel.content.widgets.some((cell) => usesCourse(sourceOf(cell)));
     if (!isListed && !hasMagics && !panel.model.getMetadata("k8scourse")) return undefined;
-    const lesson = new Lesson(panel, this.#course, () => panel === this.#notebooks.currentWidget && this.#showDocks());
+    const lesson = new Lesson(panel, this.#course, {
+      showDocks: () => this.#showDocks(),
+      claimDocks: () => {
+        this.#keptDock = lesson === this.currentLesson ? undefined : lesson.taskDock;
+        this.#showDocks();
+      },
+      revealTask: (task) => this.open(lesson.path, { task }),
+      ending: (step) => ending(this.#course, step, this),
+    });
     this.#lessons.set(panel, lesson);
     panel.disposed.connect(() => {
       this.#lessons.delete(panel);
+      this.#course.changed.emit(undefined);
       if (!panel.sessionContext.isReady) this.#stopWhenStarted(path);
     });
     lesson.start();
@@ -113,27 +139,65 @@ export class Navigator {
   #showDocks() {
     const panel = this.#notebooks.currentWidget;
     const lesson = this.#lessons.get(panel);
-    this.#layout.show(panel, lesson?.docks ?? [], lesson?.selectedDock);
-    if (!panel || panel.context.isReady) this.#layout.unfoldSidebar();
+    const kept = panel && !this.#keptDock?.isDisposed ? this.#keptDock : undefined;
+    const docks = new Set(lesson?.docks);
+    if (kept) docks.add(kept);
+    const rearrange = () => {
+      this.#layout.show(panel, [...docks], kept ?? lesson?.selectedDock);
+      for (const open of this.lessons) open.showGoalsIn(panel);
+    };
+    if (lesson && !panel.isDisposed) lesson.keepPlace(rearrange);
+    else rearrange();
+  }
+
+  /** Types `text` in the terminal that is beside `lesson`. */
+  type(lesson, text) {
+    if (this.#keptDock?.isVisible) this.#keptDock.focus(text);
+    else lesson.type(text);
   }
 
   /**
-   * Opens a notebook in place of the current one of the course. Reference pages get their own tab.
-   * @param {{task?: string, fragment?: string}} place
+   * Opens a notebook in place of the current one, which stays open if its task is unfinished or `path` is a reference.
+   * @param {{task?: string, fragment?: string, movesOn?: boolean}} place
    */
   open(path, place = {}) {
     this.#opening = this.#opening.then(() => this.#open(path, place)).catch((error) => console.warn(error));
     return this.#opening;
   }
 
-  async #open(path, { task = undefined, fragment = undefined }) {
-    const previous = this.#lessons.get(this.#notebooks.currentWidget);
+  /** Opens a notebook and closes the current one, even if its task is unfinished. */
+  moveOn(path, task = undefined) {
+    return this.open(path, { task, movesOn: true });
+  }
+
+  goBack() {
+    const lesson = this.waitingLesson;
+    return this.moveOn(lesson.path, lesson.unfinishedDock?.target);
+  }
+
+  /** Returns the lesson that stays open while the learner consults `path`, or null. */
+  #lessonToKeep(path) {
+    if (this.#course.stepAt(path)?.id) return null; // An exercise needs the workbench for its own task.
+    const open = [this.currentLesson, this.waitingLesson].filter((lesson) => lesson && lesson.path !== path);
+    const unfinished = open.find((lesson) => lesson.unfinishedDock);
+    if (unfinished || !this.#course.isReference(path)) return unfinished ?? null;
+    return open.find((lesson) => !this.#course.isReference(lesson.path)) ?? null;
+  }
+
+  async #open(path, { task = undefined, fragment = undefined, movesOn = false }) {
+    const previous = this.currentLesson;
+    // Without tabs, the learner could not close the course's other pages.
+    const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);
+    const replaced = this.lessons.filter((open) => open === previous || open === this.#waiting || isUnreachable(open));
+    this.#waiting = movesOn ? null : this.#lessonToKeep(path);
+    this.#keptDock = this.#waiting?.unfinishedDock;
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
     if (!panel) return;
     await panel.context.ready;
     const lesson = this.adopt(panel);
-    if (previous && previous !== lesson && !this.#course.isReference(path)) await this.#leave(previous);
+    for (const other of replaced) if (other !== lesson && other !== this.#waiting) await this.#leave(other);
+    this.#followCurrent();
     if (task) lesson?.revealTask(task);
     if (fragment) panel.setFragment(fragment);
   }
@@ -143,7 +207,7 @@ export class Navigator {
     const restored = this.#notebooks.filter(
       ({ context }) => context.path !== path && this.#course.stepAt(context.path),
     );
-    await this.open(path);
+    await this.moveOn(path);
     for (const panel of restored.filter(({ isDisposed }) => !isDisposed)) {
       await panel.context.ready;
       await this.#leave(this.adopt(panel));
@@ -161,15 +225,16 @@ export class Navigator {
     if (!step) return undefined;
     const isUnderway = step.path === this.currentPath || step.tasks.some(this.#course.isStarted);
     const task = isUnderway ? step.tasks.find((task) => !this.#course.isSolved(task)) : undefined;
-    return this.open(step.path, { task: task?.id });
+    return this.moveOn(step.path, task?.id);
   }
 
   /** Leaves a solved task for what follows it. */
-  next(lesson, task) {
+  async next(lesson, task) {
+    if (lesson !== this.currentLesson) await this.moveOn(lesson.path);
     if (lesson.continueAfter(task)) return;
     const step = this.#course.stepAfter(lesson.path);
-    if (step) void this.open(step.path);
-    else this.#app.shell.activateById(PANEL_ID);
+    if (step) void this.moveOn(step.path);
+    else document.getElementById(PANEL_ID)?.showPopover();
   }
 
   /** Follows a link in a widget, which JupyterLab does not resolve. Returns whether it leads to a notebook. */

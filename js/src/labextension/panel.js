@@ -1,5 +1,6 @@
 import { Widget } from "@lumino/widgets";
-import { courseIcon, h } from "./elements.js";
+import { PATH_NAMES } from "./course.js";
+import { commandButton, h, progressBar, redraw } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Course} from "./course.js" */
@@ -10,11 +11,14 @@ export const COMMANDS = {
   resume: "k8scourse:continue",
   download: "k8scourse:download-work",
   restore: "k8scourse:restore-work",
+  reset: "k8scourse:reset-lesson",
+  theme: "k8scourse:toggle-theme",
+  view: "k8scourse:toggle-course-view",
 };
 const REVIEW_PAGE = "notebooks/review.ipynb";
 const STATES = { done: "solved", started: "started", new: "not started" };
 
-/** The sidebar with the chapters, the learner's progress and the next step. */
+/** The Course menu, with the chapters, the learner's progress and the next step. */
 export class CoursePanel extends Widget {
   #course;
   #navigator;
@@ -34,21 +38,28 @@ export class CoursePanel extends Widget {
     this.#navigator = navigator;
     this.#commands = commands;
     this.id = PANEL_ID;
-    this.title.icon = courseIcon;
-    this.title.caption = "Course";
+    this.node.popover = "auto";
     this.addClass("k8s-course");
     this.node.setAttribute("role", "navigation");
     this.node.setAttribute("aria-label", "Course");
     course.changed.connect(() => this.update());
+    this.node.addEventListener("toggle", () => {
+      if (!this.#isOpen) return;
+      this.#shownStep = undefined;
+      this.update();
+      void course.refresh();
+    });
+    this.node.addEventListener("click", ({ target }) => {
+      if (target instanceof Element && target.closest("button")) this.node.hidePopover();
+    });
   }
 
-  onBeforeShow() {
-    this.#shownStep = undefined;
-    this.update();
-    void this.#course.refresh();
+  get #isOpen() {
+    return this.node.matches(":popover-open");
   }
 
   onUpdateRequest() {
+    if (!this.#isOpen) return;
     const { outline } = this.#course;
     const next = this.#course.nextStep(this.#navigator.currentPath);
     const current = this.#course.stepAt(this.#navigator.currentPath);
@@ -56,10 +67,9 @@ export class CoursePanel extends Widget {
     const hasMoved = step !== this.#shownStep;
     this.#shownStep = step;
     if (hasMoved) {
-      const chapter = outline.chapters.find((chapter) => stepsOf(chapter).includes(step)) ?? outline.chapters[0];
+      const chapter = this.#course.chapterOf(step) ?? outline.chapters[0];
       this.#expanded = new Set([chapter?.number]);
     }
-    const focused = this.node.contains(document.activeElement) && document.activeElement.getAttribute("data-key");
     const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
     const due = this.#course.dueCount;
@@ -69,56 +79,56 @@ export class CoursePanel extends Widget {
       outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
-      outline.reference.length > 0 && h("h3", {}, "Reference"),
+      outline.reference.length > 0 && h("h2", {}, "Reference"),
       h(
         "ul",
         {},
         outline.reference.map((page) => page !== review && this.#page(page)),
       ),
     );
-    this.node.replaceChildren(this.#header(next), list, this.#footer());
+    redraw(this.node, [this.#header(next), list, this.#footer()]);
     list.scrollTop = scrollTop;
-    if (hasMoved) list.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
-    const sameControl = focused && this.node.querySelector(`[data-key="${CSS.escape(focused)}"]`);
-    if (sameControl instanceof HTMLElement) sameControl.focus({ preventScroll: true });
+    if (hasMoved) this.node.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
   }
 
   #header(next) {
-    const tasks = this.#course.steps.flatMap((step) => step.tasks);
-    const solved = tasks.filter(this.#course.isSolved).length;
+    const score = this.#course.score(this.#course.path);
+    const label = next && [h("b", {}, "Continue"), " ", h("span", {}, next.title)];
     return h(
       "div",
       { class: "k8s-course-header" },
       h(
         "div",
-        { class: "k8s-course-line" },
-        h("h2", {}, "Course"),
-        h("span", {}, `${solved} of ${tasks.length} solved`),
+        { class: "k8s-course-paths", role: "radiogroup", "aria-label": "Your path" },
+        this.#pathOption(PATH_NAMES.core, false),
+        this.#pathOption(PATH_NAMES.complete, true),
       ),
-      bar(solved, tasks.length),
+      progressBar(score),
+      h("p", {}, `${score.solved} of ${score.total} tasks solved`),
       next
-        ? this.#command(COMMANDS.resume, "k8s-course-continue", h("b", {}, "Continue"), " ", h("span", {}, next.title))
-        : h("p", {}, "You have solved every task."),
+        ? commandButton(this.#commands, COMMANDS.resume, "k8s-course-continue", label)
+        : h("p", {}, "You have solved every task on this path."),
     );
   }
 
-  #footer() {
-    const buttons = [COMMANDS.download, COMMANDS.restore].map((id) => this.#command(id, "", this.#commands.label(id)));
-    return h("div", { class: "k8s-course-footer" }, buttons);
+  #pathOption(name, takesEverything) {
+    const checked = takesEverything === this.#course.takesEverything;
+    const onchange = () => (this.#course.takesEverything = takesEverything);
+    return h("label", {}, h("input", { type: "radio", name: "k8s-path", "data-key": name, checked, onchange }), name);
   }
 
-  #command(id, className, ...content) {
-    const onclick = () => this.#commands.execute(id);
-    return h("button", { type: "button", class: className, "data-key": id, onclick }, content);
+  #footer() {
+    const ids = [COMMANDS.download, COMMANDS.restore, COMMANDS.reset, COMMANDS.theme];
+    const buttons = ids.map((id) => commandButton(this.#commands, id));
+    return h("div", { class: "k8s-course-footer" }, buttons);
   }
 
   #chapter(chapter) {
     const { number, pages, exercises, prerequisites } = chapter;
-    const tasks = stepsOf(chapter).flatMap((step) => step.tasks);
-    const solved = tasks.filter(this.#course.isSolved).length;
+    const { solved, total } = this.#course.score(this.#course.pathThrough(chapter));
     const needs = prerequisites.length > 3 ? "the earlier chapters" : `chapter ${prerequisites.join(" and ")}`;
     const lessons = pages.map((page, index) => [
-      page.part && page.part !== pages[index - 1]?.part && h("li", {}, h("h3", {}, page.part)),
+      page.part && page.part !== pages[index - 1]?.part && h("li", {}, h("h2", {}, page.part)),
       this.#page(page, index > 0 ? page.title : pages.length > 1 ? "Overview" : "Lessons"),
     ]);
     const details = h(
@@ -130,10 +140,10 @@ export class CoursePanel extends Widget {
       h(
         "summary",
         { "data-key": `chapter ${number}` },
-        h("span", { class: "k8s-course-number", "data-done": solved > 0 && solved === tasks.length }, String(number)),
-        h("span", { class: "k8s-course-title" }, chapter.title, solved > 0 && bar(solved, tasks.length)),
-        tasks.length > 0 && h("small", { "aria-hidden": "true" }, `${solved}/${tasks.length}`),
-        tasks.length > 0 && hidden(`, ${solved} of ${tasks.length} solved`),
+        h("span", { class: "k8s-course-number", "data-done": solved > 0 && solved === total }, String(number)),
+        h("span", { class: "k8s-course-title" }, chapter.title, solved > 0 && progressBar({ solved, total })),
+        total > 0 && h("small", { "aria-hidden": "true" }, `${solved}/${total}`),
+        total > 0 && hidden(`, ${solved} of ${total} solved`),
       ),
       h(
         "p",
@@ -142,7 +152,7 @@ export class CoursePanel extends Widget {
         prerequisites.length > 0 && ` Requires ${needs}.`,
       ),
       h("ul", {}, lessons),
-      exercises.length > 0 && h("h3", {}, "Exercises"),
+      exercises.length > 0 && h("h2", {}, "Exercises"),
       h(
         "ul",
         {},
@@ -182,10 +192,4 @@ export class CoursePanel extends Widget {
   }
 }
 
-const stepsOf = (chapter) => [...chapter.pages, ...chapter.exercises];
-
 const hidden = (text) => h("span", { class: "k8s-course-hidden" }, text);
-
-/** The same numbers are next to each bar as text. */
-const bar = (value, max) =>
-  h("span", { class: "k8s-course-bar" }, h("span", { style: `width: ${max ? (100 * value) / max : 0}%` }));

@@ -1,23 +1,80 @@
 // A prediction is a paragraph that begins with "Predict:", followed by one <details> element for each option.
+import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
+import { h } from "./elements.js";
+import { sourceOf, taskOf } from "./sources.js";
+
+/** @import {Cell} from "@jupyterlab/cells" */
 
 const LETTER = /^[A-Z]\. /;
 const QUESTION = "Predict:";
+/** The cell metadata that maps each question to the index of the learner's first choice. */
+const CHOICES = "k8scourse_predicted";
 
-const optionText = (node) => {
+const asks = (cell) => cell instanceof MarkdownCell && /\*\*Predict:\*\*.*<summary>A\. /s.test(textOf(cell));
+const textOf = (cell) => cell.model.sharedModel.source;
+const isRight = (option) => option.querySelector("blockquote strong")?.textContent === "Correct.";
+
+function optionText(node) {
   const text = node?.matches("details") ? node.querySelector("summary")?.textContent : undefined;
   return text && LETTER.test(text) ? text.replace(LETTER, "") : undefined;
-};
+}
 
-/** Returns the prediction of which `details` is an option, and whether that option is right, or undefined. */
-export function predictionOf(details) {
-  if (!optionText(details)) return undefined;
-  let question = details;
-  while (optionText(question)) question = question.previousElementSibling;
-  if (!question?.textContent.startsWith(QUESTION)) return undefined;
+/**
+ * Shows the predictions in a cell as questions, whenever it is rendered.
+ * @param {Cell} cell
+ * @param {(prediction: {question: string, options: string[], isRight: boolean}) => void} onAnswer
+ */
+export function presentPredictions(cell, onAnswer) {
+  if (!asks(cell) && sourceOf(cell).trim() !== "%review") return;
+  const presentAll = () => {
+    for (const paragraph of cell.node.querySelectorAll(":not(.k8s-prediction) > p:has(+ details)")) {
+      if (paragraph.textContent.startsWith(QUESTION)) present(cell, paragraph, onAnswer);
+    }
+  };
+  const observer = new MutationObserver(presentAll);
+  observer.observe(cell.node, { childList: true, subtree: true });
+  cell.disposed.connect(() => observer.disconnect());
+  presentAll();
+}
+
+function present(cell, paragraph, onAnswer) {
+  const question = paragraph.textContent.slice(QUESTION.length);
   const options = [];
-  for (let node = question.nextElementSibling; optionText(node); node = node.nextElementSibling) {
-    options.push(optionText(node));
+  for (let node = paragraph.nextElementSibling; optionText(node); node = node.nextElementSibling) options.push(node);
+  if (options.length === 0) return;
+  const card = h("div", { class: "k8s-prediction", role: "group", "aria-label": "Prediction" });
+  paragraph.before(card);
+  card.append(paragraph, ...options);
+  let chosen = cell.model.getMetadata(CHOICES)?.[question];
+  for (const [index, option] of options.entries()) {
+    option.removeAttribute("style");
+    option.dataset.right = String(isRight(option));
+    option.toggleAttribute("data-chosen", index === chosen);
+    option.open = index === chosen;
+    option.addEventListener("toggle", () => {
+      if (chosen !== undefined) return;
+      chosen = index;
+      option.toggleAttribute("data-chosen", true);
+      // The review asks again on another day.
+      if (asks(cell)) cell.model.setMetadata(CHOICES, { ...cell.model.getMetadata(CHOICES), [question]: index });
+      onAnswer({ question, options: options.map(optionText), isRight: isRight(option) });
+    });
   }
-  const isRight = details.querySelector("blockquote strong")?.textContent === "Correct.";
-  return { question: question.textContent.slice(QUESTION.length), options, isRight };
+}
+
+/**
+ * Covers the text that follows each prediction, until the learner has answered it or has run its commands.
+ * @param {readonly Cell[]} cells
+ */
+export function coverExplanations(cells) {
+  let isWaiting = false;
+  for (const cell of cells) {
+    if (cell instanceof MarkdownCell) {
+      const startsAnew = asks(cell) || /^(#|---)/.test(textOf(cell));
+      cell.toggleClass("k8s-covered", isWaiting && !startsAnew);
+      isWaiting = asks(cell) && !cell.model.getMetadata(CHOICES);
+    } else if (taskOf(sourceOf(cell)) || (cell instanceof CodeCell && cell.model.outputs.length > 0)) {
+      isWaiting = false;
+    }
+  }
 }

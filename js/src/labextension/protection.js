@@ -6,7 +6,7 @@ const PROTECTED_CLASS = "k8s-protected";
 const IGNORE_COMMAND = "k8scourse:ignore-shortcut";
 /** The commands that add, remove, convert, move or fold cells. */
 const RESTRUCTURING =
-  /^notebook:(change-cell|collapse|cut|delete|insert|merge|move-cell|move-cursor-heading|paste|split|(un|re)do-cell)/;
+  /^notebook:(change-cell|collapse|cut|delete|insert|merge|move-cell|move-cursor-heading|paste|run-cell-and-insert|split|(un|re)do-cell)/;
 
 /** @typedef {import("@jupyterlab/notebook").NotebookPanel} NotebookPanel */
 
@@ -47,6 +47,9 @@ export function setProtected(panel, isOn) {
  */
 export function ignoreRestructuringShortcuts(commands) {
   commands.addCommand(IGNORE_COMMAND, { label: "Do nothing in a protected lesson", execute: () => {} });
+  // On the last cell, this key would append a new one.
+  const lastCell = `.${PROTECTED_CLASS} .k8s-navigation-cell`;
+  commands.addKeyBinding({ command: IGNORE_COMMAND, keys: ["Shift Enter"], selector: `#main ${lastCell}` });
   const overrides = new Map();
   const override = (binding) => {
     if (!RESTRUCTURING.test(binding.command)) return;

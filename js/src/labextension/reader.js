@@ -17,13 +17,18 @@ export class Reader {
   /**
    * @param {import("@jupyterlab/notebook").Notebook} notebook
    * @param {(hasMoved: boolean) => void} onChange `hasMoved` is false if the notebook moved and the reader did not.
+   * @param {() => void} onShift Called without delay whenever the text has moved.
    */
-  constructor(notebook, onChange) {
+  constructor(notebook, onChange, onShift) {
     this.#notebook = notebook;
     this.#onChange = onChange;
     const listen = (type, listener) => notebook.node.addEventListener(type, listener, { capture: true, passive: true });
     const steer = () => this.follow();
-    listen("scroll", () => this.lookSoon());
+    const shift = () => {
+      requestAnimationFrame(onShift);
+      this.lookSoon();
+    };
+    listen("scroll", shift);
     listen("wheel", steer);
     listen("touchmove", steer);
     listen("pointerdown", ({ target }) => {
@@ -35,7 +40,8 @@ export class Reader {
       if (notebook.mode === "command" && (advances || SCROLL_KEYS.includes(key))) steer();
     });
     // Outputs and the cards themselves appear later, and move what is below them.
-    const observer = new ResizeObserver(() => this.lookSoon());
+    const observer = new ResizeObserver(shift);
+    observer.observe(notebook.node);
     observer.observe(notebook.viewportNode);
     notebook.disposed.connect(() => {
       observer.disconnect();
@@ -57,11 +63,28 @@ export class Reader {
     return tasks;
   }
 
+  /** Whether a cell that has not run is in view above the first card. The reader has then not reached that card. */
+  get hasCellToRun() {
+    const { top } = this.#notebook.node.getBoundingClientRect();
+    const [task] = this.tasksInView;
+    for (const cell of this.#notebook.widgets) {
+      if (taskOf(sourceOf(cell)) === task) break;
+      const isWaiting = cell.node.matches(".jp-mod-noOutputs:not(.k8s-setup-cell, .k8s-task-cell)");
+      if (isWaiting && cell.node.getBoundingClientRect().top >= top) return true;
+    }
+    return false;
+  }
+
+  /** The cell in the middle of the view, or undefined if the notebook is not scrolled. */
+  get #middleCell() {
+    if (this.#notebook.outerNode.scrollTop === 0) return undefined;
+    const { top, height } = this.#notebook.node.getBoundingClientRect();
+    return this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > top + height / 2);
+  }
+
   /** The cell in the middle of the view and its position in the window, or null if the notebook is not scrolled. */
   get place() {
-    if (this.#notebook.outerNode.scrollTop === 0) return null;
-    const { top, height } = this.#notebook.node.getBoundingClientRect();
-    const cell = this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > top + height / 2);
+    const cell = this.#middleCell;
     return cell ? { id: cell.model.id, top: cell.node.getBoundingClientRect().top } : null;
   }
 
@@ -85,6 +108,22 @@ export class Reader {
     }
   }
 
+  /** Calls `rearrange`, which may change the notebook's width, and keeps what is being read where it was. */
+  keepPlace(preferred, rearrange) {
+    const view = this.#notebook.node.getBoundingClientRect();
+    const isInView = (node) => {
+      const box = node?.getBoundingClientRect();
+      return box && box.bottom > view.top && box.top < view.bottom;
+    };
+    const anchor = [preferred, this.#notebook.activeCell?.node, this.#middleCell?.node].find(isInView);
+    const top = anchor?.getBoundingClientRect().top;
+    const { outerNode } = this.#notebook;
+    const isScrolled = outerNode.scrollTop > 0;
+    rearrange();
+    const shift = anchor && isScrolled ? anchor.getBoundingClientRect().top - top : 0;
+    if (shift) outerNode.scrollTop += shift;
+  }
+
   /** Attributes further scrolling to the notebook, as after running a cell, until the reader moves again. */
   hold() {
     this.#isSteering = false;
@@ -99,7 +138,7 @@ export class Reader {
   /** Scrolls to a cell, in preference to an earlier place. */
   goTo(cell) {
     this.#returning.abort();
-    void this.#notebook.scrollToCell(cell, "center");
+    void this.#notebook.scrollToCell(cell, "start");
   }
 
   lookSoon() {

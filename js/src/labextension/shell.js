@@ -3,15 +3,16 @@ import { ICommandPalette, Notification } from "@jupyterlab/apputils";
 import { CodeCell } from "@jupyterlab/cells";
 import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
-import { CommandToolbarButton, downloadIcon } from "@jupyterlab/ui-components";
+import { Widget } from "@lumino/widgets";
+import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
+import { CourseView } from "./course-view.js";
 import { h } from "./elements.js";
 import { redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
-import { recall, remember } from "./memory.js";
+import lessonStyles from "./lesson.css";
 import { Navigator } from "./navigator.js";
-import { COMMANDS, CoursePanel, PANEL_ID } from "./panel.js";
-import { predictionOf } from "./predictions.js";
+import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
 import { Transfer } from "./transfer.js";
@@ -22,7 +23,7 @@ import { Transfer } from "./transfer.js";
 /** Without JupyterLab's shell, as in Jupyter Notebook, workbenches stay inside the notebook. */
 export const shellPlugin = {
   id: "k8scourse:shell",
-  description: "Shows the course panel, and workbenches beside their notebooks.",
+  description: "Shows the course bar, and workbenches beside their notebooks.",
   autoStart: true,
   requires: [INotebookTracker],
   optional: [ILabShell, ICommandPalette, IMainMenu],
@@ -37,17 +38,16 @@ export const shellPlugin = {
  * @param {ILabShell} shell
  */
 async function start(app, notebooks, shell, palette, menu) {
-  document.head.append(h("style", {}, styles));
+  document.head.append(h("style", {}, styles, lessonStyles));
   // JupyterLite removes this from the address, and opens it in a race with the restored workspace.
   const linkedPath = new URLSearchParams(location.search).get("path");
   const course = new Course(app.serviceManager.contents);
-  const layout = new DockLayout(shell);
-  const navigator = new Navigator(app, notebooks, course, layout);
+  const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     const panel = notebooks.find(({ content }) => content === notebook);
     if (panel && cell instanceof CodeCell) navigator.adopt(panel)?.beforeRunning(cell);
   });
-  listen(course, navigator, layout);
+  listen(course, navigator);
   redirectTyping(navigator);
   addProtection(app.commands, navigator, palette, menu);
   let hasInteracted = false;
@@ -59,37 +59,69 @@ async function start(app, notebooks, shell, palette, menu) {
   app.commands.commandExecuted.connect(async (_, { id, result }) => {
     if (id !== "docmanager:show-in-file-browser" || hasInteracted) return;
     await result;
-    if (course.outline) layout.showSidebar(PANEL_ID);
+    if (course.outline) shell.collapseLeft();
   });
   await app.serviceManager.ready;
   await Promise.all([course.load(), app.restored]);
   if (course.outline) {
-    addCommands(app, navigator, new Transfer(app, course, navigator), palette, menu);
-    promoteDownload(app.commands, shell);
-    const panel = new CoursePanel(course, navigator, app.commands);
-    shell.add(panel, "left", { rank: 0 });
-    layout.showSidebar(panel.id);
-    // The course needs the width more than the debugger. This is done once, so the View menu can undo it.
-    if (!recall("arranged") && shell.isSideTabBarVisible("right")) shell.toggleSideTabBarVisibility("right");
-    remember("arranged", true);
+    const transfer = new Transfer(app, course, navigator);
+    addCommands(app, course, navigator, transfer);
+    addCourseBar(app, shell, course, navigator);
+    for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
+    menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
+    promoteDownload(app.commands);
   }
   navigator.start();
-  if (course.stepAt(linkedPath) || course.isReference(linkedPath)) await navigator.openLinked(linkedPath);
+  if (course.pageAt(linkedPath)) await navigator.openLinked(linkedPath);
 }
 
 /**
  * @param {JupyterFrontEnd} app
+ * @param {ILabShell} shell
+ * @param {Course} course
+ * @param {Navigator} navigator
+ */
+function addCourseBar({ commands }, shell, course, navigator) {
+  // The launcher appears for a moment while the first notebook loads.
+  const belongsToCourse = (widget) =>
+    Boolean(course.pageAt(widget.context?.path ?? navigator.lessonAt(widget.node)?.path)) ||
+    widget.id.startsWith("launcher-");
+  const view = new CourseView(shell, belongsToCourse);
+  commands.addCommand(COMMANDS.view, {
+    label: () => (view.isOn ? "Full JupyterLab" : "Course view"),
+    execute: async () => {
+      const wasOn = view.isOn;
+      view.toggle();
+      if (!wasOn && !view.isOn) await navigator.resume(); // Another document was in front.
+    },
+  });
+  const bar = new CourseBar(course, navigator, commands);
+  view.changed.connect(() => bar.update());
+  shell.add(bar, "header");
+  Widget.attach(new CoursePanel(course, navigator, commands), document.body);
+}
+
+/**
+ * @param {JupyterFrontEnd} app
+ * @param {Course} course
  * @param {Navigator} navigator
  * @param {Transfer} transfer
- * @param {ICommandPalette | null} palette
- * @param {IMainMenu | null} menu
  */
-function addCommands({ commands }, navigator, transfer, palette, menu) {
+function addCommands({ commands }, course, navigator, transfer) {
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
   commands.addCommand(COMMANDS.restore, { label: "Restore my work", execute: () => transfer.restore() });
-  for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
-  menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
+  commands.addCommand(COMMANDS.reset, {
+    label: "Reset this lesson",
+    // An exercise's notebook holds the answer.
+    isEnabled: () => Boolean(course.pageAt(navigator.currentLesson?.path)) && !navigator.currentLesson.isExercise,
+    execute: () => transfer.reset(navigator.currentLesson),
+  });
+  const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
+  commands.addCommand(COMMANDS.theme, {
+    label: () => `${otherTheme()} theme`,
+    execute: () => commands.execute("apputils:change-theme", { theme: `JupyterLab ${otherTheme()}` }),
+  });
 }
 
 /**
@@ -113,19 +145,10 @@ function addProtection(commands, navigator, palette, menu) {
 }
 
 /**
- * A downloaded notebook lacks the attempts, so the complete download is always in view, and is offered after one.
+ * A downloaded notebook lacks the attempts, so the complete download is offered after one.
  * @param {CommandRegistry} commands
- * @param {ILabShell} shell
  */
-function promoteDownload(commands, shell) {
-  const button = new CommandToolbarButton({
-    commands,
-    id: COMMANDS.download,
-    icon: downloadIcon,
-    label: commands.label(COMMANDS.download),
-  });
-  button.id = "k8scourse-download";
-  shell.add(button, "top", { rank: 1000 });
+function promoteDownload(commands) {
   commands.commandExecuted.connect((_, { id }) => {
     if (!["docmanager:download", "filebrowser:download"].includes(id)) return;
     const action = { label: commands.label(COMMANDS.download), callback: () => commands.execute(COMMANDS.download) };
@@ -136,20 +159,19 @@ function promoteDownload(commands, shell) {
   });
 }
 
-/** Handles the workbench's events, and clicks on task cards, links and predictions. */
-function listen(course, navigator, layout) {
+/** Handles the workbench's events, and clicks on task cards and links. */
+function listen(course, navigator) {
   /** @type {Record<string, (lesson: any, event: any) => unknown>} */
   const handlers = {
     answer: (lesson, { detail }) => lesson.writeAnswers(detail),
     progress: () => course.refresh(),
     next: (lesson, { detail }) => navigator.next(lesson, detail.task),
     reconnect: (lesson) => lesson.reconnect(),
-    maximize: (lesson, { target }) => layout.toggleMaximized(lesson.docks.find(({ node }) => node.contains(target))),
   };
   for (const [name, handle] of Object.entries(handlers)) {
     document.addEventListener(`k8scourse:${name}`, (event) => {
       const lesson = navigator.lessonAt(event.target);
-      const needsDock = ["maximize", "reconnect"].includes(name);
+      const needsDock = name === "reconnect";
       if (!lesson || (needsDock && lesson.panel.node.contains(event.target))) return;
       event.preventDefault();
       handle(lesson, event);
@@ -165,9 +187,4 @@ function listen(course, navigator, layout) {
     event.stopPropagation();
   };
   document.addEventListener("click", onClick, { capture: true });
-  const onToggle = ({ target }) => {
-    const prediction = target.open && predictionOf(target);
-    if (prediction) navigator.lessonAt(target)?.recordPrediction(prediction);
-  };
-  document.addEventListener("toggle", onToggle, { capture: true });
 }

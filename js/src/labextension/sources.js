@@ -4,6 +4,7 @@ const TASK_TARGET = /^[\w-]+\/[\w.+-]+( [\w.-]+)?$/;
 const COURSE_MAGIC = /^(%%(shell|manifest|answer)|%(lesson|task|review|handout|kubectl|reload_ext k8scourse))\b/m;
 /** In a notebook without `%lesson`, each lesson begins by importing what creates its cluster. */
 const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
+const ONLY_WATCHES = /^(#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$)/;
 
 export const sourceOf = (cell) => (cell.model.type === "code" ? cell.model.sharedModel.source : "");
 
@@ -36,4 +37,16 @@ export function cardLine(source) {
 export function isOnly(source, name) {
   const lines = source.split(/[\r\n]/).filter((line) => !/^(\s*|#.*|%reload_ext k8scourse *)$/.test(line));
   return lines.length === 1 && lines[0].startsWith(`%${name} `);
+}
+
+/**
+ * Returns whether every command of a `%%shell` cell that changes something is in the set `typed`. If so, removes them,
+ * because a later cell with the same commands must still run.
+ */
+export function takeTyped(source, typed) {
+  const [magic, ...lines] = source.split("\n").map((line) => line.trim());
+  const changes = lines.filter((line) => !ONLY_WATCHES.test(line));
+  if (magic !== "%%shell" || changes.length === 0 || !changes.every((line) => typed.has(line))) return false;
+  for (const line of changes) typed.delete(line);
+  return true;
 }

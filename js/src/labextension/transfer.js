@@ -63,6 +63,24 @@ export class Transfer {
     await report("Your work is restored", reply.notes);
   }
 
+  /**
+   * Asks for confirmation, and replaces a lesson's cells with those of the installed course.
+   * @param {import("./lesson.js").Lesson} lesson
+   */
+  async reset(lesson) {
+    const { button } = await showDialog({
+      title: "Reset this lesson?",
+      body: "This discards your changes to its cells, and starts a new cluster. Your tasks and files are kept.",
+      buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Reset" })],
+      defaultButton: 0,
+    });
+    if (!button.accept) return;
+    const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
+    const call = `original_reply(${JSON.stringify(name)})`;
+    const reply = await this.#call("Resetting the lesson…", "The lesson was not reset", call);
+    if (reply) await lesson.reset(reply.cells);
+  }
+
   /** Calls a function of the archive module. Returns its result, or null after showing why it failed. */
   async #call(progress, failure, call) {
     const notification = Notification.emit(progress, "in-progress", { autoClose: false });

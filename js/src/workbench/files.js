@@ -5,7 +5,7 @@ import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
-import { markSelected, maximizeButton, tabButton } from "./layout.js";
+import { markSelected, tabButton } from "./layout.js";
 
 const SAVE_DELAY_MS = 250;
 /** More files than this do not fit beside the buttons, and are offered in a list. */
@@ -39,8 +39,7 @@ export class FileEditor {
     this.body = element("div", { className: "k8s-wb-code" });
     this.status = element("div", { className: "k8s-wb-status", role: "status" });
     this.dom = element("div", { className: "k8s-wb-editor", hidden: true });
-    const controls = [this.secondary, this.primary, maximizeButton(this.dom, "editor")];
-    const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, ...controls);
+    const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary, this.primary);
     this.dom.append(bar, this.body, this.status);
   }
 
@@ -175,7 +174,7 @@ export class FileEditor {
     this.#showPicker();
     this.secondary.textContent = isModal ? "Cancel" : "Revert";
     this.secondary.title = isModal ? "Discard the changes" : "Restore the original text";
-    this.secondary.hidden = !isModal && !tab.original;
+    this.dom.classList.toggle("k8s-wb-modal", isModal);
     this.primary.textContent = isModal ? "Save and continue" : tab.action;
     this.primary.title = isModal ? "Ctrl+S" : `${tab.command} (Ctrl+Enter)`;
     this.primary.hidden = !isModal && !tab.command;
@@ -205,6 +204,8 @@ export class FileEditor {
   #showStatus() {
     if (!this.#active) return;
     const { state } = this.#active.view;
+    const { original } = this.#active;
+    this.secondary.hidden = this.#active !== this.#modal && (!original || original === state.doc.toString());
     const problems = [];
     forEachDiagnostic(state, ({ message }, from) =>
       problems.push(`Line ${state.doc.lineAt(from).number}: ${message.replaceAll("\n", "; ")}`),

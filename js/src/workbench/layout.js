@@ -3,35 +3,12 @@ import { element } from "../dom.js";
 const KEY_STEP = 24;
 const MIN_SIZE = 70;
 
-/** A button that shows a symbol and has `label` as its name. */
-export function iconButton(symbol, label, onclick) {
-  const properties = { type: "button", className: "k8s-wb-icon", title: label, "aria-label": label, onclick };
-  return element("button", properties, symbol);
-}
-
 export function tabButton(label, onclick) {
   return element("button", { type: "button", className: "k8s-wb-tab", "aria-pressed": false, onclick }, label);
 }
 
 export function markSelected(selected) {
   for (const tab of selected.parentNode.children) tab.setAttribute("aria-pressed", String(tab === selected));
-}
-
-/** A button that lets `pane` fill the workbench, and restores the layout when it is pressed again. */
-export function maximizeButton(pane, name) {
-  const toggle = iconButton("⤢", `Maximize the ${name}`, () => {
-    const isMaximized = pane.classList.toggle("k8s-wb-maximized");
-    toggle.setAttribute("aria-pressed", String(isMaximized));
-  });
-  toggle.setAttribute("aria-pressed", "false");
-  return toggle;
-}
-
-/** Ends the maximized state of any pane except `visible`. */
-export function revealPane(root, visible) {
-  for (const pane of root.querySelectorAll(".k8s-wb-maximized")) {
-    if (pane !== visible) pane.querySelector(".k8s-wb-icon[aria-pressed=true]")?.click();
-  }
 }
 
 /** A handle after `pane` that resizes it by dragging or with the arrow keys. A double click restores its size. */

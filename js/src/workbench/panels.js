@@ -1,5 +1,5 @@
 import { element } from "../dom.js";
-import { markSelected, maximizeButton, tabButton } from "./layout.js";
+import { markSelected, tabButton } from "./layout.js";
 
 /** Other widgets, such as the cluster map, as tabs. Only the selected one exists in the kernel. */
 export class PanelPane {
@@ -12,8 +12,7 @@ export class PanelPane {
     this.tabs = element("div", { className: "k8s-wb-tabs" });
     this.body = element("div", { className: "k8s-wb-body", tabIndex: 0, role: "group" });
     this.dom = element("div", { className: "k8s-wb-panels", hidden: true });
-    const bar = element("div", { className: "k8s-wb-bar" }, this.tabs, maximizeButton(this.dom, "picture"));
-    this.dom.append(bar, this.body);
+    this.dom.append(this.body);
   }
 
   /** @param {{titles: string[], selected: string, id: string}} panels */

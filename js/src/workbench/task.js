@@ -1,12 +1,11 @@
 import { button, element } from "../dom.js";
 import { ExamView, primary } from "./exam.js";
-import { iconButton, maximizeButton } from "./layout.js";
 
 const VERDICTS = {
   passed: ["✓", "done"],
   failed: ["✕", "not met"],
   open: ["", "to do"],
-  waiting: ["…", "not checked yet: it depends on a goal above"],
+  waiting: ["", "not checked yet: it depends on a goal above"],
   hidden: ["?", "checked by your instructor"],
 };
 
@@ -19,11 +18,12 @@ export class TaskPane {
   #scrollTarget = "";
 
   /** @param {Record<string, any>} options `emit(name, detail)` tells the page, and returns whether it took over. */
-  constructor({ send, emit, storage, libraries, id, isDocked }) {
+  constructor({ send, emit, storage, libraries, id, isDocked, isInCard }) {
     this.send = send;
     this.emit = emit;
     this.id = id;
     this.isDocked = isDocked;
+    this.isInCard = isInCard;
     this.markdown = new libraries.MarkdownIt().disable("image"); // escapes raw HTML, and loads nothing
     const redraw = () => this.#draw();
     this.exam = new ExamView({ send, storage, redraw, prose: (text) => this.#prose(text) });
@@ -32,10 +32,9 @@ export class TaskPane {
     this.body = element("div", { className: "k8s-wb-body", tabIndex: 0, role: "group", "aria-label": "Task" });
     this.announcer = element("div", { className: "k8s-wb-log", role: "status" });
     this.dom = element("div", { className: "k8s-wb-task" });
-    const bar = element("div", { className: "k8s-wb-bar" }, this.title, this.controls);
-    if (isDocked) bar.append(iconButton("↔", "Fill the window with the workbench", () => emit("maximize")));
-    bar.append(maximizeButton(this.dom, "task"));
-    this.dom.append(bar, this.body, this.announcer);
+    if (isInCard) this.dom.append(this.body, this.controls);
+    else this.dom.append(element("div", { className: "k8s-wb-bar" }, this.title, this.controls), this.body);
+    this.dom.append(this.announcer);
   }
 
   update(task) {
@@ -71,6 +70,9 @@ export class TaskPane {
     if (sameControl instanceof HTMLElement) sameControl.focus({ preventScroll: true });
     const target = this.#scrollTarget && this.body.querySelector(this.#scrollTarget);
     if (target instanceof HTMLElement) {
+      if (this.isInCard) {
+        for (const node of [this.controls, target]) node.scrollIntoView({ block: "nearest" });
+      }
       const isVisible = target.offsetTop + target.offsetHeight <= this.body.clientHeight;
       this.body.scrollTop = isVisible ? 0 : target.offsetTop - 6;
       this.#scrollTarget = "";
@@ -80,38 +82,22 @@ export class TaskPane {
   #controls() {
     const task = this.#task;
     if (!task.goals) return [];
-    const keyed = (key, node) => Object.assign(node.dataset, { key }) && node;
     const score = element("span", { className: "k8s-wb-score" }, task.summary);
-    if (task.solved)
-      return [
-        score,
-        keyed(
-          "main",
-          primary("Next", () => this.#next()),
-        ),
-      ];
-    const controls = [score];
-    if (task.hints.length < task.hint_count)
-      controls.push(
-        keyed(
-          "help",
-          button("Hint", () => this.#request("hint", ".k8s-wb-hint:last-of-type")),
-        ),
-      );
-    else if (task.can_show_solution && !task.solution)
-      controls.push(
-        keyed(
-          "help",
-          button("Show solution", () => this.#request("solution", ".k8s-wb-solution")),
-        ),
-      );
-    return [
-      ...controls,
-      keyed(
-        "main",
-        primary(this.#isChecking ? "Checking…" : "Check", () => this.#check()),
-      ),
-    ];
+    const mainLabel = this.#isChecking ? "Checking…" : "Check";
+    const main = task.solved ? primary("Next", () => this.#next()) : primary(mainLabel, () => this.#check());
+    main.dataset.key = "main";
+    const help = this.#helpButton();
+    if (!help) return [main, score];
+    help.dataset.key = "help";
+    return [main, help, score];
+  }
+
+  #helpButton() {
+    const { solved, hints, hint_count, can_show_solution, solution } = this.#task;
+    if (solved) return undefined;
+    if (hints.length < hint_count) return button("Hint", () => this.#request("hint", ".k8s-wb-hint:last-of-type"));
+    if (!can_show_solution || solution) return undefined;
+    return button("Show solution", () => this.#request("solution", ".k8s-wb-solution"));
   }
 
   #content() {
@@ -133,8 +119,9 @@ export class TaskPane {
       const show = () => this.#request("solution", ".k8s-wb-solution");
       parts.push(element("button", { className: "k8s-wb-link", onclick: show }, "Compare with our solution"));
     }
-    // The notebook beside a docked workbench already shows the text.
-    if (this.isDocked) parts.push(element("details", {}, element("summary", {}, "Task description"), text));
+    // The notebook beside a docked workbench shows the rest of the text.
+    if (this.isDocked && task.rules && !task.solved)
+      parts.push(element("details", {}, element("summary", {}, "Rules"), this.#prose(task.rules)));
     return parts;
   }
 

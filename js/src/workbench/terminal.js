@@ -6,7 +6,6 @@ import { LineEditor } from "./line-editor.js";
 const KEYS = /\x1b\[[\d;]*[A-Z~]|\x1b.?|[\x00-\x1f\x7f]|[^\x00-\x1f\x7f]+/g;
 /** A narrower terminal scrolls sideways, because wrapped rows make the tables of kubectl unreadable. */
 const MIN_COLUMNS = 72;
-const PHONE_WIDTH = 480;
 const THEME = {
   background: "#14181f",
   foreground: "#e3e7ed",
@@ -20,11 +19,17 @@ const MAX_LOG_ENTRIES = 50;
 const ECHO_DELAY_MS = 30;
 /** How long after a key the user is assumed to be in the middle of a command. */
 const TYPING_MS = 1500;
-const EDITOR_NOTE = "\x1b[33mThe file is open in the editor above. Save it there to continue.\x1b[0m\n";
+const EDITOR_NOTE = "\x1b[33mThe file is open in the editor. Save it there to continue.\x1b[0m\n";
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
 const COLORS = /\x1b\[\d+m/g;
 
 const delay = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** The largest font in which the columns fit. */
+function fontSizeFor(width) {
+  if (width >= 640) return 13;
+  return width >= 550 ? 12 : 11;
+}
 
 /** An xterm.js terminal that edits lines locally and runs them in the kernel. */
 export class ShellTerminal {
@@ -69,7 +74,7 @@ export class ShellTerminal {
       if (!viewport.clientWidth) return;
       const isOpening = !this.xterm.element;
       if (isOpening) this.xterm.open(viewport);
-      this.xterm.options.fontSize = viewport.clientWidth < PHONE_WIDTH ? 11 : 13;
+      this.xterm.options.fontSize = fontSizeFor(viewport.clientWidth);
       const size = fit.proposeDimensions();
       if (size?.rows) this.xterm.resize(Math.max(size.cols, MIN_COLUMNS), size.rows);
       if (isOpening) onOpen();

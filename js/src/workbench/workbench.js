@@ -2,15 +2,14 @@ import "../styles/workbench.css";
 import { loadChunk } from "../chunk.js";
 import { button, element, frame, watchKernel } from "../dom.js";
 import { Background } from "./background.js";
+import { ClusterMenu } from "./cluster-menu.js";
 import { Connection } from "./connection.js";
 import { FileEditor } from "./files.js";
-import { iconButton, maximizeButton, revealPane, splitter } from "./layout.js";
+import { splitter } from "./layout.js";
 import { PanelPane } from "./panels.js";
 import { browserStorage } from "./storage.js";
 import { TaskPane } from "./task.js";
 import { ShellTerminal } from "./terminal.js";
-
-const CLOCK_STEPS = { "+10 s": 10, "+1 min": 60, "+5 min": 300 };
 
 /**
  * Renders the task, editor, picture and terminal. Parts without content are omitted.
@@ -67,19 +66,14 @@ class Workbench {
     });
     const send = (kind, request) => {
       this.editor.flush();
+      if (kind === "undo" || kind === "start_over") this.#emit("rewound");
       return this.connection.send(kind, request);
     };
     this.editor = new FileEditor({
       connection: this.connection,
       storage,
-      run: (command) => {
-        revealPane(root, this.terminalPane);
-        this.terminal.run(command);
-      },
-      reveal: () => {
-        revealPane(root, this.editor.dom);
-        this.editor.dom.scrollIntoView({ block: "nearest" });
-      },
+      run: (command) => this.terminal.run(command),
+      reveal: () => this.editor.dom.scrollIntoView({ block: "nearest" }),
     });
     this.panels = new PanelPane({ model, send });
     this.terminalPane = element("div", { className: "k8s-wb-terminal" });
@@ -91,10 +85,14 @@ class Workbench {
       onOpen: () => this.#announceReady(initial),
       onCommand: (line) => this.#emit("command", line),
     });
-    const dockedTitle = initial.task ? "Task terminal" : "Lesson terminal";
-    this.terminalPane.prepend(this.#terminalBar(isDocked ? dockedTitle : "Terminal", send));
+    this.menu = this.#createMenu(initial, dock, send);
     const emit = (name, detail) => this.#emit(name, detail);
-    this.task = new TaskPane({ send, emit, storage, libraries, isDocked, id: this.connection.channel.view });
+    const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
+    this.task = new TaskPane({ send, emit, storage, libraries, isDocked, isInCard, id: this.connection.channel.view });
+    // The page puts these into the task's card.
+    this.goals = isInCard ? frame(element("div"), "card-goals", initial.task.title) : null;
+    this.goals?.append(this.task.dom);
+    this.goals?.remove();
     this.notices = element("div", { className: "k8s-wb-notices" });
     this.connectionNotice = element("div", { className: "k8s-wb-notice", role: "alert", hidden: true });
     this.answer = element("details", { className: "k8s-wb-answer", hidden: true });
@@ -106,6 +104,8 @@ class Workbench {
       isTyping: () => this.terminal.isTyping,
     });
     this.#show(initial);
+    this.editorObserver = new ResizeObserver(() => root.offsetWidth && this.#emit("editor", this.#showsEditor));
+    this.editorObserver.observe(this.editor.dom);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());
     // The initial state is that of the widget's creation, which may be long ago.
     void this.connection.send("state");
@@ -115,6 +115,7 @@ class Workbench {
   dispose() {
     this.editor.flush();
     this.unwatch();
+    this.editorObserver.disconnect();
     this.background.dispose();
     void this.connection
       .send("state", () => null)
@@ -124,14 +125,18 @@ class Workbench {
       });
   }
 
-  /** Gives the page the means to direct the keyboard here. */
+  get #showsEditor() {
+    return this.editor.dom.offsetWidth > 0;
+  }
+
+  /** Gives the page the goals, and the means to direct the keyboard here. */
   #announceReady({ has_terminal }) {
     this.#emit("ready", {
-      focus: () => {
-        if (!has_terminal) return this.task.body.focus();
-        revealPane(this.root, this.terminalPane);
-        this.terminal.xterm.focus();
-      },
+      goals: this.goals,
+      hasEditor: this.#showsEditor,
+      hasWork: () => Boolean(this.#state.undo || this.#state.task?.exam?.started),
+      isFinished: () => Boolean(this.#state.task?.solved || this.#state.task?.exam?.finished),
+      focus: () => (has_terminal ? this.terminal.xterm : this.task.body).focus(),
       type: (text) => this.terminal.type(text),
       isUnfinished: () => this.terminal.isUnfinished || this.editor.body.contains(document.activeElement),
     });
@@ -139,48 +144,36 @@ class Workbench {
 
   #layout({ task, has_terminal }) {
     const grid = element("div", { className: "k8s-wb-grid" });
-    if (task) grid.append(this.task.dom);
+    const showsTask = task && !this.goals;
+    if (showsTask) grid.append(this.task.dom);
     if (!has_terminal) return grid;
-    if (task) grid.append(splitter(this.task.dom, "task"));
-    const row = element("div", { className: "k8s-wb-row" });
-    row.append(this.editor.dom, splitter(this.editor.dom, "editor"), this.panels.dom);
+    if (showsTask) grid.append(splitter(this.task.dom, "task"));
+    const bar = element("div", { className: "k8s-wb-bar" }, this.panels.tabs, this.menu.dom);
+    const stage = element("div", { className: "k8s-wb-stage" });
+    stage.append(bar, this.panels.dom, splitter(this.panels.dom, "picture"), this.terminalPane);
     const work = element("div", { className: "k8s-wb-work" });
-    work.append(row, splitter(row, "editor and picture"), this.terminalPane);
+    work.append(this.editor.dom, splitter(this.editor.dom, "editor"), stage);
     grid.append(work);
     return grid;
   }
 
-  #terminalBar(title, send) {
-    const label = "Virtual time";
-    this.clock = element("span", { className: "k8s-wb-clock", role: "timer", "aria-label": label, title: label });
-    this.pause = iconButton("", "", () => send("pause", { paused: !this.#state.paused }));
-    this.pause.classList.add("k8s-wb-pause");
-    const steps = Object.entries(CLOCK_STEPS).map(([text, seconds]) =>
-      button(text, () => this.terminal.run(`sleep ${seconds}`)),
-    );
-    this.undo = button("Undo", () => send("undo"));
-    const startOver = button("Start over", () => send("start_over"));
-    startOver.title = "Return to the starting state, including the files. Undo brings your work back.";
-    const group = (...children) => element("span", { className: "k8s-wb-group" }, ...children);
-    return element(
-      "div",
-      { className: "k8s-wb-bar" },
-      element("b", {}, title),
-      group(this.pause, this.clock, ...steps),
-      group(this.undo, startOver),
-      maximizeButton(this.terminalPane, "terminal"),
-    );
+  #createMenu({ task }, dock, send) {
+    let owner = "Clock";
+    if (dock) owner = task ? `Task: ${task.title}` : "Lesson's cluster";
+    const menu = new ClusterMenu({ owner, send, run: (command) => this.terminal.run(command) });
+    menu.dom.classList.toggle("k8s-wb-of-task", Boolean(dock && task));
+    // A lesson shows its files in its own cells.
+    this.editor.dom.classList.toggle("k8s-wb-folded", Boolean(dock && !task));
+    menu.addPaneToggle(this.editor.dom, "editor");
+    menu.addPaneToggle(this.panels.dom, "picture");
+    if (dock?.dataset.k8sClosable) menu.add("Close the task", () => this.#emit("close"));
+    return menu;
   }
 
   #show(state) {
     const before = this.#state;
     this.#state = state;
-    this.clock.textContent = state.clock;
-    this.pause.title = state.paused ? "Run the clock" : "Pause the clock";
-    this.pause.setAttribute("aria-label", this.pause.title);
-    this.pause.classList.toggle("k8s-wb-paused", state.paused);
-    this.undo.disabled = !state.undo;
-    this.undo.title = state.undo ? `Undo: ${state.undo}` : "";
+    this.menu.update(state);
     if (state.files) this.editor.update(state.files);
     if (state.screen) this.terminal.reset(state);
     if (state.task) this.task.update(state.task);

@@ -26,10 +26,11 @@ from itertools import count
 from pathlib import Path, PurePosixPath
 from typing import Any, Literal
 
-from k8scourse.course.content import FILES_FOLDER
+from k8scourse.course.content import FILES_FOLDER, content_dir
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
 from k8scourse.course.learner.progress import Progress, working_folder
-from k8scourse.course.learner.work_folder import cell_sources, is_unchanged_copy
+from k8scourse.course.learner.work_folder import cell_sources, content_without_outputs, is_unchanged_copy
+from k8scourse.course.outline import course_notebooks
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
@@ -334,3 +335,11 @@ def restore_reply(encoded: str) -> dict[str, Any]:
     except ArchiveError as error:
         return {"error": f"Nothing was changed: {error}."}
     return {"written": restored.written, "notes": restored.notes}
+
+
+def original_reply(name: str) -> dict[str, Any]:
+    """Return the cells of the course's notebook *name* as a learner first gets them, as JSON for the extension."""
+    notebooks = content_dir("notebooks")
+    if notebooks / name not in course_notebooks(notebooks):
+        return {"error": f"The installed course has no lesson {name}."}
+    return {"cells": json.loads(content_without_outputs(notebooks / name))["cells"]}

@@ -1,4 +1,4 @@
-"""A summary of the learner's attempts, which the course panel reads. It is never used for grading."""
+"""A summary of the learner's attempts, which the Course menu reads. It is never used for grading."""
 
 from __future__ import annotations
 

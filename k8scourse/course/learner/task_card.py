@@ -57,7 +57,7 @@ class TaskCard:
 
     def html(self, *, has_button: bool) -> Html:
         """Render the card."""
-        button = task_button(self.name, "Open the workbench")
+        button = task_button(self.name, "Start")
         if not self.has_text:
             return element("p", button if has_button else element("em", "The workbench opens here."))
         return element(

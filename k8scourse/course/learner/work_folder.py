@@ -11,7 +11,7 @@ from typing import Any
 from k8scourse.course.content import FILES_FOLDER
 
 OUTLINE_FILE = "course.json"
-"""The file in the working folder from which the course panel reads the outline."""
+"""The file in the working folder from which the Course menu reads the outline."""
 
 HASH_RECORD_FILE = ".k8scourse.json"
 """The file in the working folder that records two hashes of each copied file: of its bytes and of its cells."""

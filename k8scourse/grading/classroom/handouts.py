@@ -92,7 +92,7 @@ def _path(task: Task) -> str:
 def _readme(course: Course, assignment: Assignment, learner: Learner) -> Iterator[str]:
     yield from (f"# {course.title}: {assignment.name}", "", f"This handout is for {learner.name or learner.id}.", "")
     yield "Put this folder into your working folder, next to `notebooks`, and open the links below from there."
-    yield "To hand in, save your files, choose **Download my work** in the course panel, and submit that file."
+    yield "To hand in, save your files, choose **Download my work** in the Course menu, and submit that file."
     if assignment.chapters:
         yield from ("", "## Reading", "")
     for one in assignment.chapters:

@@ -46,7 +46,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     logs = [journal.actions] if has_work(journal.actions) or journal.earlier else []
     counts_best = not task.has_notebook
     if counts_best and (ends := [match.start() for match in _BEST_SCORE.finditer(content)]):
-        # The course panel keeps showing a task as solved when the learner experiments or starts over.
+        # The Course menu keeps showing a task as solved when the learner experiments or starts over.
         best = Journal.from_bytes(content[: ends[-1]]).actions
         logs = [best, *logs] if has_work(best) and best not in logs else logs
     settings = journal.settings

@@ -1,0 +1,48 @@
+import { h, progressBar } from "./elements.js";
+
+/**
+ * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
+ * @param {import("./course.js").Course} course
+ * @param {any} step
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export function ending(course, step, navigator) {
+  const next = course.stepAfter(step.path);
+  const chapter = course.chapterOf(step);
+  const endsChapter = chapter && course.isOnPath(step) && course.chapterOf(next) !== chapter;
+  const { solved, total } = course.score(endsChapter ? course.pathThrough(chapter) : [step]);
+  const row = (title, isDone, open) =>
+    h(
+      "li",
+      {},
+      h("span", {
+        class: "k8s-course-mark",
+        "data-state": isDone ? "done" : "new",
+        role: "img",
+        "aria-label": isDone ? "solved" : "not solved",
+      }),
+      isDone ? title : h("button", { type: "button", "data-key": title, onclick: open }, title),
+    );
+  let rows;
+  let complete;
+  if (endsChapter) {
+    const steps = course.pathThrough(chapter).filter(({ tasks }) => tasks.length > 0);
+    rows = steps.map((other) => row(other.title, course.isDone(other), () => navigator.moveOn(other.path)));
+    complete = `Chapter complete: ${chapter.title}`;
+  } else {
+    const open = (task) => navigator.open(step.path, { task: task.id });
+    rows = step.tasks.map((task) => row(task.title, course.isSolved(task), () => open(task)));
+    complete = chapter?.exercises.includes(step) ? "Exercise complete" : "Lesson complete";
+  }
+  const incomplete = `${solved} of ${total} solved ${endsChapter ? "in this chapter" : "on this page"}`;
+  const overall = course.score(course.path);
+  const onclick = () => navigator.moveOn(next.path);
+  const button = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-key": "next", onclick };
+  return [
+    total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
+    total > 0 && h("ul", {}, rows),
+    progressBar(overall),
+    h("p", {}, `${course.pathName}: ${overall.solved} of ${overall.total} tasks solved`),
+    next ? h("button", button, `Next: ${next.title}`) : h("p", {}, "This is the last page of your path."),
+  ];
+}

@@ -1,0 +1,68 @@
+import { h } from "./elements.js";
+
+/** The share of the lesson's height that pinned goals may cover. lesson.css has the same limit. */
+const TRAY_SHARE = 0.42;
+
+/** Keeps the live goals of a task in view: in its card or, while that is scrolled away, pinned below the text. */
+export class GoalPlacement {
+  #slot = h("div", { class: "k8s-goals-slot" });
+  #title;
+  #tray;
+  /** @type {HTMLElement | null} */
+  #goals = null;
+
+  /** @param {{reveal: () => void, close?: () => void}} actions What the buttons above pinned goals do. */
+  constructor({ reveal, close }) {
+    this.#title = h("button", { type: "button", title: "Show the task's card", onclick: reveal });
+    const closeButton = close && h("button", { type: "button", title: "Your work is kept", onclick: close }, "Close");
+    const heading = h("div", { class: "k8s-goals-heading" }, this.#title, closeButton);
+    this.#tray = h("section", { class: "k8s-goals-tray", "aria-label": "Open task" }, heading);
+  }
+
+  /**
+   * @param {import("./dock.js").Dock} dock
+   * @param {Element | undefined} card The task's card, if it is in `view`.
+   * @param {HTMLElement} view The element that shows the text.
+   */
+  show(dock, card, view) {
+    if (dock.goals !== this.#goals) this.hide();
+    this.#goals = dock.goals;
+    if (card && this.#slot.parentNode !== card) card.append(this.#slot);
+    if (!this.#goals) return; // Questions without a terminal fill the dock itself.
+    if (this.#title.textContent !== dock.title.label) this.#title.textContent = dock.title.label;
+    if (!this.#goals.parentNode) this.#slot.append(this.#goals);
+    if (card && this.#fitsInCard(view)) {
+      this.#moveTo(this.#slot);
+      this.#slot.style.height = "";
+      this.#tray.remove();
+    } else {
+      // The card keeps its size, so that the text does not jump.
+      if (this.#slot.offsetHeight) this.#slot.style.height ||= `${this.#slot.offsetHeight}px`;
+      if (this.#tray.parentNode !== view) view.append(this.#tray);
+      this.#moveTo(this.#tray);
+    }
+  }
+
+  hide() {
+    for (const node of [this.#goals, this.#slot, this.#tray]) node?.remove();
+    this.#slot.style.height = "";
+    this.#goals = null;
+  }
+
+  #fitsInCard(view) {
+    const slot = this.#slot.getBoundingClientRect();
+    const { top, bottom, height } = view.getBoundingClientRect();
+    const needed = Math.min(slot.height, TRAY_SHARE * height);
+    if (bottom - slot.top < needed - 1) return false;
+    // A solved task does not follow a reader who moves on.
+    const isLeftBehind = !this.#tray.isConnected && this.#goals.querySelector(".k8s-wb-solved");
+    return Boolean(isLeftBehind) || slot.bottom - top > needed / 2;
+  }
+
+  #moveTo(parent) {
+    if (this.#goals.parentNode === parent) return;
+    const focused = this.#goals.querySelector(":focus");
+    parent.append(this.#goals);
+    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  }
+}

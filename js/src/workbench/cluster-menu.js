@@ -1,0 +1,63 @@
+import { button, element } from "../dom.js";
+
+const CLOCK_STEPS = { "Skip 10 seconds": 10, "Skip 1 minute": 60, "Skip 5 minutes": 300 };
+
+/** Says whose cluster a workbench shows and what time it is there, and holds the controls that are rarely needed. */
+export class ClusterMenu {
+  #isPaused = false;
+
+  /** @param {Record<string, any>} options `send(kind, request)` calls the kernel, and `run(command)` the terminal. */
+  constructor({ owner, send, run }) {
+    this.clock = element("span", { className: "k8s-wb-clock", title: "Virtual time" });
+    this.list = element("div", { className: "k8s-wb-menu", popover: "auto", role: "group", "aria-label": "Controls" });
+    const opener = element(
+      "button",
+      { type: "button", className: "k8s-wb-menu-button", popoverTargetElement: this.list },
+      element("span", { className: "k8s-wb-owner", title: owner }, owner),
+      " · ",
+      this.clock,
+    );
+    this.list.addEventListener("beforetoggle", () => {
+      const { bottom, right } = opener.getBoundingClientRect();
+      this.list.style.top = `${bottom + scrollY + 4}px`;
+      this.list.style.right = `${document.documentElement.clientWidth - right}px`;
+    });
+    this.pause = this.add("", () => send("pause", { paused: !this.#isPaused }));
+    for (const [label, seconds] of Object.entries(CLOCK_STEPS)) this.add(label, () => run(`sleep ${seconds}`));
+    this.list.append(element("hr"));
+    const startOver = this.add("Start over", () => send("start_over"));
+    startOver.title = "Return to the starting state, including the files. Undo brings your work back.";
+    this.undo = button("Undo", () => send("undo"));
+    this.opener = opener;
+    this.dom = element("div", { className: "k8s-wb-cluster" }, this.undo, opener, this.list);
+  }
+
+  /** Appends an item, and returns its button. */
+  add(label, press) {
+    const onclick = () => {
+      this.list.hidePopover();
+      press();
+    };
+    return this.list.appendChild(element("button", { type: "button", onclick }, label));
+  }
+
+  /** Appends an item that shows and hides a pane. */
+  addPaneToggle(pane, name) {
+    const label = () => `${pane.classList.contains("k8s-wb-folded") ? "Show" : "Hide"} the ${name}`;
+    const item = this.add(label(), () => {
+      pane.classList.toggle("k8s-wb-folded");
+      item.textContent = label();
+    });
+    this.list.addEventListener("beforetoggle", () => (item.hidden = pane.hidden));
+  }
+
+  update({ clock, paused, undo }) {
+    this.#isPaused = paused;
+    this.clock.textContent = clock.replace(/^00:/, "");
+    this.clock.classList.toggle("k8s-wb-paused", paused);
+    this.pause.textContent = paused ? "Run the clock" : "Pause the clock";
+    if (!undo && document.activeElement === this.undo) this.opener.focus();
+    this.undo.hidden = !undo;
+    this.undo.title = `Undo: ${undo}`;
+  }
+}
