@@ -43,8 +43,8 @@ export class CoursePanel extends Widget {
     this.node.setAttribute("role", "navigation");
     this.node.setAttribute("aria-label", "Course");
     course.changed.connect(() => this.update());
-    this.node.addEventListener("toggle", () => {
-      if (!this.#isOpen) return;
+    this.node.addEventListener("beforetoggle", ({ newState }) => {
+      if (newState !== "open") return;
       this.#shownStep = undefined;
       this.update();
       void course.refresh();

@@ -25,10 +25,11 @@ const COLORS = /\x1b\[\d+m/g;
 
 const delay = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** The largest font in which the columns fit. */
+/** The largest font in which 80 columns fit, as the tables of kubectl need. */
 function fontSizeFor(width) {
-  if (width >= 640) return 13;
-  return width >= 550 ? 12 : 11;
+  if (width >= 655) return 13;
+  if (width >= 605) return 12;
+  return width >= 582 ? 11.5 : 11;
 }
 
 /** An xterm.js terminal that edits lines locally and runs them in the kernel. */
