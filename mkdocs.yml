@@ -32,6 +32,7 @@ nav:
   - Cells and the workbench: workbench.md
   - Widget gallery: widgets.md
   - The shell: shell.md
+  - The photo shop: photo-shop.md
   - Kustomize and Helm: packaging.md
   - Real Kubernetes clients: your-own-kubectl.md
   - What is simulated: fidelity.md

@@ -140,7 +140,7 @@ def with_byte_code(wheels: Iterable[Wheel], node: str, lite: Path, cache: Path) 
         for wheel in wheels
         if wheel.name not in NOT_PRECOMPILED
         for path, source in wheel.files.items()
-        if path.endswith(".py") and not path.endswith("_config.py")  # IPython reads its profile as text
+        if path.endswith(".py") and not _is_read_as_text(path)
     }
     missing = {
         key: (f"{wheel.folder}/{path}", wheel.files[path])
@@ -154,6 +154,11 @@ def with_byte_code(wheels: Iterable[Wheel], node: str, lite: Path, cache: Path) 
                 Path(folder, key).write_bytes(source)
             _compile({key: path for key, (path, _) in missing.items()}, node, lite, folder, cache)
     return [replace(wheel, files=_bytecode_files(wheel, jobs, cache)) for wheel in wheels]
+
+
+def _is_read_as_text(path: str) -> bool:
+    """Return whether a module is part of IPython's profile, or of the source in the photo shop's image."""
+    return path.endswith("_config.py") or path.startswith("k8scourse/shop/photo_shop/")
 
 
 def _compile(paths: Mapping[str, str], node: str, lite: Path, folder: str, cache: Path) -> None:

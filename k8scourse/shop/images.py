@@ -17,7 +17,7 @@ from k8scourse.kube.shell.filesystem import FileSystem
 from k8scourse.kube.shell.tree import Directory, Owner
 from k8scourse.shop.photo_shop import worker
 from k8scourse.shop.photo_shop.app import ROLES, USAGE_ERROR, App
-from k8scourse.shop.photo_shop.interface import Request, ShopError
+from k8scourse.shop.photo_shop.interface import Request, ShopFailure
 from k8scourse.shop.photo_shop.settings import RELEASES
 
 _USER = 10001
@@ -65,7 +65,7 @@ def _launch(argv: Sequence[str], variables: Mapping[str, str]) -> Launch | Launc
         return None
     try:
         app = App(argv[3:], variables)
-    except ShopError as error:
+    except ShopFailure as error:
         return LaunchError(USAGE_ERROR, f"ERROR {error}")
     return Launch(
         port=app.port,

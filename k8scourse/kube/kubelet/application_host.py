@@ -36,14 +36,10 @@ class ContainerHost:
         self._processes = processes
         self._target = target
         self._attempt = attempt
+        self.variables = processes.variables(*target)
         self.effects = effects
         self.is_constant = True
         """Whether neither files nor the network have been used."""
-
-    @cached_property
-    def variables(self) -> dict[str, str]:
-        """The container's environment variables."""
-        return self._processes.variables(*self._target)
 
     @cached_property
     def machine(self) -> Machine:

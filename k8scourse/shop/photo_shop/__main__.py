@@ -25,7 +25,7 @@ from redis.retry import Retry
 
 from . import worker
 from .app import USAGE_ERROR, App
-from .interface import Request, ShopError, cause_of
+from .interface import Request, ShopFailure, cause_of
 
 TIMEOUT_SECONDS = 2
 POLL_SECONDS = 0.2
@@ -163,7 +163,7 @@ def main() -> int:
     env = ProcessEnvironment()
     try:
         app = App(sys.argv[1:], env.variables)
-    except ShopError as error:
+    except ShopFailure as error:
         env.log(f"ERROR {error}")
         return USAGE_ERROR
     # The first process of a container ignores every signal for which it has no handler.

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from . import albums, web
-from .interface import Environment, Request, Response, ShopError
+from .interface import Environment, Request, Response, ShopFailure
 from .settings import parse_port, release_of
 
 ROLES = ("web", "albums", "worker")
@@ -20,13 +20,13 @@ class App:
         variables: The environment variables.
 
     Raises:
-        ShopError: If the role, the version or the port is invalid.
+        ShopFailure: If the role, the version or the port is invalid.
     """
 
     def __init__(self, arguments: Sequence[str], variables: Mapping[str, str]) -> None:
         self.role = " ".join(arguments) or "web"
         if self.role not in ROLES:
-            raise ShopError(f"the argument must be one of {', '.join(ROLES)}, got {self.role!r}")
+            raise ShopFailure(f"the argument must be one of {', '.join(ROLES)}, got {self.role!r}")
         self.release = release_of(variables)
         self.port = parse_port(variables.get("PORT", "8080"), "PORT")
         self.starting_message = f"Starting {self.role} {self.release.label}"
@@ -38,7 +38,7 @@ class App:
         is_head = request.method == "HEAD"
         try:
             response = self._route(request._replace(method="GET") if is_head else request, env)
-        except ShopError as error:
+        except ShopFailure as error:
             env.log(f"ERROR {error}")
             response = Response(500, "Internal Server Error\n")
         if request.path not in _HEALTH_PATHS:

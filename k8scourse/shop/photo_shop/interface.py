@@ -73,8 +73,8 @@ class Environment(Protocol):
         ...
 
 
-class ShopError(Exception):
-    """A failure whose message tells the operator what to repair. It is logged, and never shown to visitors."""
+class ShopFailure(Exception):
+    """A failure whose message tells the operator what to repair. The shop always catches and logs it."""
 
 
 def cause_of(error: OSError) -> str:

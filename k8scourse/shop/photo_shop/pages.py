@@ -7,7 +7,7 @@ from html import escape
 from importlib.resources import files
 from typing import NamedTuple
 
-from .interface import TEXT, Environment, Request, Response, ShopError
+from .interface import TEXT, Environment, Request, Response, ShopFailure
 from .settings import release_of, setting
 
 _DOCUMENT = """<!DOCTYPE html>
@@ -41,7 +41,7 @@ class Page(NamedTuple):
 
 
 def render(page: Page, request: Request, env: Environment) -> Response:
-    """Return a page with the shop's title, its version and the name of the Pod. Raises ShopError."""
+    """Return a page with the shop's title, its version and the name of the Pod. Raises ShopFailure."""
     release = release_of(env.variables)
     style = _stylesheet("layout") + _stylesheet(release.theme)
     title = setting(env, "SHOP_TITLE", "Photo shop")
@@ -77,5 +77,5 @@ def _content(page: Page) -> str:
 def _stylesheet(name: str) -> str:
     file = files(__package__ or "").joinpath(f"styles/{name}.css")
     if not file.is_file():
-        raise ShopError(f"cannot render pages: styles/{name}.css is missing from this release")
+        raise ShopFailure(f"cannot render pages: styles/{name}.css is missing from this release")
     return file.read_text(encoding="utf-8")

@@ -7,14 +7,14 @@ from hmac import compare_digest
 from urllib.parse import parse_qsl
 
 from .albums import sample_pictures
-from .interface import Environment, Request, Response, ShopError, cause_of
+from .interface import Environment, Request, Response, ShopFailure, cause_of
 from .orders import PRINTED, WAITING, order_lists
 from .pages import Page, render
 from .settings import setting
 
 
 def handle(request: Request, env: Environment) -> Response | None:
-    """Answer a request, or return None if there is no such page. Raises ShopError if no page can be rendered."""
+    """Answer a request, or return None if there is no such page. Raises ShopFailure if no page can be rendered."""
     try:
         match request.method, request.path:
             case "GET", "/":
@@ -28,7 +28,7 @@ def handle(request: Request, env: Environment) -> Response | None:
                 page = Page(200, "Ready.")
             case _:
                 return None
-    except ShopError as error:
+    except ShopFailure as error:
         env.log(f"ERROR {error}")
         page = Page(503, "This part of the shop is unavailable. Please try again later.")
     return render(page, request, env)
@@ -46,20 +46,20 @@ def _pictures(env: Environment) -> Mapping[str, str]:
     if not albums_url:
         return sample_pictures()
     if not albums_url.startswith("http://"):
-        raise ShopError(f"ALBUMS_URL must start with http://, got {albums_url!r}")
+        raise ShopFailure(f"ALBUMS_URL must start with http://, got {albums_url!r}")
     url = f"{albums_url.rstrip('/')}/pictures"
     try:
         status, body = env.fetch(url)
     except OSError as error:
-        raise ShopError(f"cannot reach {url}: {cause_of(error)}") from error
+        raise ShopFailure(f"cannot reach {url}: {cause_of(error)}") from error
     if status != 200:
-        raise ShopError(f"{url} responded with status {status}")
+        raise ShopFailure(f"{url} responded with status {status}")
     try:
         pictures = json.loads(body)
     except (ValueError, RecursionError):
         pictures = None
     if not isinstance(pictures, dict) or not all(isinstance(svg, str) for svg in pictures.values()):
-        raise ShopError(f"{url} did not respond with pictures; check ALBUMS_URL")
+        raise ShopFailure(f"{url} did not respond with pictures; check ALBUMS_URL")
     return pictures
 
 
@@ -75,7 +75,7 @@ def _order(request: Request, env: Environment) -> Page:
 def _staff(request: Request, env: Environment) -> Page:
     password = setting(env, "STAFF_PASSWORD")
     if not password:
-        raise ShopError("the staff page is closed because STAFF_PASSWORD is not set")
+        raise ShopFailure("the staff page is closed because STAFF_PASSWORD is not set")
     expected = b"Basic " + b64encode(f"staff:{password}".encode(errors="replace"))
     received = request.headers.get("authorization", "").encode(errors="replace")
     if not compare_digest(received, expected):

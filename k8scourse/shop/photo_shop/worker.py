@@ -1,9 +1,9 @@
 """The role `worker`: prints one order at a time. An order is lost if its worker is killed while printing it."""
 
-from .interface import Environment, ShopError
+from .interface import Environment, ShopFailure
 from .orders import PRINTED, WAITING, order_lists
 
-PRINT_SECONDS = 2
+PRINT_SECONDS = 3
 RETRY_SECONDS = 5
 
 
@@ -12,7 +12,7 @@ def take_order(env: Environment) -> tuple[str | None, int]:
     try:
         with order_lists(env) as lists:
             order = lists.pop(WAITING)
-    except ShopError as error:
+    except ShopFailure as error:
         env.log(f"ERROR {error}")
         return None, RETRY_SECONDS
     if order is None:
@@ -27,5 +27,5 @@ def finish_order(env: Environment, order: str) -> None:
     try:
         with order_lists(env) as lists:
             lists.push(PRINTED, order)
-    except ShopError as error:
+    except ShopFailure as error:
         env.log(f"ERROR {error}")
