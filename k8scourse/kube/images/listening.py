@@ -209,6 +209,10 @@ class RunningContainers(Protocol):
         """Return the response of its application, or None if it runs none."""
         ...
 
+    def stale_slices(self, service: Any) -> Sequence[dict[str, Any]]:
+        """Return the parts of a Service's old EndpointSlices that the proxies still use."""
+        ...
+
     def has_started_server(self, pod: Any, container: Any) -> bool:
         """Return False while its script has not reached a program that can open a port."""
         ...
@@ -235,9 +239,16 @@ class ContainerServers:
         """Return the response of the container's application, or None if it runs none. This changes nothing."""
         return self._running.respond(pod, container, request) if self._running is not None else None
 
+    def stale_slices(self, service: Mapping[str, Any]) -> Sequence[dict[str, Any]]:
+        """Return the parts of a Service's old EndpointSlices that the proxies still use."""
+        return self._running.stale_slices(service) if self._running is not None else ()
+
     def is_declared(self, container: Container) -> bool:
         """Return whether the container's image is made up for the course, so that no real behavior is assumed."""
-        return image_of(container["image"], self._images).listed or container["image"].startswith(_EXAMPLE_REGISTRY)
+        image = image_of(container["image"], self._images)
+        if image.application is not None:
+            return False
+        return image.listed or container["image"].startswith(_EXAMPLE_REGISTRY)
 
     def has_access_log(self, container: Container) -> bool:
         """Return whether the container's server logs its requests."""

@@ -125,6 +125,7 @@ class Kubelet(Component):
         self.informers.subscribe(CLAIMS, self.name, "claim_changed")
         self.informers.subscribe(ATTACHMENTS, self.name, "attachment_changed")
         self.informers.subscribe(DRIVERS, self.name, "driver_changed")
+        self.informers.subscribe(SLICES, self.name, "slice_changed")
         policies = POLICIES, CLUSTER_POLICIES, *_RBAC_RESOURCES
         for resource in ("pods", "services", SLICES, INGRESSES, *GATEWAY_RESOURCES, *policies):
             self.informers.subscribe(resource, self.name, "network_changed")
@@ -144,6 +145,7 @@ class Kubelet(Component):
         self.tools.resource_checks = source.tools.resource_checks.copy()
         self.evictions.pressure = source.evictions.pressure.copy()
         self.tools.processes.applications.idle_workers = source.tools.processes.applications.idle_workers
+        self.tools.processes.stale_endpoints.slices = source.tools.processes.stale_endpoints.slices
         self.notes.copy_state(source.notes)
         self.addresses.copy_state(source.addresses)
         self.images.copy_state(source.images)
@@ -445,6 +447,16 @@ class Kubelet(Component):
         is_stopping = runtime.restarting or "deletionTimestamp" in pod["metadata"]
         is_reported = self.heartbeats.alive(runtime.node) and key_of(pod) not in self._held
         return is_reported and not is_stopping and pod_phase(pod["spec"], runtime) not in TERMINAL_PHASES
+
+    def slice_changed(self, old: Object | None, new: Object | None) -> None:
+        """Informer handler: delay the removal of a deleted Pod from the proxies."""
+        if self.tools.start_delays and old is not None:
+            self.tools.processes.stale_endpoints.slice_changed(old, new)
+
+    def proxies_updated(self) -> None:
+        """Timer callback: the removal of a Pod has reached the proxies."""
+        self.tools.processes.stale_endpoints.drop_oldest()
+        self.network_changed(None, None)
 
     def network_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: schedule a refresh for the processes that use the network."""

@@ -51,6 +51,7 @@ from k8scourse.kube.kubelet.runtime import (
     all_containers,
     find_container,
 )
+from k8scourse.kube.kubelet.stale_endpoints import StaleEndpoints
 from k8scourse.kube.kubelet.users import identity_of, owner_of_process, security_context, with_volume_groups
 from k8scourse.kube.kubelet.volumes import mounted_files, with_data_links
 from k8scourse.kube.kubelet.writable import (
@@ -109,6 +110,7 @@ class Processes:
         self.servers = ContainerServers(self._images, self)
         self.access_logs = AccessLogs(self, context)
         self.applications = Applications(self, context)
+        self.stale_endpoints = StaleEndpoints(context)
         self.updates = FileUpdates(self, context)
         self._serves = False
         """A reentrancy guard for serving a page: flushing other containers' writes can trigger more requests."""
@@ -254,6 +256,10 @@ class Processes:
         """Return the response of a container's application, or None if it runs none."""
         target = self.running(pod, container)
         return self.applications.respond(target, request) if target is not None else None
+
+    def stale_slices(self, service: Object) -> Sequence[Object]:
+        """Return the parts of a Service's old EndpointSlices that the proxies still use."""
+        return self.stale_endpoints.of(service)
 
     def deliver(self, url: str, reply: NetworkReply, client: str) -> None:
         """Let a request from the address *client* take effect, after it has been traced."""

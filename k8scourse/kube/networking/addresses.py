@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import Protocol
 
 from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
@@ -24,6 +24,10 @@ class Servers(Protocol):
 
     def respond(self, pod: Object, container: Object, request: HttpRequest) -> HttpResponse | None:
         """Return the response of the container's application, or None if it runs none."""
+        ...
+
+    def stale_slices(self, service: Object) -> Sequence[Object]:
+        """Return the parts of a Service's old EndpointSlices that the proxies still use."""
         ...
 
     def status(self, container: Object, path: str, pod: Object | None = None, method: str = "GET") -> int:

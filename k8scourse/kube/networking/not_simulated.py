@@ -18,15 +18,18 @@ NOT_SIMULATED: Mapping[str, str] = {
         "only its rewrite, redirect, authentication and source range annotations take effect; it always sees the "
         "client's own address; its admission webhook and ConfigMap are not simulated"
     ),
-    "logins": "credentials and cookies are not checked; curl and wget report this if the server asks for them",
+    "logins": "only the photo shop checks credentials; curl and wget report this if another server asks for them",
     "HTTP clients": "following a redirect is reported as not simulated; server certificates are not verified; "
-    "servers other than nginx treat every method as GET, and their error responses have no body",
+    "servers other than nginx and the photo shop treat every method as GET, and their error responses have no body",
 }
 """Maps each feature to its visible consequence."""
 
 DIFFERENCES: Mapping[str, str] = {
     "cluster IPs and node ports": "picked by a hash of seed and name, where a real server picks at random",
-    "endpoint changes": "reach all nodes at once, so a rollout needs no preStop hook to avoid failed requests",
+    "endpoint changes": (
+        "with `start_delays`, as in lessons, the proxies keep using a deleted Pod for 2 seconds, so a rollout without "
+        "a preStop hook loses requests (not yet confirmed on a real node); all other changes reach them at once"
+    ),
     "which endpoint is picked": (
         "chosen by a hash of the client and endpoint, and in turn for repeated requests from a terminal or "
         "`kubectl exec`; a container's own command always reaches the same one; session affinity never expires"

@@ -374,7 +374,7 @@ class Tracer:
             return self._stop(outcomes.SERVICE, name, outcomes.NO_ENDPOINTS, reason, 503)
         controller = CONTROLLER._replace(attempt=attempt)
         # The controller reads the endpoints and doesn't go through the cluster IP.
-        found = service_routing.route(self._objects, service, port, controller, external=True)
+        found = self._route(service, port, controller, external=True)
         end = self._follow(service, port, found)
         # nginx's status codes for no endpoints, a refused connection and a timeout.
         codes = {outcomes.NO_ENDPOINTS: 503, outcomes.REFUSED: 502, outcomes.TIMED_OUT: 504}
@@ -504,9 +504,7 @@ class Tracer:
             # Nothing in the kernel's tables matches, so the packet gets lost instead of being refused.
             reason = f"the Service has no port {number}/{protocol}; it has {has or 'none'}"
             return self._stop(outcomes.SERVICE, f"{key_of(service)}:{number}", outcomes.TIMED_OUT, reason)
-        found = service_routing.route(
-            self._objects, service, port, self._load_balanced_client(service, port), external=external
-        )
+        found = self._route(service, port, self._load_balanced_client(service, port), external=external)
         return self._follow(service, port, found)
 
     def _load_balanced_client(self, service: Object, port: Object) -> Client:
@@ -519,6 +517,10 @@ class Tracer:
         nodes = [target.node for target in targets] or [""]
         return Client(client.address, nodes[client.attempt % len(nodes)], in_cluster=False, attempt=client.attempt)
 
+    def _route(self, service: Object, port: Object, client: Client, *, external: bool) -> service_routing.Route:
+        stale = self._servers.stale_slices(service)
+        return service_routing.route(self._objects, service, port, client, external=external, stale=stale)
+
     def _follow(self, service: Object, port: Object, found: service_routing.Route) -> _TraceResult:
         name = f"{key_of(service)}:{port['port']}"
         if found.verdict == service_routing.REJECTED:
@@ -528,6 +530,10 @@ class Tracer:
         target = found.target
         self._hop(outcomes.SERVICE, name, f"to {target.address}:{target.port}, {found.reason}")
         pod = self._objects.get("pods", target.pod[1], target.pod[0]) if target.pod else None
+        # A StatefulSet's new pod has the same name, but another address.
+        if target.is_stale and (pod is None or (pod.get("status") or {}).get("podIP") != target.address):
+            reason = f"pod {'/'.join(target.pod or ())} has stopped, but its removal has not reached the proxy yet"
+            return self._stop(outcomes.ENDPOINT, f"{target.address}:{target.port}", outcomes.REFUSED, reason)
         # Manually created EndpointSlices may have no targetRef.
         if pod is None:
             return self._connect_manual_endpoint(target.address, target.port)
@@ -567,9 +573,7 @@ class Tracer:
                 if not client.in_cluster:
                     client = Client(client.address, name, in_cluster=False, attempt=client.attempt)
                     self._pass_through(service, name)
-                return self._follow(
-                    service, port, service_routing.route(self._objects, service, port, client, external=True)
-                )
+                return self._follow(service, port, self._route(service, port, client, external=True))
         for pod in self._objects.list("pods"):
             # A host port is open only while its pod is running.
             inner = host_port(pod, number, self._url.protocol) if pod["spec"].get("nodeName") == name else None

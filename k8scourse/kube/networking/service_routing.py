@@ -26,6 +26,8 @@ class ServiceEndpoint(NamedTuple):
     node: str
     pod: tuple[str, str] | None
     """(namespace, name), where the endpoint is a pod."""
+    is_stale: bool = False
+    """Whether its pod has been deleted, and the proxy does not know that yet."""
 
 
 class Client(NamedTuple):
@@ -51,12 +53,16 @@ class Route(NamedTuple):
 
 def targets_of(objects: Objects, service: Object, port: Object) -> list[ServiceEndpoint]:
     """Return all endpoints for a Service port, regardless of readiness."""
-    # EndpointSlice ports are matched to Service ports by name.
     metadata = service["metadata"]
+    return _targets_in(slices_of(objects, metadata["namespace"], metadata["name"]), port)
+
+
+def _targets_in(slices: Sequence[Object], port: Object) -> list[ServiceEndpoint]:
+    # EndpointSlice ports are matched to Service ports by name.
     name, protocol = port.get("name") or "", port.get("protocol", "TCP")
     return [
         _target(endpoint, offered["port"])
-        for endpoint_slice in slices_of(objects, metadata["namespace"], metadata["name"])
+        for endpoint_slice in slices
         for offered in endpoint_slice.get("ports") or ()
         if (offered.get("name") or "") == name and offered.get("protocol", "TCP") == protocol and offered.get("port")
         for endpoint in endpoint_slice.get("endpoints") or ()
@@ -93,13 +99,23 @@ def find_port(service: Object, number: int, protocol: str = "TCP", *, node_port:
     return None
 
 
-def route(objects: Objects, service: Object, port: Object, client: Client, *, external: bool = False) -> Route:
+def route(
+    objects: Objects,
+    service: Object,
+    port: Object,
+    client: Client,
+    *,
+    external: bool = False,
+    stale: Sequence[Object] = (),
+) -> Route:
     """Route a connection to *port* of *service*. *external* means via a node port, external IP or load balancer.
 
-    Traffic from pods to an external address is routed as if sent to the cluster IP.
+    Traffic from pods to an external address is routed as if sent to the cluster IP. The proxy also still uses the
+    endpoints of the *stale* slices.
     """
     spec = service["spec"]
     targets = targets_of(objects, service, port)
+    targets += [target._replace(is_stale=True) for target in _targets_in(stale, port)]
     everywhere = usable(targets)
     # internalTrafficPolicy applies to the cluster IP, and externalTrafficPolicy to all other addresses.
     local_only = spec.get("internalTrafficPolicy") == "Local"
