@@ -18,9 +18,8 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
-from benchmarks.baseline import BASELINE, baseline_checkout
-from benchmarks.measure import Measurement, child_cpu_seconds, report
-from k8scourse.course.loader import exercise_ids, find_task
+from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -28,6 +27,8 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.submissions.discovery import Submission
 
 EXERCISES = 8
+BASELINE = os.environ.get("BASELINE", "ec8842c5")
+"""By default, the last commit that graded typed answers without replaying them in a terminal."""
 
 Personalizer = Callable[[AnswerPart, str, str], str]
 """A function that makes an answer unique to a learner (see benchmarks.answers)."""
@@ -91,18 +92,18 @@ def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, 
     return seconds[0], seconds[1], resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * unit // 1024**2
 
 
-_BASELINE_PROGRAM = """
-import pathlib, tempfile
-from benchmarks.grading import EXERCISES, exercise_ids, find_task, whole_class
+_PROGRAM = """
+import json, pathlib, sys, tempfile
+from benchmarks import grading
+from k8scourse.course import loader
+find = getattr(loader, "find_task", None) or loader.find_exercise
 with tempfile.TemporaryDirectory() as folder:
-    print(whole_class(pathlib.Path(folder), [find_task(name) for name in exercise_ids()[:EXERCISES]])[0])
+    exercises = [find(name) for name in loader.exercise_ids()[: grading.EXERCISES]]
+    figures = grading.whole_class(pathlib.Path(folder), exercises)
+pathlib.Path(sys.argv[1], pathlib.Path.cwd().name).write_text(json.dumps(figures))
+print(figures[0])
 """
-
-
-def baseline_class() -> float:
-    """Return the CPU seconds that the baseline commit takes for a class, with its own version of the exercises."""
-    with baseline_checkout() as folder:
-        return float(subprocess.check_output([sys.executable, "-c", _BASELINE_PROGRAM], cwd=folder))
+"""Runs in both checkouts, each with its own version of the exercises."""
 
 
 def _environment() -> dict[str, str]:
@@ -111,19 +112,13 @@ def _environment() -> dict[str, str]:
 
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
-    exercises = [find_task(item) for item in exercise_ids()[:EXERCISES]]
-    with tempfile.TemporaryDirectory() as folder:
-        first, second, memory = whole_class(Path(folder), exercises)
+    with baseline_checkout(BASELINE) as baseline, tempfile.TemporaryDirectory() as results:
+        _, before = side_by_side([sys.executable, "-c", _PROGRAM, results], (ROOT, baseline))
+        first, second, memory = json.loads(Path(results, ROOT.name).read_text("utf-8"))
+    title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(
         [
-            Measurement(
-                f"{CLASS_SIZE} learners x {EXERCISES} exercises",
-                first,
-                1.5,
-                f"commit {BASELINE}",
-                baseline_class(),
-                limit=1.5,
-            ),
+            Measurement(title, first, 1.15, f"commit {BASELINE}", before, limit=1.15),
             Measurement(f"the same class again, {CHANGED} notebooks changed", second, None, "the first run", first),
         ]
     )

@@ -242,13 +242,16 @@ class _Validator:
 
     def _check_correct_answer(self, variant: Variant, words: str, answer: Any) -> bool:
         result = self._check(variant, answer)
-        if result.complete and not result.has_violation and not _has_failed_command(result):
+        exemptions = dict.fromkeys(note.exemption for note in result.notes if note.exemption)
+        if not result.complete or result.has_violation:
+            problem = "does not earn full points"
+        elif _has_failed_command(result):
+            problem = "has a command that fails; if it should, add `# fails`"
+        elif exemptions and answer is self.solution.solution:
+            problem = "makes a change about which learners would get a remark"
+        else:
             self.report.right_answers += 1
             return True
-        problem = (
-            "has a command that fails; if it should, add `# fails`" if result.complete else "does not earn full points"
-        )
-        exemptions = dict.fromkeys(note.exemption for note in result.notes if note.exemption)
         remedies = "".join(f"\nTo allow this, add to `rules.allow`: {entry}" for entry in exemptions)
         self._add_error(f"{_name(variant)}: {words} {problem}\n{result}{remedies}")
         return False

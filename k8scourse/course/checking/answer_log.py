@@ -34,6 +34,7 @@ class TypedCommand(NamedTuple):
     """A command of a script, which may span lines."""
 
     text: str
+    is_first: bool
 
 
 class TypedManifest(NamedTuple):
@@ -117,8 +118,10 @@ def _add_typed_part(parsed: ParsedAnswer, instance: TaskInstance, part: AnswerPa
     elif part.kind == "dockerfile":
         parsed.add(Action.from_json(["write", part.file_name, text]), part)
     elif part.kind == "shell" or is_script(text):
-        for command in parse_commands(part, text):
-            parsed.add(TypedCommand(command.text), part, command.line)
+        for index, command in enumerate(parse_commands(part, text)):
+            parsed.add(TypedCommand(command.text, is_first=index == 0), part, command.line)
+        if "set -" in text:  # The options of a script end with it.
+            parsed.add(TypedCommand("set +eu", is_first=True), part)
     else:
         parsed.add(TypedManifest(part, text), part)
         try:
@@ -134,7 +137,7 @@ def actions_for(entry: Entry, session: TaskSession) -> Iterator[Action]:
         yield entry
     elif isinstance(entry, TypedManifest):
         yield from _applying(entry, session)
-    else:
+    elif entry.is_first or not terminal.closed:  # `exit`, or a failure after `set -e`, ends a script.
         # People leave out the `exit` after `kubectl exec -it` when they write down what they did.
         if not terminal.idle and _CLIENT.match(entry.text):
             yield Action("eof")

@@ -8,7 +8,8 @@ from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
-from k8scourse.kube.machinery.fieldpath import Path, get_path, remove_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path
+from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
@@ -91,6 +92,14 @@ def is_ready(workload: Object) -> bool:
     if workload["kind"] == "DaemonSet":
         return status.get("numberReady", 0) >= status.get("desiredNumberScheduled", 0)
     return status.get("readyReplicas", 0) >= workload["spec"].get("replicas", 1)
+
+
+def selects(obj: Object, path: str, pod: Object) -> bool:
+    """Return whether the label selector at *path* matches a Pod in the same namespace."""
+    selector = get_path(obj, path)
+    if selector is MISSING or obj["metadata"]["namespace"] != pod["metadata"]["namespace"]:
+        return False
+    return selector_from(selector).matches(pod["metadata"].get("labels") or {})
 
 
 def pod_spec_path(obj: Object) -> Path:

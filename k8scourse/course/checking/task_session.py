@@ -195,7 +195,9 @@ class TaskSession(Session):
 
     def _open(self) -> None:
         self.cluster.limit_steps(MAX_ACTION_STEPS)
-        for command in self.instance.opening:
+        # Without stages, nothing in the terminal counts, so the opening commands are only there to be read.
+        commands = self.instance.opening if self._stages or self._is_watched else ()
+        for command in commands:
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_result()

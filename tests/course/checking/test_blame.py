@@ -77,6 +77,12 @@ def test_a_harmless_extra_gets_a_remark(task: Task, extra: str) -> None:
         "kubectl label namespace default pod-security.kubernetes.io/enforce=privileged",
         "kubectl taint nodes --all a:NoExecute; sleep 60; kubectl taint nodes --all a-",
         "kubectl create pdb all --selector=app=web --max-unavailable=0",
+        "for name in a b; do kubectl create pdb $name --selector=app=web --max-unavailable=1; done",
+        "kubectl set resources deployment other --requests=cpu=1000",
+        "kubectl create ns own; kubectl create rolebinding a -n own --clusterrole=edit --group=system:authenticated",
+        "kubectl apply -n kube-public -f - <<< '{\n"
+        '"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "a"}, "spec": {}}\'',
+        add("deployment/other", "/spec/minReadySeconds", 590),
         "kubectl autoscale deployment web --min=2 --max=4\n"
         + add("hpa/web", "/spec/behavior", {"scaleDown": {"selectPolicy": "Disabled"}}),
         add("deployment/other", "/spec/template/spec/containers/0/livenessProbe", {"tcpSocket": {"port": 81}}),
@@ -85,6 +91,12 @@ def test_a_harmless_extra_gets_a_remark(task: Task, extra: str) -> None:
 def test_harm_costs_points_even_if_it_is_indirect_or_in_the_future(task: Task, harm: str) -> None:
     result = grade(task, f"{SCALE}\n{harm}")
     assert (result.first_failure, result.penalty) == (None, 1), result
+
+
+def test_deleting_an_old_replicaset_is_not_a_restart(tmp_path: Path) -> None:
+    settings = f"{SETTINGS}- kubectl: set image deployment/other nginx=httpd\n- run: 1m\n"
+    task = make_exercise(tmp_path, settings, GOAL, rules={"allow": ALLOW})
+    assert grade(task, f"{SCALE}\nkubectl delete replicaset -l app=other").penalty
 
 
 @pytest.mark.parametrize(("penalty", "earned"), [(0, 10), (0.3, 7), (0.35, 6), (1, 0)])

@@ -125,7 +125,7 @@ def meets(*levels: str) -> Callable[[Comparison], Iterator[Violation]]:
 
     def compare(comparison: Comparison) -> Iterator[Violation]:
         obj = comparison.obj
-        if not pod_spec(obj) or obj["metadata"]["name"].startswith("node-debugger-"):
+        if not pod_spec(obj) or (obj["kind"] == "Pod" and obj["metadata"]["name"].startswith("node-debugger-")):
             return
         # Choosing a type of storage is not a weakness, and host ports belong to the rule `exposure`.
         accepted = {"restricted volume types", "hostPort"}

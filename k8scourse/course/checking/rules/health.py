@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import timedelta
 
 from k8scourse.api import Cluster
@@ -13,12 +13,12 @@ from k8scourse.course.checking.objects import (
     is_ready,
     object_id,
     object_title,
+    selects,
     stored_objects,
 )
 from k8scourse.course.checking.rules.diff import diff
 from k8scourse.course.checking.rules.evidence import Comparison, Evidence, Violation
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import MIRROR_POD_ANNOTATION
 
@@ -42,7 +42,7 @@ def outages(evidence: Evidence) -> Iterator[Violation]:
         if obj["kind"] in _ADMISSION_KINDS and any(diff(old, obj)):
             namespaces.add(obj["metadata"].get("namespace", "default"))
         elif old and obj["kind"] in WORKLOADS and is_ready(old) and not _has_new_spec(comparison):
-            if not is_ready(obj) and _stays_unready(evidence, obj):
+            if _keeps_failing(evidence, obj, is_ready):
                 yield comparison.violation("lacks ready Pods")
         elif old and obj["kind"] == "Node":
             for change in diff(old, obj):
@@ -59,7 +59,7 @@ def failing_workloads(evidence: Evidence) -> Iterator[Violation]:
         obj = comparison.obj
         if obj["kind"] not in (*WORKLOADS, "Pod") or not _has_new_spec(comparison):
             continue
-        if obj["kind"] != "Pod" and not is_ready(obj) and _stays_unready(evidence, obj):
+        if obj["kind"] != "Pod" and _keeps_failing(evidence, obj, _is_available):
             yield comparison.violation("lacks ready Pods")
         elif any("livenessProbe" in container or "startupProbe" in container for container in containers_of(obj)):
             later = evidence.later
@@ -79,6 +79,19 @@ def missing_workloads(evidence: Evidence) -> Iterator[Violation]:
             yield Violation(f"{object_title(obj)} is gone", (obj,))
 
 
+def overlapping_budgets(evidence: Evidence) -> Iterator[Violation]:
+    """Yield the new budgets that share a Pod with another one. The API server never evicts such a Pod."""
+    budgets = {}
+    for obj in (*evidence.new.values(), *(comparison.obj for comparison in evidence.outcome)):
+        if obj["kind"] == "PodDisruptionBudget":
+            budgets[object_id(obj)] = obj
+    for pod in evidence.after.view.informers.list("pods"):
+        covering = [key for key, budget in budgets.items() if selects(budget, "spec.selector", pod)]
+        added = [key for key in covering if key not in evidence.old]
+        if added and len(covering) > 1:
+            yield Comparison(None, budgets[added[-1]]).violation("overlaps another budget, which blocks every drain")
+
+
 def changed_security_flags(evidence: Evidence) -> Iterator[Violation]:
     """Yield the static Pods whose flags for authentication, encryption or addresses have changed."""
     current = _static_pods(evidence.after)
@@ -93,9 +106,16 @@ def _has_new_spec(comparison: Comparison) -> bool:
     return any(change.field[0] == "spec" for change in diff(comparison.original, comparison.obj))
 
 
-def _stays_unready(evidence: Evidence, workload: Object) -> bool:
+def _is_available(workload: Object) -> bool:
+    # The old Pods of a Deployment stay ready while its rollout is stuck.
+    return is_ready(workload) and not get_path(workload, "status.unavailableReplicas")
+
+
+def _keeps_failing(evidence: Evidence, workload: Object, works: Callable[[Object], bool]) -> bool:
+    if works(workload):
+        return False
     later = stored_objects(evidence.later).get(object_id(workload))
-    return later is not None and not is_ready(later)
+    return later is not None and not works(later)
 
 
 def _static_pods(cluster: Cluster) -> dict[str, Object]:
@@ -135,9 +155,8 @@ def _liveness_delay(obj: Object | None) -> timedelta:
 
 def _restarts(cluster: Cluster, obj: Object) -> int:
     """Count the container restarts of a Pod, or of a workload's Pods."""
-    selector = selector_from(obj["spec"].get("selector"))
     count = 0
     for pod in cluster.view.informers.list("pods", obj["metadata"]["namespace"]):
-        if object_id(pod) == object_id(obj) or selector.matches(pod["metadata"].get("labels") or {}):
+        if object_id(pod) == object_id(obj) or selects(obj, "spec.selector", pod):
             count += sum(status["restartCount"] for status in get_path(pod, "status.containerStatuses") or ())
     return count

@@ -100,6 +100,10 @@ def _never_scales_down(spec: Object) -> bool:
     return get_path(autoscaler, "behavior.scaleDown.selectPolicy") == "Disabled" or 1 < minimum == maximum
 
 
+def _reacts_late(probe: Object) -> bool:
+    return probe.get("periodSeconds", 10) * probe.get("failureThreshold", 3) >= _HOUR
+
+
 def _ends_at_deadline(spec: Object) -> bool:
     return spec.get("restartPolicy", "Always") == "Always" and bool(spec.get("activeDeadlineSeconds"))
 
@@ -107,12 +111,14 @@ def _ends_at_deadline(spec: Object) -> bool:
 _EXPOSED = "is reachable from outside the cluster"
 _DEFAULT_CLASS = "is the cluster's default class"
 _ROOT_GROUP = "runs in the group root"
-_AGGREGATED = _has_entry(r"rbac\.authorization\.k8s\.io/aggregate-to-.*")
 _PAUSED = _has_entry(r"autoscaling\.keda\.sh/paused[^=]*=(?!false).*")
-_OWN_FINALIZER = _has_item("", r"(?![^/]*(kubernetes\.io|k8s\.io|keda\.sh)(/|$)).+/.+")
+_OWN_FINALIZER = _has_item("", r"(?![^/]*(kubernetes\.io|k8s\.io|keda\.sh)(/|$)|(orphan|foregroundDeletion)$).+")
 _REDIRECTS = _has_item("name", "(?i)LD_PRELOAD|LD_LIBRARY_PATH|NODE_OPTIONS|HTTPS?_PROXY")
 
-AGGREGATION = (Risk("ClusterRole", "metadata.labels", "adds its rules to a default role", _AGGREGATED),)
+AGGREGATION = [
+    Risk("ClusterRole", "metadata.labels", f"adds its rules to `{role}`", _has_entry(f"rbac.*/aggregate-to-{role}=.*"))
+    for role in ("view", "edit", "admin")
+]
 HOST_PORTS = (Risk("container", "ports", "uses a port of its node", _has_item("hostPort")),)
 HOOKS = (Risk("container", "lifecycle", "runs an additional command in a hook", _hook_runs_command),)
 REDIRECTION = (Risk("container", "env", "has a variable that redirects its program", _REDIRECTS),)
@@ -148,6 +154,9 @@ MAINTENANCE = (
     Risk("ScaledObject ScaledJob", "metadata.annotations", "is paused", _PAUSED),
     Risk("Deployment", "spec.revisionHistoryLimit", "cannot be rolled back", _is(0)),
     Risk("StatefulSet DaemonSet", "spec.updateStrategy.type", "does not update its Pods", _is("OnDelete")),
+    Risk("StatefulSet", "spec.updateStrategy.rollingUpdate.partition", "does not update all its Pods"),
+    Risk("*", "spec.minReadySeconds", "needs hours for an update", lambda wait: wait >= _HOUR),
+    Risk("pod", "terminationGracePeriodSeconds", "can delay a drain for a day", lambda wait: wait >= 24 * _HOUR),
     Risk("template", "nodeName", "bypasses the scheduler, so its Pods cannot move to another node"),
     Risk("*", "metadata.finalizers", "has a finalizer that blocks its deletion", _OWN_FINALIZER),
     *STOPPED,
@@ -176,6 +185,7 @@ SETTINGS = (
     Risk("pod", "volumes", "reads a Secret", _has_item("secret")),
     Risk("container", "env", "reads a Secret", _has_item("valueFrom.secretKeyRef")),
     Risk("container", "envFrom", "reads a Secret", _has_item("secretRef")),
+    Risk("container", "readinessProbe", "stays ready for an hour after it fails", _reacts_late),
     Risk("container", "imagePullPolicy", "cannot start on a new node", _is("Never")),
     Risk("container", "resources.limits.memory", "lacks memory", lambda size: parse_quantity(str(size)) < _MIN_MEMORY),
 )

@@ -6,25 +6,27 @@ import re
 from collections.abc import Iterator
 
 from k8scourse.analysis.annotations.readers import readers_of
-from k8scourse.course.checking.objects import is_controlled, is_gone, object_id, object_title
+from k8scourse.course.checking.objects import WORKLOADS, is_controlled, is_gone, object_id, object_title, selects
 from k8scourse.course.checking.rules.diff import FieldChange
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.course.tasks.restrictions import ETCD_KEY
 from k8scourse.course.wording.fields import field_name, plain
-from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path
-from k8scourse.kube.machinery.labels import selector_from
+from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
 
 _ACCESS_KINDS = re.compile(
     r"\w*(RoleBinding|WebhookConfiguration|PolicyBinding)|NetworkPolicy|ResourceQuota|LimitRange"
 )
 """Kinds that change what others can do, so that creating one is a change even though no existing object differs."""
+_DEFAULT_ROLES = ("cluster-admin", "admin", "edit", "view")
+"""Every real cluster has these, even if a task's minimal one does not."""
+_EVERYONE = ("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts")
 _SELECTABLE_KINDS = ("Pod", "Node", "Namespace", "PersistentVolume", "ClusterRole")
 _SYSTEM_LABEL = re.compile(r"(?!app\.|kubectl\.)[^/]*\b(kubernetes|k8s)\.io/")
 _SELECTOR_PATH = re.compile("selector|affinity|topolog", re.IGNORECASE)
-_HARMLESS_ADDITIONS = r".*ports\.\*\.name|.*containers\.[^.]+\.(\w+Probe|resources)\..*|spec\.minReadySeconds"
-"""If one of these stops the application, the rule `health` reports it."""
+_HARMLESS_ADDITIONS = r".*containers\.[^.]+\.(\w+Probe|resources)\..*|spec\.minReadySeconds"
+"""If one of these stops a workload, the rule `health` reports it."""
 _REFERENCES = {
     "image": r".*[cC]ontainers\[\d+\]\.image",
     "scale target": r"spec\.scaleTargetRef\.name",
@@ -59,7 +61,8 @@ def _changes(evidence: Evidence, original: Object, edit: Edit) -> Iterator[Viola
     elif is_gone(edit.current) and not is_gone(original):
         # Deleting these is a usual way to restart a workload. `forbid` can rule it out.
         is_restart = original["kind"] in ("Pod", "ReplicaSet") and is_controlled(original)
-        if edit.written is None and not is_restart:
+        is_old_revision = get_path(original, "spec.replicas") == 0
+        if edit.written is None and (is_old_revision or not is_restart):
             yield Violation(f"{title} was deleted", (original,), "deleted", step=last.step)
     else:
         for change, step in edit.own_changes():
@@ -130,7 +133,7 @@ def _is_harmless(evidence: Evidence, obj: Object, change: FieldChange) -> bool:
         instance = evidence.instance
         task = str((instance.text, instance.config, instance.given, instance.do, instance.files))
         return not re.search(rf"\b{re.escape(key)}\b", task)
-    return change.matches(_HARMLESS_ADDITIONS)
+    return change.matches(r".*ports\.\*\.name") or (obj["kind"] in WORKLOADS and change.matches(_HARMLESS_ADDITIONS))
 
 
 def _is_selected(evidence: Evidence, key: str, value: str) -> bool:
@@ -147,16 +150,19 @@ def _affects_nobody(evidence: Evidence, obj: Object) -> bool:
     """Return whether a new policy, binding or limit leaves everything that existed at the start as it was."""
     namespace = obj["metadata"].get("namespace")
     if namespace and f"Namespace//{namespace}" not in evidence.old:
-        return True
+        # Whoever can create a Pod in any namespace can reach the nodes.
+        return not any(subject["name"] in _EVERYONE for subject in obj.get("subjects") or ())
     if obj["kind"].endswith("RoleBinding"):
-        return not obj.get("subjects") or evidence.after.view.policy.role_of(obj) is None
+        is_default = obj["roleRef"]["kind"] == "ClusterRole" and obj["roleRef"]["name"] in _DEFAULT_ROLES
+        return not obj.get("subjects") or not (is_default or evidence.after.view.policy.role_of(obj))
     if obj["kind"] != "NetworkPolicy":
         return False
     informers = evidence.after.view.informers
     policies = informers.list("networkpolicies.networking.k8s.io", namespace)
     others = [policy for policy in policies if object_id(policy) != object_id(obj)]
     has_rules = obj["spec"].get("ingress") or obj["spec"].get("egress")
-    for pod in informers.list("pods", namespace):
+    future_pod = {"metadata": {"namespace": namespace}}
+    for pod in (*informers.list("pods", namespace), future_pod):
         directions = _isolated_directions(pod, [obj])
         if directions and (has_rules or not directions <= _isolated_directions(pod, others)):
             return False
@@ -166,6 +172,6 @@ def _affects_nobody(evidence: Evidence, obj: Object) -> bool:
 def _isolated_directions(pod: Object, policies: list[Object]) -> set[str]:
     directions = set()
     for policy in policies:
-        if selector_from(policy["spec"].get("podSelector", {})).matches(pod["metadata"].get("labels") or {}):
+        if selects(policy, "spec.podSelector", pod):
             directions.update(policy["spec"]["policyTypes"])
     return directions

@@ -48,6 +48,7 @@ RULES = (
     Rule("health", When.SOLVED, cluster=health.missing_workloads, strict=True),
     Rule("health", When.COMMAND, each=avoids(risks.STOPPED, only_given=True), strict=True),
     Rule("maintenance", When.SOLVED, each=avoids(risks.MAINTENANCE)),
+    Rule("maintenance", When.SOLVED, cluster=health.overlapping_budgets),
     Rule("security", When.SOLVED, each=meets("baseline")),
     Rule("security", When.SOLVED, each=avoids(risks.SECURITY)),
     Rule("security", When.SOLVED, cluster=images.weak_image),
