@@ -143,7 +143,7 @@ def load_solution(task: Task) -> Solution:
     """Return the answers in a task's file. Raises InvalidScenarioFileError if it has no solution."""
     if task.solution is None:
         text = "is missing; expected an answer that meets all goals"
-        raise InvalidScenarioFileError([ScenarioDiagnostic(task.file.name, 1, task.id, "solution", text)])
+        raise _invalid(task.file.name, 1, task.id, "solution", text)
     return task.solution
 
 
@@ -173,10 +173,10 @@ def _load_private_exam(path: FilePath, document: Document, identity: str, *, str
         exam.instance(exam.variant("grammar"))
     except UnknownVariableError as error:
         text = f"a manifest or a fault is invalid: {error}; write $$(name) for a literal $(name)"
-        raise InvalidScenarioFileError([ScenarioDiagnostic(name, 1, identity, "variables", text)]) from error
+        raise _invalid(name, 1, identity, "variables", text) from error
     except (KeyError, TypeError) as error:
         text = f"an object lacks a field or has one of the wrong type ({error}); test the manifests with kubectl apply"
-        raise InvalidScenarioFileError([ScenarioDiagnostic(name, 1, identity, "goals", text)]) from error
+        raise _invalid(name, 1, identity, "goals", text) from error
     return exam
 
 
@@ -184,15 +184,11 @@ def read_manifest(path: FilePath) -> list[dict[str, Any]]:
     """Return the objects in an author's manifest file. Raises InvalidScenarioFileError."""
     documents = _read_documents(path)[1]
     text = "is not a Kubernetes object; expected apiVersion, kind and metadata.name"
-    _raise_if_invalid(
-        [
-            ScenarioDiagnostic(str(path), document.line, "", "", text)
-            for document in documents
-            if not all(
-                isinstance(get_path(document.value, key), str) for key in ("apiVersion", "kind", "metadata.name")
-            )
-        ]
-    )
+    errors = []
+    for document in documents:
+        if not all(isinstance(get_path(document.value, key), str) for key in ("apiVersion", "kind", "metadata.name")):
+            errors.append(ScenarioDiagnostic(str(path), document.line, "", "", text))
+    _raise_if_invalid(errors)
     return [document.value for document in documents]
 
 
@@ -201,7 +197,7 @@ def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
     slugs = shared.get("milestones", [])
     if path.stem not in slugs:
         text = f"does not list {path.stem}; expected every task of the folder"
-        raise InvalidScenarioFileError([ScenarioDiagnostic(str(folder / project.FILE), 1, "", "milestones", text)])
+        raise _invalid(str(folder / project.FILE), 1, "", "milestones", text)
     slugs = slugs[: slugs.index(path.stem) + 1]
     return project.milestone_content(
         shared, {f"{folder.name}/{slug}": _read(path.with_stem(slug))[1].value for slug in slugs}
@@ -211,9 +207,7 @@ def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
 def _read(path: FilePath) -> tuple[str, Document]:
     text, documents = _read_documents(path)
     if len(documents) != 1 or not isinstance(documents[0].value, dict):
-        raise InvalidScenarioFileError(
-            [ScenarioDiagnostic(str(path), 1, "", "", "has the wrong structure; expected a single YAML mapping")]
-        )
+        raise _invalid(str(path), 1, "", "", "has the wrong structure; expected a single YAML mapping")
     return text, documents[0]
 
 
@@ -223,15 +217,15 @@ def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
         text = path.read_text("utf-8")
         documents = read_documents(text, name)
     except (OSError, UnicodeDecodeError) as error:
-        raise InvalidScenarioFileError(
-            [ScenarioDiagnostic(name, 1, "", "", f"cannot be read: {error}; expected a YAML file")]
-        ) from error
+        raise _invalid(name, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
     except ManifestError as error:
         remedy = error.remedy or "expected a single YAML mapping"
-        raise InvalidScenarioFileError(
-            [ScenarioDiagnostic(name, error.line, "", "", f"is not YAML: {error.message}; {remedy}")]
-        ) from error
+        raise _invalid(name, error.line, "", "", f"is not YAML: {error.message}; {remedy}") from error
     return text, documents
+
+
+def _invalid(file: str, line: int, identity: str, key: str, text: str) -> InvalidScenarioFileError:
+    return InvalidScenarioFileError([ScenarioDiagnostic(file, line, identity, key, text)])
 
 
 def _raise_if_invalid(errors: Sequence[ScenarioDiagnostic]) -> None:

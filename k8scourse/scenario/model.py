@@ -48,19 +48,19 @@ class Scenario:
     """A parsed scenario. Omitted fields have the defaults listed in docs/scenarios.md."""
 
     id: str
-    area: str
-    source: str
-    note: str
-    tier: str
-    checked: bool
-    needs: tuple[str, ...]
-    use: tuple[str, ...]
     config: Mapping[str, Any]
-    given: tuple[LocatedValue, ...]
-    do: tuple[LocatedValue, ...]
-    expect: tuple[LocatedValue, ...]
-    path: Path
     file: ScenarioFile
+    area: str = ""
+    source: str = ""
+    note: str = ""
+    tier: str = "core"
+    checked: bool = True
+    needs: tuple[str, ...] = ()
+    use: tuple[str, ...] = ()
+    given: tuple[LocatedValue, ...] = ()
+    do: tuple[LocatedValue, ...] = ()
+    expect: tuple[LocatedValue, ...] = ()
+    path: Path = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)

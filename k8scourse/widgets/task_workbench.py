@@ -12,7 +12,7 @@ from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
-from k8scourse.course.learner.worked_solution import has_solution, worked_solution
+from k8scourse.course.learner.worked_solution import worked_solution
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
@@ -223,7 +223,7 @@ class TaskWorkbench(BaseWorkbench):
     def _can_show_solution(self) -> bool:
         attempt = self.attempt
         has_tried = len(attempt.hints) == len(attempt.instance.hints) or attempt.setting("solved", bool)
-        return has_tried and has_solution(attempt.task)
+        return has_tried and attempt.task.solution is not None
 
     def _warnings(self) -> list[Message]:
         return [

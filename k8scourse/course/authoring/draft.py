@@ -10,13 +10,12 @@ from typing import Any
 import yaml
 
 from k8scourse.course.authoring.goal_proposals import Change, GoalProposal, propose_goals
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.checking.guard import AnswerGuard
+from k8scourse.course.checking.answer_log import parse_answer
+from k8scourse.course.checking.checker import Replay, check_answer
 from k8scourse.course.checking.objects import manifest_objects, object_id
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
+from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.restrictions import Restrictions
 from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
@@ -25,7 +24,6 @@ from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 _WAIT = "2m"
 _LIST_COMMAND = "kubectl get pods -A"
-_NO_CHANGE = "{apiVersion: v1, kind: ConfigMap, metadata: {name: no-change}}"
 _MAX_FLOW_LENGTH = 150
 _MAX_ROUNDS = 10
 """Feedback lists only a few broken rules at a time, so collecting all exemptions can take several rounds."""
@@ -78,18 +76,13 @@ def draft_task(
         "wait": _WAIT,
         "goals": [],
     }
-    script = solution if is_script else _apply_command(solution)
     try:
-        raw["goals"] = _as_goals(_proposals(raw, starter, script))
-        _keep_fitting_goals(raw, solution, starter)
+        raw["goals"] = _as_goals(_proposals(raw, solution))
+        _keep_fitting_goals(raw, solution)
         _add_exemptions(raw, solution)
     except BrokenTaskError as error:
         raise DraftError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
     return escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"})) + _SOLUTION_HELP
-
-
-def _apply_command(manifest: str) -> str:
-    return f"kubectl apply -f - <<'END_OF_MANIFEST'\n{manifest.rstrip()}\nEND_OF_MANIFEST"
 
 
 def _task(raw: Mapping[str, Any]) -> Task:
@@ -102,21 +95,21 @@ def _grade(raw: Mapping[str, Any], answer: str) -> TaskResult:
     return check_answer(task, task.variant(SELF_STUDY), {"": answer})
 
 
-def _proposals(raw: Mapping[str, Any], starter: str, script: str) -> list[GoalProposal]:
+def _proposals(raw: Mapping[str, Any], solution: str) -> list[GoalProposal]:
     task = _task(raw)
-    before, after = (prepare(task, task.variant(SELF_STUDY)) for _ in range(2))
-    if starter:
-        before.shell(_apply_command(starter))  # A starter may be invalid on purpose.
-    guard = AnswerGuard(after, Restrictions())
-    outputs = [output for _, output in after.cluster.terminal(guard=guard).transcript(script)]
-    if failed := next((output for output in outputs if output.exit_code and output.stderr), None):
-        raise DraftError(f"the solution fails; correct it, or add the --addon that it needs:\n{failed.stderr.strip()}")
-    old, new = (backend.cluster.view.store for backend in (before, after))
-    records = ((old.get(edit.key), new.get(edit.key)) for edit in guard.tracker.edits())
-    changes = [Change(*(record and record.value for record in pair)) for pair in records]
+    variant = task.variant(SELF_STUDY)
+    parsed = parse_answer(task, task.instance(variant), {"": solution})
+    replay = Replay(task, variant, parsed.entries)
+    if problems := [*parsed.notes, *replay.failures]:
+        raise DraftError(f"the solution fails; correct it, or add the --addon that it needs:\n{problems[0].text}")
+    start = Replay(task, variant, ()).session.cluster.view.store
+    changes = []
+    for edit in replay.session.checkpoints()[-1].evidence.edits:
+        record = start.get(edit.key)
+        changes.append(Change(record and record.value, edit.current))
     # A Pod that a controller replaces has no name that a goal could use.
     changes = [one for one in changes if not any(obj and "ownerReferences" in obj["metadata"] for obj in one)]
-    return list(propose_goals(changes, after.cluster))
+    return list(propose_goals(changes, replay.session.cluster))
 
 
 def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
@@ -129,15 +122,14 @@ def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
     return entries
 
 
-def _keep_fitting_goals(raw: dict[str, Any], solution: str, starter: str) -> None:
+def _keep_fitting_goals(raw: dict[str, Any], solution: str) -> None:
     """Drop the goals that the solution does not meet, and let those that hold from the start wait for another one."""
     goals = raw["goals"]
     solved = _grade(raw, solution) if goals else None
     if solved is not None and solved.problem is not None:
         raise DraftError(f"the solution cannot be graded: {solved.problem.text}")
-    nothing = "kubectl version" if raw["parts"][0]["type"] == "shell" else _NO_CHANGE
     met = {goal.id for goal in solved.goals if goal.verdict == "passed"} if solved else set()
-    free = {goal.id for goal in _grade(raw, starter or nothing).goals if goal.verdict == "passed"} if met else set()
+    free = {goal.id for goal in _grade(raw, _LIST_COMMAND).goals if goal.verdict == "passed"} if met else set()
     required = [goal for goal in goals if goal["id"] in met - free]
     if not required:
         raise DraftError("the solution changes nothing that a goal could check; compare it with the starting objects")

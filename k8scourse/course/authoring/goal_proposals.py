@@ -9,13 +9,13 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import pod_spec_path
+from k8scourse.course.checking.objects import DEFAULT_RBAC_LABEL, RBAC_KINDS, pod_spec_path, stored_objects
 from k8scourse.course.exam.requirements import grants, policy_spec, readiness
 from k8scourse.course.wording.fields import plain
+from k8scourse.course.wording.objects import title
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object
 
-_RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 _GENERATED = re.compile(
     r"status|metadata\.(?!labels$|annotations$|labels\W|annotations\W).*|.*\b(kubectl|deployment|pv|volume)\.(beta\.)?kubernetes\.io/.*"
     r"|spec\.(clusterIPs|ipFamil\w+|nodeName|volumeName)|.*\.(nodePort|serviceAccount)"
@@ -49,23 +49,18 @@ def propose_goals(changes: Sequence[Change], after: Cluster) -> Iterator[GoalPro
     for old, new in changes:
         if new is None and old is not None:
             yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
-        elif new is not None and new["kind"] not in (*_RBAC_KINDS, "NetworkPolicy"):
+        elif new is not None and new["kind"] not in (*RBAC_KINDS, "NetworkPolicy"):
             yield from _object_goals(old, new, after)
     kinds = {obj["kind"] for change in changes for obj in change if obj}
     if "NetworkPolicy" in kinds:
         specs = [policy_spec(policy) for policy in after.list("networkpolicies", namespace=None)]
         text = "TODO: Say which connections are allowed. All others are blocked."
         yield GoalProposal("connections", text, [{"connections": {"required": specs, "permitted": specs}}])
-    if kinds & set(_RBAC_KINDS):
-        resources = (f"{kind.lower()}s" for kind in _RBAC_KINDS)
-        objects = [obj for name in resources for obj in after.list(name, namespace=None) if not _is_default(obj)]
+    if kinds & set(RBAC_KINDS):
+        objects = [obj for obj in stored_objects(after).values() if not get_path(obj, DEFAULT_RBAC_LABEL)]
         granted = list(grants(objects))
         text = "TODO: Say who has which permissions. Nobody gains any others."
         yield GoalProposal("permissions", text, [{"permissions": {"required": granted, "permitted": granted}}])
-
-
-def _is_default(obj: Object) -> bool:
-    return "kubernetes.io/bootstrapping" in (obj["metadata"].get("labels") or {})
 
 
 def _name(obj: Object) -> str:
@@ -73,9 +68,7 @@ def _name(obj: Object) -> str:
 
 
 def _title(obj: Object) -> str:
-    namespace = obj["metadata"].get("namespace", "default")
-    place = "" if namespace == "default" else f" in the namespace `{namespace}`"
-    return f"The {obj['kind']} `{obj['metadata']['name']}`{place}"
+    return f"The {title(_address(obj))}"
 
 
 def _address(obj: Object) -> dict[str, str]:
@@ -92,7 +85,7 @@ def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[G
         own = list(group)
         words = ", and ".join(_describe(path[len(topic) - 1 :], rule) for path, rule in own)
         expect = [{"field": {**_address(new), "path": format_path(path), **rule}} for path, rule in own]
-        yield GoalProposal(f"{_name(new)}-{topic[-1]}".lower(), f"In t{_title(new)[1:]}, {words}.", expect)
+        yield GoalProposal(f"{_name(new)}-{topic[-1]}".lower(), f"In the {title(_address(new))}, {words}.", expect)
     if expect := list(readiness([new])):
         state = "is ready" if new["kind"] == "Pod" else "has all its Pods ready"
         yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} {state}.", expect)

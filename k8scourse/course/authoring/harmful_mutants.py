@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from k8scourse.course.authoring.mutants import Mutant
 from k8scourse.course.authoring.rewrites import manifest_text
@@ -19,17 +19,13 @@ from k8scourse.kube.machinery.objects import Object
 _RBAC_GROUP = "rbac.authorization.k8s.io"
 
 
-def harmful_mutants(task: Task, variant: Variant, answers: Mapping[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield the name and the parts of each additive or destructive mutant of a solution."""
-    instance = task.instance(variant)
-    for part in task.parts:
-        text = answers[part.name]
-        if part.kind not in ("manifest", "shell"):
-            continue
-        is_script = part.kind == "shell"
-        mutants = _script_mutants(task, variant, part, text) if is_script else _manifest_mutants(instance, part, text)
-        for change, mutant in mutants:
-            yield f"{part.name}: {change}" if part.name else change, {**answers, part.name: mutant}
+def harmful_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
+    """Yield the additive and destructive mutants of the solution *text* for *part*."""
+    if part.kind == "manifest":
+        yield from _manifest_mutants(task.instance(variant), part, text)
+    elif part.kind == "shell":
+        for command in _harmful_commands(task, variant, part):
+            yield Mutant(f"append {command}", f"{text.rstrip()}\n{command}\n")
 
 
 def _manifest_mutants(instance: TaskInstance, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -96,11 +92,6 @@ def _workload_mutants(obj: Object, starter: list[Object], restrictions: Restrict
         # Where a task is about a command or a probe, its goals must catch the mutant.
         if aspect in ("command", "probes") or not restrictions.lifts(aspect, obj["metadata"].get("name", "")):
             yield name, set_path(obj, path, value)
-
-
-def _script_mutants(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
-    for command in _harmful_commands(task, variant, part):
-        yield Mutant(f"append {command}", f"{text.rstrip()}\n{command}\n")
 
 
 def _harmful_commands(task: Task, variant: Variant, part: AnswerPart) -> Iterator[str]:

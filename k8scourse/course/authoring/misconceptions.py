@@ -8,16 +8,15 @@ little cost.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any
 
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import GoalResult, ResultCache, TaskResult
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
+from k8scourse.kube.machinery.fieldpath import all_fields, format_path
 
 _GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])")
 """The random suffix of a generated name, which has no vowels (apimachinery: pkg/util/rand)."""
@@ -34,14 +33,10 @@ def misconceptions_of(
     Each question is matched separately, and all other goals as a group. Checks that already carry a misconception from
     the chosen option are skipped.
     """
-    solution = task.solution
     # Every learner does many lesson tasks, and their wrong answers would take long to simulate.
-    if solution is None or not task.has_notebook or result.problem is not None:
+    if not task.has_notebook or result.problem is not None:
         return ()
-    found = (
-        _match_misconception(task, variant, solution, group, max_steps, cache)
-        for group in _groups(task, variant, result)
-    )
+    found = (_match_misconception(task, variant, group, max_steps, cache) for group in _groups(task, variant, result))
     return tuple(filter(None, found))
 
 
@@ -66,7 +61,10 @@ def _failure_cause(goal: GoalResult) -> str:
 
 def _normalize(text: str, variant: Variant) -> str:
     """Replace variant values in *text* with `$(name)` and mask the suffixes of generated names."""
-    names = {value: f"$({name})" for name, value in reversed(list(_values(variant.values)))}
+    names: dict[str, str] = {}
+    for path, value in all_fields(variant.values):
+        if isinstance(value, str | int) and str(value):
+            names.setdefault(str(value), f"$({format_path(path)})")
     if names:
         longest_first = sorted(names, key=lambda value: (-len(value), value))
         words = re.compile(rf"(?<![\w.])(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
@@ -74,31 +72,18 @@ def _normalize(text: str, variant: Variant) -> str:
     return _GENERATED.sub("-…", text)
 
 
-def _values(value: Any, name: str = "") -> Iterator[tuple[str, str]]:
-    """Yield (dotted name, value) for each string and integer in a variant's values."""
-    items = value.items() if isinstance(value, Mapping) else enumerate(value) if isinstance(value, list) else ()
-    for key, item in items:
-        yield from _values(item, f"{name}.{key}" if name else str(key))
-    if isinstance(value, (str, int)) and str(value):
-        yield name, str(value)
-
-
 def _match_misconception(
-    task: Task,
-    variant: Variant,
-    solution: Solution,
-    failures: Failures,
-    max_steps: int,
-    cache: ResultCache | None,
+    task: Task, variant: Variant, failures: Failures, max_steps: int, cache: ResultCache | None
 ) -> str:
     """Return the misconception of the known answer with these failures, or "" unless exactly one matches."""
+    known = task.solution.wrong if task.solution else ()
     caught_by = {name for name, _, _ in failures}
-    candidates = [index for index, wrong in enumerate(solution.wrong) if set(wrong.caught_by) in (caught_by, set())]
+    candidates = [index for index, wrong in enumerate(known) if set(wrong.caught_by) in (caught_by, set())]
     for seed in dict.fromkeys((SELF_STUDY, variant.seed)):
         same = [index for index in candidates if _known_failures(task, seed, index, max_steps, cache) == failures]
         if same:
             alone = len(same) == 1 and _known_failures(task, seed, None, max_steps, cache) != failures
-            return solution.wrong[same[0]].misconception if alone else ""
+            return known[same[0]].misconception if alone else ""
     return ""
 
 

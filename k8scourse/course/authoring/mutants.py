@@ -1,4 +1,4 @@
-"""Mutation of reference solutions. Good checks should reject nearly every mutant.
+"""Mutation of reference solutions. Good goals should reject nearly every mutant.
 
 Each mutant has one change: a manifest field is removed or altered, a command line or word is removed, altered or
 reordered, or a different option is chosen.
@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
-from k8scourse.analysis.manifests.fields import field_values
+from k8scourse.analysis.manifests.fields import field_values, find_field
+from k8scourse.course.authoring.rewrites import manifest_text
 from k8scourse.course.checking.answers import parse_choices, parse_commands
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.course.tasks.variants import Variant
@@ -49,13 +50,9 @@ def _manifest_mutants(text: str) -> Iterator[Mutant]:
     for index, value in enumerate(values):
         mark = f"{value.get('kind', index)}: " if len(values) > 1 else ""
         for change, changed in _object_mutants(value):
-            yield Mutant(mark + change, _as_text([*values[:index], changed, *values[index + 1 :]]))
+            yield Mutant(mark + change, manifest_text([*values[:index], changed, *values[index + 1 :]]))
         if len(values) > 1:
-            yield Mutant(f"drop {value.get('kind', index)}", _as_text([*values[:index], *values[index + 1 :]]))
-
-
-def _as_text(values: list[Any]) -> str:
-    return "---\n".join(dump_yaml(value) for value in values)
+            yield Mutant(f"drop {value.get('kind', index)}", manifest_text([*values[:index], *values[index + 1 :]]))
 
 
 def _object_mutants(obj: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
@@ -85,17 +82,10 @@ def _schemas() -> Schemas:
 def _enum(obj: Mapping[str, Any], path: Path) -> tuple[str, ...]:
     """Return the enum values of the field at *path*, or an empty tuple."""
     try:
-        schema: Any = _schemas().for_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
+        schema = _schemas().for_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
     except SchemaNotFoundError:
         return ()
-    field: Any = None
-    for segment in path:
-        if isinstance(segment, int):
-            continue
-        field = schema.fields.get(segment) if schema is not None else None
-        if field is None:
-            return ()
-        schema = field.ref
+    field = find_field(schema, path)
     return field_values(field) if field is not None and field.type == "string" else ()
 
 
@@ -117,7 +107,7 @@ _TAINT = re.compile(r"(?P<pair>.+):(?P<effect>NoSchedule|PreferNoSchedule|NoExec
 _SHELL_SYNTAX = re.compile(r"[|&;<>()$`\n]")
 """Commands with these characters are only dropped and reordered, because quoting their words would break them."""
 _ONLY_READS = re.compile(r"kubectl (get|describe|logs|explain|events|top|auth can-i) [^|&;<>\n]*")
-"""A solution may show how to look at the result. No check can notice a change to such a command."""
+"""A solution may show how to look at the result. No goal can notice a change to such a command."""
 _EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
@@ -127,32 +117,26 @@ def _command_mutants(part: AnswerPart, text: str) -> Iterator[Mutant]:
         number = index + 1
         if _ONLY_READS.fullmatch(line.strip()):
             continue
-        join = _joiner(lines, index)
-        yield Mutant(f"drop line {number}", join())
-        if index + 1 < len(lines) and not _ONLY_READS.fullmatch(lines[index + 1].strip()):
-            yield Mutant(f"swap lines {number} and {number + 1}", _swap_lines(lines, index))
+        before = lines[:index]
+        after = lines[number:]
+        yield Mutant(f"drop line {number}", _script(*before, *after))
+        if after and not _ONLY_READS.fullmatch(after[0].strip()):
+            yield Mutant(f"swap lines {number} and {number + 1}", _script(*before, after[0], line, *after[1:]))
         if _SHELL_SYNTAX.search(re.sub(r"'[^']*'|\\\n", "", line)):
             continue
         words = shlex.split(line.replace("\\\n", ""), comments=True)
         start = 2 if words[0] == "kubectl" else 1
         for place in range(start, len(words)):
             word = words[place]
-            yield Mutant(f"line {number}: drop {word}", join([*words[:place], *words[place + 1 :]]))
+            shortened = shlex.join([*words[:place], *words[place + 1 :]])
+            yield Mutant(f"line {number}: drop {word}", _script(*before, shortened, *after))
             for other in _other_words(word):
-                changed = [*words[:place], other, *words[place + 1 :]]
-                yield Mutant(f"line {number}: {word} becomes {other}", join(changed))
+                changed = shlex.join([*words[:place], other, *words[place + 1 :]])
+                yield Mutant(f"line {number}: {word} becomes {other}", _script(*before, changed, *after))
 
 
-def _joiner(lines: list[str], index: int) -> Callable[..., str]:
-    def join(words: list[str] | None = None) -> str:
-        own = [shlex.join(words)] if words is not None else []
-        return "\n".join([*lines[:index], *own, *lines[index + 1 :]]) + "\n"
-
-    return join
-
-
-def _swap_lines(lines: list[str], index: int) -> str:
-    return "\n".join([*lines[:index], lines[index + 1], lines[index], *lines[index + 2 :]]) + "\n"
+def _script(*lines: str) -> str:
+    return "\n".join(lines) + "\n"
 
 
 def _other_words(word: str) -> list[str]:

@@ -7,24 +7,23 @@ from __future__ import annotations
 
 import json
 import tempfile
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from collections.abc import Mapping
+from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass, field
 from io import StringIO
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from IPython.core.interactiveshell import InteractiveShell
+from traitlets.config import Config
 
 from k8scourse.course.authoring.exercise_notebook import notebook_of
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.learner.magics import register_course_magics
+from k8scourse.course.tasks.answer_cells import answer_source
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.errors import K8sCourseError
-
-if TYPE_CHECKING:
-    from IPython.core.interactiveshell import InteractiveShell
-
-_MAGIC = "%%answer "
 
 
 class InvalidNotebookError(K8sCourseError, ValueError):
@@ -66,25 +65,14 @@ def read_notebook(path: Path) -> Mapping[str, Any]:
 def run_notebook(notebook: Mapping[str, Any]) -> NotebookRun:
     """Run the code cells of *notebook* in a new shell without saving progress."""
     found = NotebookRun()
-    with _shell() as shell:
+    with tempfile.TemporaryDirectory() as folder:
+        shell = InteractiveShell(config=Config({"HistoryManager": {"enabled": False}}), ipython_dir=folder)
+        # Load the extension first so that the notebook's %reload_ext reuses this setup.
+        register_course_magics(shell, Path(folder))
         for number, cell in enumerate(notebook["cells"], start=1):
             if cell.get("cell_type") == "code":
                 _run_cell(shell, f"cell {number}", "".join(cell.get("source", "")), found)
     return found
-
-
-@contextmanager
-def _shell() -> Iterator[InteractiveShell]:
-    """Yield a temporary IPython shell with the course extension loaded."""
-    from IPython.core.interactiveshell import InteractiveShell
-    from traitlets.config import Config
-
-    config = Config({"HistoryManager": {"enabled": False}})
-    with tempfile.TemporaryDirectory() as folder:
-        shell = InteractiveShell(config=config, ipython_dir=folder)
-        # Load the extension first so that the notebook's %reload_ext reuses this setup.
-        register_course_magics(shell, Path(folder))
-        yield shell
 
 
 def _run_cell(shell: InteractiveShell, location: str, source: str, found: NotebookRun) -> None:
@@ -101,9 +89,6 @@ def _run_cell(shell: InteractiveShell, location: str, source: str, found: Notebo
 def with_answers(task: Task, variant: Variant, answers: Mapping[str, str]) -> dict[str, Any]:
     """Return the learner's notebook with its answer cells filled in from *answers*, which is keyed by part."""
     notebook = notebook_of(task, variant)
-    for cell in notebook["cells"]:
-        first, *_ = cell["source"]
-        if first.startswith(_MAGIC):
-            part = first.removeprefix(f"{_MAGIC}{task.id}").strip()
-            cell["source"] = f"{first.rstrip()}\n{answers[part]}".splitlines(keepends=True)
+    for part, cell in zip(task.parts, notebook["cells"][-len(task.parts) :], strict=True):
+        cell["source"] = answer_source(task, part.name, answers[part.name]).splitlines(keepends=True)
     return notebook

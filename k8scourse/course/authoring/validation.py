@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
-from k8scourse.course.authoring.mutants import mutants_of
+from k8scourse.course.authoring.mutants import Mutant, mutants_of
 from k8scourse.course.authoring.rewrites import rewrites_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.phases import PHASES, PollingPhase
@@ -17,7 +17,7 @@ from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.solution import EquivalentMutation, Solution, WrongAnswer
+from k8scourse.course.tasks.solution import Solution, WrongAnswer
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.kube.machinery.text import pluralize
 
@@ -118,13 +118,14 @@ class _Validator:
         self.mutated = mutated
         self.every = every
         self.report = ValidationReport(task.id)
-        self.unused = {item.change: item for item in solution.equivalent}
+        self.unused = dict.fromkeys(solution.equivalent)
 
     def run(self) -> ValidationReport:
         try:
             for variant in self.variants:
                 self._validate_variant(variant)
                 if self.report.errors:
+                    self.report.errors = [f"variant {variant.seed}: {error}" for error in self.report.errors]
                     break  # The other variants would repeat them.
         except BrokenTaskError as error:
             self._add_error(f"{error}; correct this step in the task's file")
@@ -138,10 +139,8 @@ class _Validator:
             )
         if not self.is_own and self.task.has_notebook:
             self._check_counts()
-        if any(
-            "TODO" in text
-            for text in (self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"]))
-        ):
+        texts = [self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"])]
+        if any("TODO" in text for text in texts):
             self._add_error("the task or a goal still says TODO; write its text in the task's file")
         return self._finish_report()
 
@@ -152,18 +151,18 @@ class _Validator:
             self._add_error("has fewer than 3 wrong answers; add typical mistakes to wrong_answers")
 
     def _finish_report(self) -> ValidationReport:
-        found = self.report
-        listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(found.survivors))
+        report = self.report
+        listed = "".join(f"\n    {survivor}" for survivor in dict.fromkeys(report.survivors))
         # A lesson's task checks only what it teaches, so its surviving mutants are for the author to judge.
         is_lenient = self.is_own or not self.task.has_notebook
         # Divide by all mutants so that a sampled run never fails when a full run would pass.
-        if not is_lenient and len(found.survivors) * 100 > found.all_mutants * (100 - MIN_MUTATION_SCORE):
-            self._add_error(f"{len(found.survivors)} of {found.mutants} mutants earn full points:{listed}")
+        if not is_lenient and len(report.survivors) * 100 > report.all_mutants * (100 - MIN_MUTATION_SCORE):
+            self._add_error(f"{len(report.survivors)} of {report.mutants} mutants earn full points:{listed}")
         elif listed:
-            found.notes.append(
+            report.notes.append(
                 f"note: these changes to the solution still earn full points; add a goal if one is wrong:{listed}"
             )
-        return found
+        return report
 
     def _add_error(self, text: str) -> None:
         self.report.errors.append(text)
@@ -186,8 +185,7 @@ class _Validator:
             return
         if self.report.variants == 1 and not self.report.errors:
             is_thorough = self._includes_mutants and self.is_thorough
-            for error in detour_errors(self.task, variant, self.solution, is_thorough=is_thorough):
-                self._add_error(f"{_name(variant)}: {error}")
+            self.report.errors += detour_errors(self.task, variant, self.solution, is_thorough=is_thorough)
         # A sampled run tests the alternatives in the thorough variants only.
         for why, answer in self.solution.alternatives if self._includes_mutants or self.every == 1 else ():
             self._check_correct_answer(variant, f'the alternative "{why}"', answer)
@@ -198,7 +196,7 @@ class _Validator:
             self._check_rewrites(variant)
         if self._includes_mutants:
             self._check_harmful_mutants(variant)
-        mutants = list(self._mutants(variant)) if self._includes_mutants and self.is_thorough else []
+        mutants = list(self._mutants(variant, mutants_of)) if self._includes_mutants and self.is_thorough else []
         self.report.all_mutants += len(mutants)
         for change, answers in mutants[:: self.every]:
             # Most commands of a solution are independent, and an instructor need not list each pair.
@@ -210,7 +208,7 @@ class _Validator:
         if starter.earned:
             passed = ", ".join(goal.id for goal in starter.goals if goal.earned)
             remedy = f"give {passed} an `after` with a goal that requires the fix"
-            self._add_error(f"{_name(variant)}: the starter gets {starter.earned} points; {remedy}")
+            self._add_error(f"the starter gets {starter.earned} points; {remedy}")
 
     def _check_rewrites(self, variant: Variant) -> None:
         answers = as_answers(self.task, self.solution.solution, variant)
@@ -218,11 +216,10 @@ class _Validator:
             self.report.rewrites += 1
             result = check_answer(self.task, variant, rewritten, phases=PHASES[:1])
             if not result.complete:
-                self._add_error(f'{_name(variant)}: the rewrite "{name}" does not earn full points\n{result}')
+                self._add_error(f'the rewrite "{name}" does not earn full points\n{result}')
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
-        answers = as_answers(self.task, self.solution.solution, variant)
-        for change, mutant in list(harmful_mutants(self.task, variant, answers))[:: self.every]:
+        for change, mutant in list(self._mutants(variant, harmful_mutants))[:: self.every]:
             self.report.harmful_mutants += 1
             result = check_answer(self.task, variant, mutant, stops_at_failure=True)
             if not result.complete:
@@ -230,15 +227,15 @@ class _Validator:
             if _has_failed_command(result):
                 continue  # The added command failed, for example because the solution deletes its target.
             if (listed := self._find_equivalent(change, variant)) is None:
-                self._add_error(f'{_name(variant)}: the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
+                self._add_error(f'the harmful mutant "{change}" earns full points; {_HARMFUL_REMEDY}')
             else:
-                self.unused.pop(listed.change, None)
+                self.unused.pop(listed, None)
 
     def _check_single_correct_option(self, variant: Variant) -> None:
         for question, options in correct_options(self.task, variant).items():
             if len(options) != 1:
                 shown = ", ".join(options) or "none"
-                self._add_error(f"{_name(variant)}: question {question} has {len(options)} correct options: {shown}")
+                self._add_error(f"question {question} has {len(options)} correct options: {shown}")
 
     def _check_correct_answer(self, variant: Variant, words: str, answer: Any) -> bool:
         result = self._check(variant, answer)
@@ -253,7 +250,7 @@ class _Validator:
             self.report.right_answers += 1
             return True
         remedies = "".join(f"\nTo allow this, add to `rules.allow`: {entry}" for entry in exemptions)
-        self._add_error(f"{_name(variant)}: {words} {problem}\n{result}{remedies}")
+        self._add_error(f"{words} {problem}\n{result}{remedies}")
         return False
 
     def _check_wrong_answer(self, variant: Variant, wrong: WrongAnswer) -> None:
@@ -266,22 +263,24 @@ class _Validator:
             caught = ["rule violation"]
         if not caught and not wrong.caught_by:
             remedy = "add a goal that it does not meet, or move it to `alternatives`"
-            self._add_error(f'{_name(variant)}: the wrong answer "{wrong.misconception}" earns full points; {remedy}')
+            self._add_error(f'the wrong answer "{wrong.misconception}" earns full points; {remedy}')
         elif wrong.caught_by and caught != list(wrong.caught_by):
             by = f"caught by {', '.join(caught)}" if caught else "not caught"
             expected = ", ".join(wrong.caught_by)
             what = f'the wrong answer "{wrong.misconception}" is {by}, but should be caught by {expected}'
-            self._add_error(f"{_name(variant)}: {what}\n{result}")
+            self._add_error(f"{what}\n{result}")
 
         if wrong.is_timing_dependent and not any(
             self._check(variant, wrong.answer, [phase]).complete for phase in PHASES
         ):
-            self._add_error(f'{_name(variant)}: the timing-dependent answer "{wrong.misconception}" never passes')
+            self._add_error(f'the timing-dependent answer "{wrong.misconception}" never passes')
 
-    def _mutants(self, variant: Variant) -> Iterator[tuple[str, dict[str, str]]]:
+    def _mutants(
+        self, variant: Variant, mutate: Callable[..., Iterator[Mutant]]
+    ) -> Iterator[tuple[str, dict[str, str]]]:
         answers = as_answers(self.task, self.solution.solution, variant)
         for part in self.task.parts:
-            for change, text in mutants_of(self.task, variant, part, answers[part.name]):
+            for change, text in mutate(self.task, variant, part, answers[part.name]):
                 name = f"{part.name}: {change}" if part.name else change
                 yield name, {**answers, part.name: text}
 
@@ -296,13 +295,11 @@ class _Validator:
             self.report.survivors.append(change)
             return
         self.report.equivalent += 1
-        self.unused.pop(listed.change, None)
+        self.unused.pop(listed, None)
 
-    def _find_equivalent(self, change: str, variant: Variant) -> EquivalentMutation | None:
+    def _find_equivalent(self, change: str, variant: Variant) -> str | None:
         for item in self.solution.equivalent:
-            pattern = str(substitute_variables(item.change, variant.values))
-            if item.part:
-                pattern = f"{item.part}: {pattern}"
+            pattern = str(substitute_variables(item, variant.values))
             if re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), change):
                 return item
         return None
@@ -314,7 +311,3 @@ def _has_failed_command(result: TaskResult) -> bool:
         if note.kind not in ("remark", "rule violation") and not re.search(r"#.*\bfails\b", note.quoted):
             return True
     return False
-
-
-def _name(variant: Variant) -> str:
-    return f"variant {variant.seed}"

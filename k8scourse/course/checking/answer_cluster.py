@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Self
 
+from k8scourse.analysis.explain.checks import CHECKS
 from k8scourse.api import Cluster
-from k8scourse.course.checking.diagnosis import diagnose_object, diagnose_pod, has_health_check
+from k8scourse.course.checking.diagnosis import diagnose_object, diagnose_pod
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PollingPhase, apply_phase
-from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.apiserver.request import SUPERUSER, Request, Response
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.images.builder.run_step import OPAQUE
@@ -26,11 +26,8 @@ from k8scourse.scenario.response import ActionResponse
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
-    from k8scourse.kube.kubectl.kube_config import KubeConfig
     from k8scourse.kube.terminal.guard import EtcdCommand
     from k8scourse.scenario.context import ScenarioContext
-
-_NO_POLICY = Policy()
 
 
 class AnswerBackend(ClusterBackend):
@@ -38,12 +35,8 @@ class AnswerBackend(ClusterBackend):
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
-        self.answered_at = 0
-        """The revision at which the answer began."""
-        self.initial_policy = _NO_POLICY
-        """The RBAC policy before the answer."""
-        self.initial_kube_config: KubeConfig | None = None
-        """The kubeconfig before the answer."""
+        self.start = cluster
+        """The cluster before the answer. It is shared, so do not change it."""
         self.learners_keys: frozenset[str] = frozenset()
         """The storage keys of the objects that the learner has created."""
         self.pending_phase: PollingPhase | None = None
@@ -53,29 +46,30 @@ class AnswerBackend(ClusterBackend):
     def with_max_steps(cls, config: Mapping[str, Any], max_steps: int) -> Self:
         """Create a backend from a cluster configuration, with the same limit on steps and on writes."""
         if config.get("raft"):  # A standalone Raft group.
-            made = cls(Cluster.from_config({"components": [], "nodes": 0}, max_steps=max_steps))
-            made.raft = build_group(config["raft"])
-            return made
-        made = cls(Cluster.from_config(config, max_steps=max_steps))
-        made.cluster.limit_steps(max_steps)
-        return made
+            backend = cls(Cluster.from_config({"components": [], "nodes": 0}, max_steps=max_steps))
+            backend.raft = build_group(config["raft"])
+            return backend
+        backend = cls(Cluster.from_config(config, max_steps=max_steps))
+        backend.cluster.limit_steps(max_steps)
+        return backend
 
     def build(self, dockerfile: str) -> ActionResponse:
         """Build the image of an answer; pods can use it as `answer:1`. The warnings are its unsimulated steps."""
-        done = self.image_builder.build(dockerfile, target="", arguments={}, tag="answer:1")
-        error = done.error
-        outcomes = (step.layer.outcome for step in done.steps)
-        assumed = [note for outcome in outcomes if outcome.kind == OPAQUE for note in outcome.notes]
+        build = self.image_builder.build(dockerfile, target="", arguments={}, tag="answer:1")
+        error = build.error
+        assumed: list[str] = []
+        for step in build.steps:
+            if step.layer.outcome.kind == OPAQUE:
+                assumed += step.layer.outcome.notes
         line = error.line if error else None
         return ActionResponse(ok=error is None, code=line, stderr=str(error or ""), exit_code=0, warnings=assumed)
 
     def fork(self) -> Self:
         """Return an independent copy with the same state, history, pending events, and limits."""
         clone = super().fork()
-        clone.answered_at, clone.pending_phase = self.answered_at, self.pending_phase
+        clone.start = self.start
+        clone.pending_phase = self.pending_phase
         clone.learners_keys = self.learners_keys
-        clone.initial_policy = self.initial_policy
-        clone.initial_kube_config = self.initial_kube_config
         return clone
 
     def in_phase(self, phase: PollingPhase) -> Self:
@@ -91,21 +85,21 @@ class AnswerBackend(ClusterBackend):
 
     def apply_pending_phase(self) -> None:
         """Apply the pending polling phase, if any. Called when load arrives."""
-        phase, self.pending_phase = self.pending_phase, None
-        if phase is not None:
-            apply_phase(self.cluster, phase)
+        if self.pending_phase is not None:
+            apply_phase(self.cluster, self.pending_phase)
+            self.pending_phase = None
 
     def why(self, kind: str, namespace: str, name: str) -> str:
         """Describe an object's problems, or its journal decisions if its kind has no health check."""
         if kind == "Pod":
             return diagnose_pod(self.cluster, namespace, name)
         resource = self._resource(kind, None)
-        if has_health_check(resource):
+        if resource.group_resource in CHECKS:
             return diagnose_object(self.cluster, resource, namespace if resource.namespaced else "", name)
         return super().why(kind, namespace, name)
 
     def shell(self, script: str) -> ActionResponse:
-        """Run a check's script in a new shell, which has none of the learner's aliases, functions and variables."""
+        """Run a goal's script in a new shell, which has none of the learner's aliases, functions and variables."""
         output = self.cluster.terminal(guard=_HelperGuard(self), separate=True).run(script)
         if output.missing:
             raise NotSimulatedError(output.missing)
@@ -127,9 +121,10 @@ class AnswerBackend(ClusterBackend):
         from k8scourse.kube.kubectl import Kubectl
 
         cluster = self.cluster
-        # A learner may have changed the default namespace, which must not redirect the checks.
-        config = self.initial_kube_config if user == SUPERUSER else None
-        config = config.copy() if config else cluster.control.kube_config(user)
+        # A learner may have changed the default namespace, which must not redirect the goals.
+        config = self.start.control.kube_config() if user == SUPERUSER else cluster.control.kube_config(user)
+        if cluster is not self.start:
+            config = config.copy()
         kubectl = Kubectl(self._handle, cluster.control, cluster.workspace, user=user, groups=groups, config=config)
         return kubectl.run(command, stdin)
 
@@ -169,7 +164,7 @@ def request_key(request: Request, name: str) -> str:
 
 
 def answer_backend(context: ScenarioContext) -> AnswerBackend:
-    """Return the backend for an exercise-only keyword. Raises UndefinedNameError in an ordinary scenario."""
+    """Return the backend for a keyword that only tasks have. Raises UndefinedNameError in an ordinary scenario."""
     if not isinstance(context.backend, AnswerBackend):
-        raise UndefinedNameError("this keyword can be used only in exercises")
+        raise UndefinedNameError("this keyword can be used only in tasks")
     return context.backend

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from k8scourse.course.checking.answers import (
+    MAX_ANSWER_LENGTH,
     AnswerParseError,
-    check_length,
     is_empty,
     is_script,
     parse_choices,
@@ -103,13 +103,14 @@ def _add_log(parsed: ParsedAnswer, part: AnswerPart, text: str) -> None:
 
 
 def _add_typed_part(parsed: ParsedAnswer, instance: TaskInstance, part: AnswerPart, text: str) -> None:
+    if len(text) > MAX_ANSWER_LENGTH:
+        raise AnswerParseError(part.name, f"the answer has {len(text)} characters; the limit is {MAX_ANSWER_LENGTH}")
     text, doubt = without_markdown(part, text)
     if doubt is not None:
         parsed.notes.append(doubt)
     if is_empty(text):
         parsed.notes.append(AnswerProblem("missing", "this part has no answer yet", part.name))
         return
-    check_length(part, text)
     if part.kind == "choice":
         choices = parse_choices(part, text, instance.questions)
         parsed.notes += choices.ignored

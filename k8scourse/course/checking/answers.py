@@ -36,7 +36,6 @@ _FENCE = re.compile(r"^ {0,3}(```|~~~)", re.MULTILINE)
 _OPENS_TEXT = re.compile(r"<<|: [|>][+-]?$", re.MULTILINE)
 """The start of a here-document or a YAML block scalar, in which a fence is only text."""
 _MAX_CHOICE_LENGTH = 100
-_MAX_IGNORED_LINES = 5
 _MAX_LOCATED_LINES = 200
 """The longest script in which a syntax error is located, because each attempt parses it again."""
 
@@ -63,13 +62,6 @@ def is_empty(text: str) -> bool:
     return all(not line.strip() or line.lstrip().startswith("#") for line in text.splitlines())
 
 
-def check_length(part: AnswerPart, text: str) -> str:
-    """Return *text*, or raise AnswerParseError if it is too long."""
-    if len(text) > MAX_ANSWER_LENGTH:
-        raise AnswerParseError(part.name, f"the answer has {len(text)} characters; the limit is {MAX_ANSWER_LENGTH}")
-    return text
-
-
 def _starts_like_manifest(text: str) -> bool:
     return _MANIFEST_START.match(_COMMENTS.sub("", text, count=1)) is not None
 
@@ -85,7 +77,7 @@ def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | 
     The problem is set if the answer has further code, so that it is not certain which code was meant.
     """
     fence = _FENCE.search(text)
-    if fence is None or len(text) > MAX_ANSWER_LENGTH or _OPENS_TEXT.search(text, 0, fence.start()):
+    if fence is None or _OPENS_TEXT.search(text, 0, fence.start()):
         return text, None
     from markdown_it import MarkdownIt
 
@@ -108,7 +100,7 @@ def without_markdown(part: AnswerPart, text: str) -> tuple[str, AnswerProblem | 
 def parse_documents(part: AnswerPart, text: str) -> list[Document]:
     """Parse a manifest. Raises AnswerParseError."""
     try:
-        documents = read_documents(check_length(part, text), "answer")
+        documents = read_documents(text, "answer")
     except ManifestError as error:
         colon = line_without_colon(text, error.line, error.message)
         if colon is not None:
@@ -133,7 +125,7 @@ def parse_commands(part: AnswerPart, text: str) -> list[Command]:
 
     A manifest in place of the script becomes the command that applies it.
     """
-    text = check_length(part, text).replace("\r\n", "\n")
+    text = text.replace("\r\n", "\n")
     if _starts_like_manifest(text) and _OBJECT_KIND.search(text):
         return [Command(1, f"kubectl apply -f - <<'END_OF_MANIFEST'\n{text.rstrip()}\nEND_OF_MANIFEST\n")]
     script = _PROMPT.sub("", text)
@@ -165,7 +157,8 @@ def may_work_elsewhere(missing: str, is_unknown_command: bool, command_line: str
 
 def _syntax_error_line(script: str) -> int | None:
     """Return the line that cannot be parsed, or on which an unfinished command begins."""
-    lines, start = script.split("\n"), 0
+    lines = script.split("\n")
+    start = 0
     if len(lines) > _MAX_LOCATED_LINES:
         return None
     for end in range(1, len(lines) + 1):
@@ -193,29 +186,28 @@ class Choices(NamedTuple):
 def parse_choices(part: AnswerPart, text: str, questions: tuple[Goal, ...]) -> Choices:
     """Parse lines of the form `question: option`, or just the option if there is only one question.
 
-    A mistake affects only its own line. A choice that is not one of the options is returned as it was written. Raises
-    AnswerParseError if the answer is too long.
+    A mistake affects only its own line. A choice that is not one of the options is returned as it was written.
     """
-    found = Choices({}, {}, [])
+    choices = Choices({}, {}, [])
     known = [question.id for question in questions]
-    for line, value in _entries(check_length(part, text)):
-        name, option = value if isinstance(value, tuple) else (known[0] if len(known) == 1 else None, value)
+    for line, name, option in _entries(text):
+        if name is None and len(known) == 1:
+            name = known[0]
         if name is None:
+            message = "expected a question and an option"
             remedy = f"write a line such as `{known[0]}: {questions[0].options[0].name}`"
-            found.ignored.append(
-                AnswerProblem("unreadable", "expected a question and an option", part.name, line, remedy)
-            )
+            choices.ignored.append(AnswerProblem("unreadable", message, part.name, line, remedy))
         elif name not in known:
             message = f'there is no question "{name[:_MAX_CHOICE_LENGTH]}"; {suggest(name[:_MAX_CHOICE_LENGTH], known)}'
-            found.ignored.append(AnswerProblem("unreadable", message, part.name, line))
+            choices.ignored.append(AnswerProblem("unreadable", message, part.name, line))
         elif option not in ("", UNANSWERED_PLACEHOLDER):
-            found.chosen[name], found.lines[name] = option[:_MAX_CHOICE_LENGTH], line
-    del found.ignored[_MAX_IGNORED_LINES:]
-    return found
+            choices.chosen[name] = option[:_MAX_CHOICE_LENGTH]
+            choices.lines[name] = line
+    return choices
 
 
-def _entries(text: str) -> Iterator[tuple[int, str | tuple[str, str]]]:
-    """Yield the line number with each (key, value) or lone value. Invalid YAML is read line by line.
+def _entries(text: str) -> Iterator[tuple[int, str | None, str]]:
+    """Yield each line number, question (if it is named) and option. Invalid YAML is read line by line.
 
     Scalars are read literally, so `no`, `on`, and `1.0` are not converted to booleans or numbers.
     """
@@ -226,9 +218,9 @@ def _entries(text: str) -> Iterator[tuple[int, str | tuple[str, str]]]:
     value = documents[0].value if len(documents) == 1 else None
     if isinstance(value, Mapping) and all(isinstance(option, str) for option in value.values()):
         for name, option in value.items():
-            yield documents[0].positions.nearest((name,)).line, (str(name), option)
+            yield documents[0].positions.nearest((name,)).line, str(name), option
         return
     for number, line in enumerate(text.splitlines(), start=1):
         words = [word.strip().strip("\"'") for word in _SEPARATOR.split(line.partition("#")[0], maxsplit=1)]
         if words not in ([""], ["---"]):
-            yield number, (words[0], words[1]) if len(words) == 2 else words[0]
+            yield number, words[0] if len(words) == 2 else None, words[-1]

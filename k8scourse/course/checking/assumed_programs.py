@@ -40,28 +40,29 @@ class Assumption(NamedTuple):
 
 
 def own_assumptions(task: Task, seed: str, log: list[Action], after: Cluster) -> tuple[Assumption, ...]:
-    """Return the assumptions about images and programs that the answer names and the exercise does not."""
+    """Return the assumptions about images and programs that the answer names and the task does not."""
     kubelet = after.view.find_component(Kubelet)
     if kubelet is None:
         return ()
     texts = [action.text for action in log if action.kind != "note"]
     own = _words("\n".join(texts)) - _words_of_task(task, seed)
     instance = task.instance(task.variant(seed))
-    found: dict[Assumption, None] = {}
+    assumptions: dict[Assumption, None] = {}
     for (namespace, name), runtime in kubelet.tools.processes.pods.items():
         if (pod := after.view.informers.get("pods", name, namespace)) is None:
             continue
         for assumption in _assumptions(kubelet, pod, runtime, own):
             # A test Pod often has the image of the task's client, which the second evaluation would stop too.
             if assumption.image in own or is_controlled(pod) or instance.names(name):
-                found[assumption] = None
-    return tuple(found)
+                assumptions[assumption] = None
+    return tuple(assumptions)
 
 
 def _assumptions(kubelet: Kubelet, pod: Object, runtime: PodRuntime, own: Container[str]) -> Iterator[Assumption]:
     processes = kubelet.tools.processes
     for container in (*pod["spec"].get("initContainers", ()), *pod["spec"]["containers"]):
-        name, state = container["image"], runtime.containers.get(container["name"])
+        name = container["image"]
+        state = runtime.containers.get(container["name"])
         # The simulator knows the content of an image that was built here.
         if state is None or not state.serial or processes.image(container).is_built:
             continue
@@ -92,7 +93,7 @@ def unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
 
 @lru_cache(maxsize=16)
 def without_images(task: Task, seed: str, images: tuple[str, ...]) -> Task:
-    """Return one variant of an exercise, in a cluster that cannot pull *images*."""
+    """Return one variant of a task, in a cluster that cannot pull *images*."""
     raw = {"cluster": {"nodes": 2}, **task.definition(task.variant(seed))}
     for image in images:
         raw = set_path(raw, ("cluster", "images", image), {"pull": "fails"})

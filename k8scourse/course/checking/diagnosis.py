@@ -1,4 +1,4 @@
-"""Briefly diagnoses the object that a failed check refers to.
+"""Briefly diagnoses the object that a failed goal refers to.
 
 Suggested edits are omitted because they would often reveal the solution.
 """
@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from typing import Any
 
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
-from k8scourse.analysis.explain.checks import CHECKS, find_problems
+from k8scourse.analysis.explain.checks import find_problems
 from k8scourse.analysis.explain.pod import explain_pod
 from k8scourse.analysis.manifests.lineage import title
 from k8scourse.analysis.tones import GOOD
@@ -18,10 +18,11 @@ from k8scourse.api import Cluster
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kinds.registry import ResourceInfo
-from k8scourse.kube.machinery.status import ApiError
 
 _LAST_STEPS = 2
 _MAX_ROLE_PROBLEMS = 3
+_UNDIAGNOSED_RESOURCES = frozenset(("persistentvolumeclaims", "persistentvolumes"))
+"""Not diagnosed: a pending claim reports only the last attempt, which is rarely the cause in a task."""
 _ABOUT_PREEMPTION = re.compile(r"\. (no new claims to deallocate, )?preemption: [^;]*")
 """The end of a scheduler's message, which is the same for nearly every unschedulable Pod."""
 
@@ -30,41 +31,28 @@ def diagnose_pod(cluster: Cluster, namespace: str, name: str) -> str:
     """Explain a pod's state or deletion. Return "" if it is ready or never existed."""
     reference = ("Pod", namespace, name)
     decisions = cluster.view.journal.about(reference)
-    try:
-        pod = cluster.get("pods", name, namespace=namespace)
-    except ApiError:
-        pod = None
+    pod = cluster.view.informers.get("pods", name, namespace)
     if pod is None and not decisions:
         return ""
     explanation = explain_pod(cluster, pod, reference, decisions, edits=False)
     if pod is not None and is_pod_ready(pod) and explanation.tone == GOOD:
         return ""
     # For a Pod that no node accepts, the details say why. For others they are scores and events.
-    is_unscheduled = pod is not None and not pod["spec"].get("nodeName")
-    steps = explanation.steps[-_LAST_STEPS:] if is_unscheduled else ()
-    return "\n".join([explanation.headline, *(f"  {detail}" for step in steps for detail in step.details)])
-
-
-_UNDIAGNOSED_RESOURCES = frozenset(("persistentvolumeclaims", "persistentvolumes"))
-"""Not diagnosed: a pending claim reports only the last attempt, which is rarely the cause in an exercise."""
-
-
-def has_health_check(resource: ResourceInfo) -> bool:
-    """Return whether the resource has a health check."""
-    return resource.group_resource in CHECKS
+    lines = [explanation.headline]
+    if pod is not None and not pod["spec"].get("nodeName"):
+        for step in explanation.steps[-_LAST_STEPS:]:
+            lines += [f"  {detail}" for detail in step.details]
+    return "\n".join(lines)
 
 
 def diagnose_object(cluster: Cluster, resource: ResourceInfo, namespace: str, name: str) -> str:
     """Describe an object's problems in one sentence. Return "" if it is healthy or does not exist."""
-    if resource.group_resource in _UNDIAGNOSED_RESOURCES:
+    obj = cluster.view.informers.get(resource.group_resource, name, namespace)
+    if obj is None or resource.group_resource in _UNDIAGNOSED_RESOURCES:
         return ""
-    try:
-        found = cluster.get(resource.group_resource, name, namespace=namespace)
-    except ApiError:
-        return ""
-    wrong = [error.text for error in find_problems(cluster, resource.group_resource, found) if not error.pending]
-    text = _ABOUT_PREEMPTION.sub("", "; ".join(wrong))
-    return f"{title((resource.kind, namespace, name))}: {text}." if wrong else ""
+    problems = [error.text for error in find_problems(cluster, resource.group_resource, obj) if not error.pending]
+    text = _ABOUT_PREEMPTION.sub("", "; ".join(problems))
+    return f"{title((resource.kind, namespace, name))}: {text}." if problems else ""
 
 
 def diagnose_pending_pod(cluster: Cluster, unrelated: Set[str]) -> str:
@@ -101,6 +89,9 @@ def diagnose_roles(cluster: Cluster, before: Policy) -> str:
 
 def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:
     finder = UnmatchedTermFinder(cluster.view.registry)
-    # An unknown API group would hide the mistakes in the resources.
-    variations = (variation for rule in rules for variation in (rule, {**rule, "apiGroups": ["*"]}))
-    return dict.fromkeys(term.text for rule in variations for term in finder.check_rule(rule))
+    terms = []
+    for rule in rules:
+        terms += finder.check_rule(rule)
+        # An unknown API group would hide the mistakes in the resources.
+        terms += finder.check_rule({**rule, "apiGroups": ["*"]})
+    return dict.fromkeys(term.text for term in terms)

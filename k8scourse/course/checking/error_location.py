@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 
 from k8scourse.kube.machinery.error_locations import position_of, type_mismatch_field
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -17,10 +16,10 @@ _MISSING_COLON_ERRORS = ("mapping values are not allowed", "could not find expec
 
 def missing_colon_hint(text: str) -> str:
     """Return a suggested fix if *text* looks like `key value` or `key:value`, otherwise ""."""
-    if found := _WITHOUT_SPACE.fullmatch(text):
-        return f"a space is missing after the colon: write `{found[1]}: {found[2]}`"
-    found = _WITHOUT_COLON.fullmatch(text)
-    return f"a colon is missing after {found[1]}: write `{found[1]}: {found[2]}`" if found else ""
+    if match := _WITHOUT_SPACE.fullmatch(text):
+        return f"a space is missing after the colon: write `{match[1]}: {match[2]}`"
+    match = _WITHOUT_COLON.fullmatch(text)
+    return f"a colon is missing after {match[1]}: write `{match[1]}: {match[2]}`" if match else ""
 
 
 def line_without_colon(text: str, line: int, message: str) -> tuple[int, str] | None:
@@ -30,19 +29,12 @@ def line_without_colon(text: str, line: int, message: str) -> tuple[int, str] | 
     """
     if not message.startswith(_MISSING_COLON_ERRORS):
         return None
-    lines = text.splitlines()
-    for number in (line, _line_above(lines, line)):
-        if 1 <= number <= len(lines) and (remedy := missing_colon_hint(lines[number - 1])):
+    lines = dict(enumerate(text.splitlines(), 1))
+    above = [number for number in lines if number < line and lines[number].partition("#")[0].strip()]
+    for number in (line, *above[-1:]):
+        if remedy := missing_colon_hint(lines.get(number, "")):
             return number, remedy
     return None
-
-
-def _line_above(lines: Sequence[str], line: int) -> int:
-    """Return the nearest line above *line* that is not blank or a comment, or 0."""
-    number = min(line - 1, len(lines))
-    while number > 0 and (not lines[number - 1].strip() or lines[number - 1].lstrip().startswith("#")):
-        number -= 1
-    return number
 
 
 def locate_type_error(document: Document, message: str) -> tuple[int, str] | None:

@@ -6,7 +6,6 @@ import hashlib
 import json
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import fields
 from typing import Any
 
 from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, ResultCache
@@ -27,7 +26,7 @@ def cached_evaluation(
     with suppress(ValueError, KeyError, TypeError):
         return _decode(json.loads(cache.get(key) or ""))
     evaluation = evaluate()
-    text = json.dumps(evaluation, default=_fields)
+    text = json.dumps(evaluation, default=vars)
     if len(text) <= MAX_ENTRY_LENGTH:
         cache.put(key, text)
     return evaluation
@@ -41,8 +40,3 @@ def _decode(data: Any) -> Evaluation:
 
 def _with_tuples(data: Any) -> dict[str, Any]:
     return {key: tuple(value) if isinstance(value, list) else value for key, value in dict(data).items()}
-
-
-def _fields(value: Any) -> dict[str, Any]:
-    """Return a dataclass's fields for JSON encoding, avoiding the deep copy that `asdict` makes."""
-    return {item.name: getattr(value, item.name) for item in fields(value)}

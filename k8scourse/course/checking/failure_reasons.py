@@ -31,10 +31,10 @@ def failed_goal(
         result = replace(result, expected=example.expected, found=example.found, field=format_path(example.path))
         if example.source:
             return replace(result, source=object_id(example.source))
-        return replace(result, why=diagnose_roles(backend.cluster, backend.initial_policy))
+        return replace(result, why=diagnose_roles(backend.cluster, backend.start.view.policy))
     why = (
         failure.why
-        or diagnose_roles(backend.cluster, backend.initial_policy)
+        or diagnose_roles(backend.cluster, backend.start.view.policy)
         or diagnose_service(backend.cluster, str(goal.do[-1].value) if goal.do else "")
         or diagnose_pending_pod(backend.cluster, unrelated=_words(*instance.goals) - _words(goal))
         or _diagnose_written(backend, failure, written)
@@ -111,7 +111,8 @@ def _source(failure: Failure) -> str:
 
 def _cause(backend: AnswerBackend, failure: Failure) -> str:
     """Describe, without naming it, the binding that grants a forbidden permission. Return "" for other failures."""
-    found, expected = failure.found, failure.expected
+    found = failure.found
+    expected = failure.expected
     if not isinstance(found, AccessReviewResult) or not isinstance(expected, FailedExpectation):
         return ""
     user = UserInfo(expected.argument["user"], tuple(expected.argument.get("groups", ())))

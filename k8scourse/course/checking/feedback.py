@@ -1,8 +1,9 @@
-"""Renders an exercise result as deterministic text and accessible HTML."""
+"""Renders a task result as deterministic text and accessible HTML."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from textwrap import indent
 
 from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.kube.machinery.text import pluralize
@@ -10,7 +11,7 @@ from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
 
 _STATUS_LABELS = {"passed": "passed", "failed": "failed", "pending": "not checked yet", "unanswered": "no answer"}
 _STATUS_SYMBOLS = {"passed": "✔", "failed": "✘", "pending": "○", "unanswered": "○"}
-_PENDING_REASON = "It depends on another check, which must pass first."
+_PENDING_REASON = "It depends on another goal, which must pass first."
 _COLORS = {"passed": "var(--jp-success-color1, #2e7d32)", "failed": "var(--jp-error-color1, #c62828)"}
 _NEUTRAL_COLOR = "var(--jp-border-color1, #9e9e9e)"
 
@@ -24,7 +25,6 @@ NOTE_HEADINGS = {
 }
 PROBLEM_HEADINGS = {
     "unreadable": "The answer cannot be read",
-    "missing": "A part is missing",
     "rejected": "The API server rejected the answer",
     "not built": "The image cannot be built",
     "too long": "The answer exceeds a limit of the simulator",
@@ -34,7 +34,7 @@ PROBLEM_HEADINGS = {
 
 
 def headline(result: TaskResult, name: str = "") -> str:
-    """Return one line with the score, after *name* or else the exercise's ID."""
+    """Return one line with the score, after *name* or else the task's ID."""
     name = name or result.task
     penalty = f" ({result.penalty} deducted for breaking a rule)" if result.penalty else ""
     if not (hidden := sum(goal.points for goal in result.goals if goal.verdict == "hidden")):
@@ -49,8 +49,8 @@ def as_text(result: TaskResult) -> str:
     """Render the full feedback as plain text."""
     lines = [headline(result)]
     if result.problem is not None:
-        return "\n".join([*lines, *_problem(result.problem)])
-    lines += [_check_line(goal) for goal in result.goals if goal.verdict != "hidden"]
+        return "\n".join([*lines, *_problem(result.problem, PROBLEM_HEADINGS[result.problem.kind])])
+    lines += [_goal_line(goal) for goal in result.goals if goal.verdict != "hidden"]
     for note in result.notes:
         lines += ["", *_problem(note, NOTE_HEADINGS[note.kind])]
     first = result.first_failure
@@ -70,19 +70,18 @@ def format_location(part: str, line: int | None, quoted: str = "") -> str:
     return f"{shown} (`{quoted}`)" if quoted else shown
 
 
-def _problem(problem: AnswerProblem, words: str = "") -> list[str]:
-    where = format_location(problem.part, problem.line, problem.quoted)
-    first, *rest = problem.text.split("\n")
-    ending = f" ({problem.remedy})" if problem.remedy else ""
-    if rest and problem.remedy:
-        rest.append(f"({problem.remedy})")
-    head = f"{words or PROBLEM_HEADINGS[problem.kind]}{f', {where}' if where else ''}:"
-    return [head, f"  {first}{'' if rest else ending}", *(f"  {line}" for line in rest)]
+def _problem(problem: AnswerProblem, heading: str) -> list[str]:
+    if where := format_location(problem.part, problem.line, problem.quoted):
+        heading += f", {where}"
+    text = problem.text
+    if problem.remedy:
+        text += f"\n({problem.remedy})" if "\n" in text else f" ({problem.remedy})"
+    return [f"{heading}:", indent(text, "  ")]
 
 
-def _check_line(goal: GoalResult) -> str:
+def _goal_line(goal: GoalResult) -> str:
     line = f"  {_STATUS_SYMBOLS[goal.verdict]} {goal.earned}/{goal.points} {_goal(goal)}"
-    message = _check_message(goal)
+    message = _goal_message(goal)
     return line if message in ("", _goal(goal)) else f"{line}\n      {message}"
 
 
@@ -90,7 +89,7 @@ def _goal(goal: GoalResult) -> str:
     return " ".join((goal.text or goal.sentence).split())
 
 
-def _check_message(goal: GoalResult) -> str:
+def _goal_message(goal: GoalResult) -> str:
     if goal.verdict == "pending":
         return f"Not checked yet. {_PENDING_REASON}"
     return "No answer." if goal.verdict == "unanswered" else goal.sentence
@@ -111,7 +110,7 @@ def _rows(goal: GoalResult) -> Iterator[tuple[str, str]]:
 
 
 def details(goal: GoalResult) -> list[str]:
-    """Return the location, expected and actual values, and known cause of a check's first failure."""
+    """Return the location, expected and actual values, and known cause of a goal's first failure."""
     lines = [f"First thing to fix: {_goal(goal)}"]
     rows = list(_rows(goal))
     width = max(len(label) for label, _ in rows) + 1
@@ -129,13 +128,13 @@ def as_html(result: TaskResult) -> str:
         parts.append(_html_problem(result.problem, PROBLEM_HEADINGS[result.problem.kind]))
     else:
         goals = [goal for goal in result.goals if goal.verdict != "hidden"]
-        items = [_html_check(goal, has_details=goal is result.first_failure) for goal in goals]
+        items = [_html_goal(goal, has_details=goal is result.first_failure) for goal in goals]
         parts.append(element("ul", items, style="list-style: none; padding-left: 0"))
         parts += [_html_problem(note, NOTE_HEADINGS[note.kind]) for note in result.notes]
     return element("section", parts, role="status", aria_label=title)
 
 
-def _html_check(goal: GoalResult, *, has_details: bool) -> Html:
+def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
     color = _COLORS.get(goal.verdict, _NEUTRAL_COLOR)
     is_failed = goal.verdict == "failed"
     return element(
@@ -147,7 +146,7 @@ def _html_check(goal: GoalResult, *, has_details: bool) -> Html:
         element("strong", _STATUS_LABELS[goal.verdict]),
         f", {goal.earned} of {goal.points})",
         element("div", prose(goal.sentence)) if is_failed and goal.text else None,
-        _html_details(goal) if is_failed and has_details else None,
+        [_html_row(*row) for row in _rows(goal)] if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",
     )
 
@@ -161,10 +160,6 @@ def _html_problem(problem: AnswerProblem, words: str) -> Html:
     )
 
 
-def _html_details(goal: GoalResult) -> Html:
-    return fragment(
-        element(
-            "div", element("strong", f"{label.capitalize()}: "), prose(text.rstrip()), style="white-space: pre-wrap"
-        )
-        for label, text in _rows(goal)
-    )
+def _html_row(label: str, text: str) -> Html:
+    caption = element("strong", f"{label.capitalize()}: ")
+    return element("div", caption, prose(text.rstrip()), style="white-space: pre-wrap")

@@ -24,7 +24,7 @@ from k8scourse.course.checking.task_session import Checkpoint
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.model import LocatedValue, only_item
+from k8scourse.scenario.model import LocatedValue
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError
 
@@ -204,7 +204,7 @@ class GoalRunner:
     ) -> tuple[AnswerBackend, Sequence[LocatedValue]]:
         """Return a cluster for a goal, and the actions left to run. Goals that begin with the same wait share it."""
         backend = start
-        if actions and only_item(actions[0].value)[0] == "run":
+        if actions and "run" in actions[0].value:
             # All timings are identical until load arrives.
             key = actions[0].value["run"], None if start.pending_phase else start
             if key not in self._after_wait:

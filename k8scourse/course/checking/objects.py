@@ -10,11 +10,13 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path
 from k8scourse.kube.machinery.labels import selector_from
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that keep Pods running, and that `is_ready` accepts."""
+RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
+DEFAULT_RBAC_LABEL = ("metadata", "labels", "kubernetes.io/bootstrapping")
 
 _POD_SPECS: dict[str, Path] = {
     "Pod": ("spec",),
@@ -78,7 +80,7 @@ def manifest_objects(text: str) -> tuple[Object, ...]:
 
 def is_controlled(obj: Object) -> bool:
     """Return whether an object has a controller among its owners."""
-    return any(owner.get("controller") for owner in obj["metadata"].get("ownerReferences") or ())
+    return controller_of(obj) is not None
 
 
 def is_gone(obj: Object | None) -> bool:

@@ -30,7 +30,10 @@ _LOADS = ("metric", "generate_load", "enqueue")
 
 def first_load(actions: Sequence[LocatedValue]) -> int | None:
     """Return the index of the first action that generates load, or None."""
-    return next((index for index, action in enumerate(actions) if any(word in action.value for word in _LOADS)), None)
+    for index, action in enumerate(actions):
+        if any(word in action.value for word in _LOADS):
+            return index
+    return None
 
 
 def has_loops(cluster: Cluster) -> bool:
@@ -47,4 +50,4 @@ def apply_phase(cluster: Cluster, phase: PollingPhase) -> None:
 
 
 def _polling_controllers(cluster: Cluster) -> Iterator[HorizontalController | ScalingController]:
-    return (one for one in cluster.view.components if isinstance(one, HorizontalController | ScalingController))
+    return (item for item in cluster.view.components if isinstance(item, HorizontalController | ScalingController))

@@ -1,4 +1,4 @@
-"""The result of checking an answer: points per check, the first failure, and its location in the answer."""
+"""The result of checking an answer: points per goal, the first failure, and its location in the answer."""
 
 from __future__ import annotations
 
@@ -10,18 +10,18 @@ from typing import Any, Literal, Protocol
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY
 
 GoalStatus = Literal["passed", "failed", "pending", "unanswered", "hidden"]
-""" "pending" means that a prerequisite check has not passed, "unanswered" that the answer is missing, and "hidden" that
-only the instructor can run the check."""
+""" "pending" means that a prerequisite goal has not passed, "unanswered" that the answer is missing, and "hidden" that
+only the instructor can check the goal."""
 
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
-"""The messages of checks that have not run, for which the exercise's failure message may be untrue."""
+"""The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
 ]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class AnswerProblem:
     """A note about an answer, such as a failed command or a broken rule, or the reason that it was not checked.
 
@@ -44,15 +44,14 @@ class AnswerProblem:
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
-        shown = {"kind": self.kind, "text": self.text, "part": self.part, "line": self.line}
-        return {**shown, "quoted": self.quoted, "remedy": self.remedy}
+        return {name: getattr(self, name) for name in ("kind", "text", "part", "line", "quoted", "remedy")}
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class GoalResult:
-    """The result of one check. ``expected``, ``found``, ``why`` and ``line`` describe its first failure.
+    """The result of one goal. ``expected``, ``found``, ``why`` and ``line`` describe its first failure.
 
-    ``sentence`` is the exercise's feedback, and ``misconception`` explains a wrong choice. ``line`` is the 1-based line
+    ``sentence`` is the task's feedback, and ``misconception`` explains a wrong choice. ``line`` is the 1-based line
     in ``part`` (None if no single line is responsible), and ``quoted`` is its text. ``labels`` are the captions for
     ``expected`` and ``found``, which for a question hold the learner's choice and the actual outcome. ``cause``
     identifies the binding that allowed a request, without its learner-chosen name; it is used to compare answers and is
@@ -81,7 +80,7 @@ class GoalResult:
 
     @property
     def earned(self) -> int:
-        """The check's points if it passed, otherwise 0."""
+        """The goal's points if it passed, otherwise 0."""
         return self.points if self.verdict == "passed" else 0
 
     def to_dict(self) -> dict[str, Any]:
@@ -103,7 +102,7 @@ class GoalResult:
         }
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Evaluation:
     """The verdicts and notes for a log, before they are located in the text of an answer."""
 
@@ -135,7 +134,7 @@ class TaskResult:
     goals: tuple[GoalResult, ...]
     problem: AnswerProblem | None = None
     notes: tuple[AnswerProblem, ...] = ()
-    """Non-fatal problems: unanswered parts, failed commands and rule violations. The checks still ran."""
+    """Non-fatal problems: unanswered parts, failed commands and rule violations. The goals were still checked."""
     values: Mapping[str, Any] = field(default_factory=dict)
     """The variant's values."""
     title: str = ""
@@ -169,7 +168,7 @@ class TaskResult:
 
     @property
     def first_failure(self) -> GoalResult | None:
-        """The first check that did not pass, or None."""
+        """The first goal that did not pass, or None."""
         return next((goal for goal in self.goals if goal.verdict not in ("passed", "hidden")), None)
 
     def to_dict(self) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Builds an exercise's starting state, and its final state when no answer is given.
+"""Builds a task's starting state, and its final state when no answer is given.
 
 Setup that does not depend on the answer runs once per variant. Answers run on forks.
 """
@@ -14,7 +14,7 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answers import is_empty
-from k8scourse.course.checking.keywords import (
+from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them registers their keywords.)
     access_bounds,
     load_steps,
     readiness_history,
@@ -26,25 +26,15 @@ from k8scourse.course.checking.rules.files import add_application_data
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Option, Task, TaskInstance
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.errors import K8sCourseError
-from k8scourse.host.workspace import Workspace
-from k8scourse.kube.shell.tree import Directory, File
+from k8scourse.kube.shell.tree import Directory, File, walk
 from k8scourse.scenario.model import LocatedValue, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
 from k8scourse.scenario.runner import ScenarioRun
 
-TASK_KEYWORDS = (
-    readiness_history.ready_pods,
-    load_steps.load_report,
-    access_bounds.connections,
-    traffic_shares.traffic,
-    same_application.same_application,
-)
-"""Keywords that exercises add to the scenario language. Importing their modules registers them."""
-
 
 class BrokenTaskError(K8sCourseError):
-    """Raised if an exercise's own steps fail, independently of any answer."""
+    """Raised if a task's own steps fail, independently of any answer."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,15 +75,14 @@ def _values(items: Iterable[LocatedValue]) -> list[Any]:
 
 @lru_cache(maxsize=64)
 def _starting_state(key: _Key) -> AnswerBackend:
-    task, instance = key.task, key.instance
+    task = key.task
+    instance = key.instance
     backend = AnswerBackend.with_max_steps(instance.config, DEFAULT_MAX_STEPS * task.max_steps_factor)
-    backend.managed_fields = task.mentions("managedFields")
+    backend.managed_fields = "managedFields" in json.dumps(task.raw)
     failures = run_steps(task, instance, backend, do=instance.do[: first_answer_index(instance)], given=instance.given)
     if failures:
         raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
     add_application_data(backend.cluster)
-    backend.answered_at, backend.initial_policy = backend.cluster.revision, backend.cluster.view.policy
-    backend.initial_kube_config = backend.cluster.control.kube_config().copy()
     return backend
 
 
@@ -109,7 +98,7 @@ def correct_options(task: Task, variant: Variant) -> dict[str, tuple[str, ...]]:
 def option_failures(task: Task, instance: TaskInstance, option: Option) -> tuple[Failure, ...]:
     """Return the failed expectations of a question's option, evaluated without a learner's answer."""
     # Most options have the same actions and differ only in their expectations, so they share a run.
-    scenario = _scenario(task, instance, option.do, option.expect)
+    scenario = Scenario(task.id, instance.config, task.file, do=option.do, expect=option.expect)
     allowed = [may_fail(scenario, index) for index in range(len(option.do))]
     key = _OptionKey(_key(task, instance, instance.do), json.dumps([_values(option.do), allowed]), scenario)
     return _option_failures(key, json.dumps(_values(option.expect)))
@@ -118,9 +107,12 @@ def option_failures(task: Task, instance: TaskInstance, option: Option) -> tuple
 @lru_cache(maxsize=4096)
 def _option_failures(key: _OptionKey, _expectations: str) -> tuple[Failure, ...]:
     is_timed = first_load(key.scenario.do) is not None and has_loops(_state_without_answer(key.setup).cluster)
-    for phase in PHASES if is_timed else PHASES[:1]:
+    phases = PHASES if is_timed else PHASES[:1]
+    for phase in phases:
         run, failures = _run_option(key, phase)
-        if failures := failures if run.stopped else (*failures, *run.evaluate_all(key.scenario.expect)):
+        if not run.stopped:
+            failures += tuple(run.evaluate_all(key.scenario.expect))
+        if failures:
             return failures
     return ()
 
@@ -134,11 +126,12 @@ def _run_option(key: _OptionKey, phase: PollingPhase) -> tuple[ScenarioRun, tupl
 
 @lru_cache(maxsize=64)
 def _state_without_answer(key: _Key) -> AnswerBackend:
-    task, instance = key.task, key.instance
+    task = key.task
+    instance = key.instance
     backend = starting_state(task, instance).fork()
     rest = [action for action in instance.do[first_answer_index(instance) :] if not is_answer(action)]
     failures = run_steps(task, instance, backend, do=rest)
-    if failures and instance.questions:
+    if failures:
         raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
     return backend
 
@@ -163,42 +156,22 @@ def run_steps(
     given: Sequence[LocatedValue] = (),
 ) -> list[Failure]:
     """Run the given scenario steps on *backend* and return the failures."""
-    return list(_run(_scenario(task, instance, do, expect, given), backend).failures())
+    scenario = Scenario(task.id, instance.config, task.file, given=tuple(given), do=tuple(do), expect=tuple(expect))
+    return list(_run(scenario, backend).failures())
 
 
 def _run(scenario: Scenario, backend: AnswerBackend) -> ScenarioRun:
     return ScenarioRun(scenario, lambda _: backend, compares_by_value=True)
 
 
-def _scenario(
-    task: Task,
-    instance: TaskInstance,
-    do: Sequence[LocatedValue],
-    expect: Sequence[LocatedValue],
-    given: Sequence[LocatedValue] = (),
-) -> Scenario:
-    return Scenario(
-        id=task.id,
-        area=task.id.partition("/")[0],
-        source="",
-        note="",
-        tier="core",
-        checked=True,
-        needs=(),
-        use=(),
-        config=instance.config,
-        given=tuple(given),
-        do=tuple(do),
-        expect=tuple(expect),
-        path=(),
-        file=task.file,
-    )
-
-
 def write_starting_files(task: Task, instance: TaskInstance, cluster: Cluster) -> list[str]:
     """Write a task's files to the cluster's workspace, and return the paths of those to show in the editor."""
     if instance.config.get("files"):
-        _copy_build_context(cluster.control.image_builder.context.all_files, cluster.workspace)
+        for path, node in walk(cluster.control.image_builder.context.all_files):
+            if isinstance(node, Directory):
+                cluster.workspace.makedirs(path)
+            elif isinstance(node, File):
+                cluster.workspace.write_text(path, node.content or "")
     files = dict(instance.files)
     for part in task.parts:
         starter = instance.starter.get(part.name, "")
@@ -209,12 +182,3 @@ def write_starting_files(task: Task, instance: TaskInstance, cluster: Cluster) -
         cluster.workspace.makedirs(cluster.workspace.parent(path))
         cluster.workspace.write_text(path, text)
     return list(files)
-
-
-def _copy_build_context(directory: Directory, workspace: Workspace, folder: str = "/") -> None:
-    workspace.makedirs(folder)
-    for name, node in directory.entries.items():
-        if isinstance(node, Directory):
-            _copy_build_context(node, workspace, f"{folder}{name}/")
-        elif isinstance(node, File):
-            workspace.write_text(folder + name, node.content or "")

@@ -52,7 +52,7 @@ class LessonFolder(HostWorkspace):
         super().write_bytes(path, content)
         if not self._was_written(path, content):
             with self._record.open("a", encoding="utf-8") as record:
-                record.write(f"{self._hash(path, content)}\n")
+                record.write(f"{_version_hash(self.absolute(path), content)}\n")
 
     def _back_up(self, path: str) -> str:
         # `kubectl apply -f FOLDER` ignores this extension.
@@ -62,10 +62,9 @@ class LessonFolder(HostWorkspace):
         return backup
 
     def _was_written(self, path: str, content: bytes) -> bool:
-        return self._record.is_file() and self._hash(path, content).encode() in self._record.read_bytes()
-
-    def _hash(self, path: str, content: bytes) -> str:
-        return _version_hash(self.absolute(path), content)
+        return (
+            self._record.is_file() and _version_hash(self.absolute(path), content).encode() in self._record.read_bytes()
+        )
 
 
 def was_written_by_cell(name: str, content: bytes, read: Callable[[str], bytes | None]) -> bool:

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
-
-from k8scourse.course.loader import load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import has_files
@@ -19,20 +16,11 @@ _INTRODUCTIONS = {
 }
 
 
-def has_solution(task: Task) -> bool:
-    """Return whether a learner may see a solution."""
-    return task.solution is not None
-
-
 def worked_solution(task: Task, variant: Variant) -> str:
     """Return the reference solution with the reasons why it is correct, or "" if there is none to show."""
-    return _worked_solution(task, variant.seed) if has_solution(task) else ""
-
-
-@lru_cache(maxsize=8)
-def _worked_solution(task: Task, seed: str) -> str:
-    variant = task.variant(seed)
-    solution = load_solution(task).as_written
+    if task.solution is None:
+        return ""
+    solution = task.solution.as_written
     paragraphs = ["**Solution.**"]
     if has_files(solution):
         work = substitute_variables(solution, variant.values)

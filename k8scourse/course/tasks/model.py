@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
@@ -262,14 +261,6 @@ class Task:
         """Whether the goals apply the learner's objects to the starting state, and ignore the rest of their cluster."""
         return all(part.subject == "objects" for part in self.parts)
 
-    @cached_property
-    def _text(self) -> str:
-        return json.dumps(self.raw)
-
-    def mentions(self, word: str) -> bool:
-        """Return whether *word* occurs anywhere in the task."""
-        return word in self._text
-
     def correct_answers(self, variant: Variant) -> Sequence[Any]:
         """Return the solution and its alternatives as they are written, or nothing if they are not available."""
         if self.solution is None:
@@ -312,15 +303,14 @@ def _instance(task: Task, seed: str) -> TaskInstance:
     goals = tuple(_parse_goal(raw["goals"], index) for index in range(len(raw["goals"])))
     restrictions = {}
     for part in raw.get("parts", DEFAULT_PARTS):
-        restrictions[part.get("name", "")] = Restrictions.from_rules(
-            {**raw.get("rules", {}), **part.get("rules", {}), "penalty": task.penalty}
-        )
+        rules = {**raw.get("rules", {}), **part.get("rules", {})}
+        restrictions[part.get("name", "")] = Restrictions.from_rules(rules)
     starter = raw.get("starter", "")
     return TaskInstance(
         text=_full_text(task, raw["task"], goals, restrictions),
         restrictions=restrictions,
         config={"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])},
-        given=_with_paths(raw.get("given", ()), ("given",)),
+        given=with_paths(raw.get("given", ()), ("given",)),
         do=tuple(_actions(raw)),
         goals=goals,
         hints=tuple(raw.get("hints", ())),
@@ -349,11 +339,11 @@ def _full_text(task: Task, situation: str, goals: Sequence[Goal], restrictions: 
 
 
 def _actions(raw: Mapping[str, Any]) -> Iterator[LocatedValue]:
-    yield from _with_paths(raw.get("setup", ()), ("setup",))
+    yield from with_paths(raw.get("setup", ()), ("setup",))
     for index, part in enumerate(raw.get("parts", DEFAULT_PARTS)):
-        answer = {"type": part["type"], "part": part.get("name", ""), "until": part.get("until", {})}
+        answer = {"part": part.get("name", ""), "until": part.get("until", {})}
         yield LocatedValue({"answer": answer}, ("parts", index))
-        yield from _with_paths(part.get("then", ()), ("parts", index, "then"))
+        yield from with_paths(part.get("then", ()), ("parts", index, "then"))
     wait = raw.get("wait", DEFAULT_WAIT)
     if wait != "0s":
         yield LocatedValue({"run": wait}, ("wait",))
@@ -370,8 +360,8 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         feedback=item.get("feedback", ""),
         after=goal_ids(goals, item.get("after", ())),
         field=item.get("field", ""),
-        do=_with_paths(item.get("do", ()), (*path, "do")),
-        expect=_with_paths(item.get("expect", ()), (*path, "expect")),
+        do=with_paths(item.get("do", ()), (*path, "do")),
+        expect=with_paths(item.get("expect", ()), (*path, "expect")),
         question=item.get("question", ""),
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
         path=path,
@@ -387,10 +377,11 @@ def _parse_option(name: str, body: Mapping[str, Any], path: Path) -> Option:
         name=name,
         text=body["text"],
         misconception=body.get("misconception", ""),
-        do=_with_paths(body.get("do", ()), (*path, "do")),
-        expect=_with_paths(body["expect"], (*path, "expect")),
+        do=with_paths(body.get("do", ()), (*path, "do")),
+        expect=with_paths(body["expect"], (*path, "expect")),
     )
 
 
-def _with_paths(values: Any, path: Path) -> tuple[LocatedValue, ...]:
+def with_paths(values: Any, path: Path) -> tuple[LocatedValue, ...]:
+    """Return the items of the list at *path* in a task's file, each with its own path."""
     return tuple(LocatedValue(value, (*path, index)) for index, value in enumerate(values))

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.course.tasks.model import DEFAULT_PARTS
 from k8scourse.course.tasks.solution import as_text, goal_id, has_files
 from k8scourse.course.tasks.variants import UnknownVariableError, choose_variant, substitute_variables
+from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import Violation, one_of, suggest
 from k8scourse.scenario.model import Path
@@ -79,16 +80,13 @@ def _schema_violations(content: Content) -> list[Violation]:
     return grammar.violations(filled, _validator())
 
 
-def _unknown_variable_path(value: Any, values: Content) -> Path:
-    """Return the path of the first string that references an unknown variable."""
-    if isinstance(value, list):
-        value = dict(enumerate(value))
-    if isinstance(value, Mapping):
-        for key, item in value.items():
-            try:
-                substitute_variables(item, values)
-            except UnknownVariableError:
-                return (key, *_unknown_variable_path(item, values))
+def _unknown_variable_path(content: Content, values: Content) -> Path:
+    """Return the path of the first key or string that references an unknown variable."""
+    for path, value in all_fields(content):
+        try:
+            substitute_variables([path[-1], value if isinstance(value, str) else ""], values)
+        except UnknownVariableError:
+            return path
     return ()
 
 

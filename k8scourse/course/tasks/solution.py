@@ -30,15 +30,6 @@ class WrongAnswer:
 
 
 @dataclass(frozen=True, slots=True)
-class EquivalentMutation:
-    """Harmless mutations of the solution: those in *part* whose name matches the pattern *change*."""
-
-    part: str
-    change: str
-    why: str
-
-
-@dataclass(frozen=True, slots=True)
 class Solution:
     """The reference answers used to validate a task, with variables not yet substituted."""
 
@@ -47,7 +38,8 @@ class Solution:
     """Other correct answers, as (rationale, answer) pairs."""
     no_alternatives_reason: str
     wrong: tuple[WrongAnswer, ...]
-    equivalent: tuple[EquivalentMutation, ...]
+    equivalent: tuple[str, ...]
+    """Patterns for the names of the mutants that are correct too."""
     as_written: Any = None
     """The solution before its `files` and `run` are joined into one script."""
     unsafe_detours: tuple[str, ...] = ()
@@ -68,7 +60,7 @@ def parse_solution(content: Mapping[str, Any]) -> Solution:
         wrong.append(WrongAnswer(answer, caught_by, entry["misconception"], entry.get("timing_dependent", False)))
     equivalent = []
     for entry in content.get("equivalent_mutants", ()):
-        equivalent.append(EquivalentMutation(entry.get("part", ""), entry["mutation"], entry["reason"]))
+        equivalent.append(f"{entry['part']}: {entry['mutation']}" if "part" in entry else entry["mutation"])
     reason = content.get("no_alternatives_reason", "")
     unsafe = tuple(content.get("unsafe_detours", ()))
     return Solution(solution, tuple(alternatives), reason, tuple(wrong), tuple(equivalent), content["solution"], unsafe)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance
+from k8scourse.course.tasks.model import AnswerPart, Task, TaskInstance, with_paths
 from k8scourse.course.tasks.restrictions import Restrictions, combined
 from k8scourse.scenario.model import LocatedValue
 
 
 @dataclass(frozen=True, slots=True)
 class Stage:
-    """Parts that can be done in any order. Most exercises have one stage.
+    """Parts that can be done in any order. Most tasks have one stage.
 
     Attributes:
         parts: The parts, none of which is a file or a choice.
@@ -42,17 +42,11 @@ def stages_of(task: Task, instance: TaskInstance) -> list[Stage]:
             continue
         stage = Stage((part,), instance.restrictions[part.name], index, index + 1)
         if stages and not stages[-1].until_expect:
-            stage = _combine(stages.pop(), stage)
+            earlier = stages.pop()
+            restrictions = combined([earlier.restrictions, stage.restrictions])
+            stage = Stage((*earlier.parts, part), restrictions, earlier.start, stage.end)
         until = answer.get("until", {})
-        path = (*action.path, "until")
-        do, expect = (
-            tuple(LocatedValue(value, (*path, key, number)) for number, value in enumerate(until.get(key, ())))
-            for key in ("do", "expect")
-        )
+        do = with_paths(until.get("do", ()), (*action.path, "until", "do"))
+        expect = with_paths(until.get("expect", ()), (*action.path, "until", "expect"))
         stages.append(replace(stage, until_do=do, until_expect=expect, announcement=until.get("announce", "")))
     return stages
-
-
-def _combine(first: Stage, second: Stage) -> Stage:
-    restrictions = combined([first.restrictions, second.restrictions])
-    return Stage((*first.parts, *second.parts), restrictions, first.start, second.end)

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
+from k8scourse.course.wording.fields import Argument
 from k8scourse.kube.machinery.text import pluralize
-
-Argument = Mapping[str, Any]
 
 
 def ok(argument: Argument) -> str | None:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from k8scourse.course.wording import etcd, images, network, objects, permissions, responses
-from k8scourse.course.wording.fields import field_name, listed, plain
+from k8scourse.course.wording.fields import Argument, field_name, listed, plain
+from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.comparisons import COMPARISONS
 from k8scourse.scenario.findings import (
@@ -22,8 +23,6 @@ from k8scourse.scenario.findings import (
     PodUnbound,
 )
 from k8scourse.scenario.response import ActionResponse
-
-Argument = Mapping[str, Any]
 
 _MAX_LENGTH = 300
 """A longer sentence explains less than the goal does."""
@@ -51,15 +50,9 @@ def gives_away(expected: object, known: str) -> bool:
         return False
     argument = expected.argument
     wanted = [argument[key] for key in COMPARISONS if key in argument and key != "absent"]
-    return not argument["path"].startswith("status.") and any(word not in known for word in _scalars(wanted))
-
-
-def _scalars(value: Any) -> Iterator[str]:
-    if isinstance(value, Mapping | list):
-        for item in value.values() if isinstance(value, Mapping) else value:
-            yield from _scalars(item)
-    elif value is not None:
-        yield str(value).lower() if isinstance(value, bool) else str(value)
+    scalars = [value for _, value in all_fields(wanted) if isinstance(value, str | int | float)]
+    words = [str(value).lower() if isinstance(value, bool) else str(value) for value in scalars]
+    return not argument["path"].startswith("status.") and any(word not in known for word in words)
 
 
 def _describe_action(action: FailedAction) -> str:

@@ -8,6 +8,9 @@ from typing import Any
 
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, parse_path
 
+Argument = Mapping[str, Any]
+"""The settings of an expectation."""
+
 MAX_ITEMS = 4
 """The number of items of a list or a mapping that are shown."""
 _MAX_VALUE_LENGTH = 120

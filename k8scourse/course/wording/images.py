@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
-from k8scourse.course.wording.fields import plain
+from k8scourse.course.wording.fields import Argument, plain
+from k8scourse.course.wording.objects import BOUNDS
 from k8scourse.kube.machinery.text import pluralize
-
-Argument = Mapping[str, Any]
 
 _SHELL = {True: "the image has a shell", False: "the image has no shell"}
 
@@ -61,7 +57,7 @@ def image_file(argument: Argument) -> str | None:
 
 def layer_bytes(argument: Argument) -> str | None:
     """Describe the expected size of the layers that the Dockerfile adds."""
-    bounds = [f"{words} {argument[key]:,} bytes" for key, words in _BOUNDS.items() if key in argument]
+    bounds = [f"{words} {argument[key]:,} bytes" for key, words in BOUNDS.items() if key in argument]
     return f"the layers of the Dockerfile have {' and '.join(bounds)}" if bounds else None
 
 
@@ -70,6 +66,3 @@ def image_run(argument: Argument) -> str | None:
     if argument.keys() != {"starts"}:
         return None
     return f"a container of the image {'starts' if argument['starts'] else 'does not start'}"
-
-
-_BOUNDS = {"at_least": "at least", "at_most": "at most"}

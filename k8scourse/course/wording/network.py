@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from k8scourse.analysis.policies.bounds import ANOTHER_POD, NAME_LABEL, NEW_NAMESPACE, OTHER_VALUE
+from k8scourse.course.wording.fields import Argument
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint, Labels
 from k8scourse.kube.networking.policies.verdict import Connection
 from k8scourse.scenario.backend import ConnectionResult
-
-Argument = Mapping[str, Any]
 
 
 def connect(argument: Argument) -> str | None:

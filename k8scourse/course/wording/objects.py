@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from k8scourse.course.wording.fields import field_name, listed, plain
+from k8scourse.course.wording.fields import Argument, field_name, listed, plain
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import one_of
 from k8scourse.scenario.findings import ObjectCount
-
-Argument = Mapping[str, Any]
 
 _COMPARISONS: dict[str, Callable[[Any], str]] = {
     "equals": lambda wanted: f"is {plain(wanted)}",
@@ -25,7 +23,7 @@ _COMPARISONS: dict[str, Callable[[Any], str]] = {
 }
 """A regular expression has no entry, because only the goal can say what it means."""
 
-_BOUNDS = {"at_least": "at least", "at_most": "at most"}
+BOUNDS = {"at_least": "at least", "at_most": "at most"}
 
 
 def title(argument: Argument) -> str:
@@ -109,7 +107,7 @@ def names(argument: Argument) -> str | None:
 
 def ready_pods(argument: Argument) -> str:
     """Describe the bounds on the number of ready Pods."""
-    bounds = [f"{words} {argument[key]}" for key, words in _BOUNDS.items() if key in argument]
+    bounds = [f"{words} {argument[key]}" for key, words in BOUNDS.items() if key in argument]
     return f"{' and '.join(bounds)} Pods{_scope(argument)} are ready at all times"
 
 

@@ -3,14 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
 
-from k8scourse.course.wording.fields import plain
+from k8scourse.course.wording.fields import Argument, plain
 from k8scourse.kube.apiserver.request import Request, RequestInfo, read_url
 from k8scourse.scenario.findings import AccessReviewResult
-
-Argument = Mapping[str, Any]
 
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([^:]+):([^:]+)")
 _ANY = "any"

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.course.wording.fields import plain
+from k8scourse.course.wording.fields import Argument, plain
 from k8scourse.scenario.findings import CommandOutput
 from k8scourse.scenario.response import ActionResponse
-
-Argument = Mapping[str, Any]
 
 _MAX_LINES = 4
 _OUTPUT_PHRASES = {
@@ -84,8 +81,4 @@ def _status(argument: Argument) -> str:
 
 
 def _join_values(expected: Any) -> str:
-    return " and ".join(map(plain, _as_list(expected)))
-
-
-def _as_list(expected: Any) -> list[Any]:
-    return expected if isinstance(expected, list) else [expected]
+    return " and ".join(map(plain, expected if isinstance(expected, list) else [expected]))

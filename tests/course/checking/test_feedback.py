@@ -59,7 +59,7 @@ def test_the_text_names_the_first_thing_that_fails() -> None:
         "  ✘ 0/2 It stays.\n"
         "      It leaves.\n"
         "  ○ 0/1 It is seen.\n"
-        "      Not checked yet. It depends on another check, which must pass first.\n"
+        "      Not checked yet. It depends on another goal, which must pass first.\n"
         "\n"
         "First thing to fix: It stays.\n"
         "  location:     line 7 (`- key: a`)\n"

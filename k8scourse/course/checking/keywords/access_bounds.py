@@ -1,4 +1,4 @@
-"""The exercise-only expectations `connections` and `permissions`: required ⊆ granted ⊆ permitted."""
+"""The expectations `connections` and `permissions`: required ⊆ granted ⊆ permitted."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
 from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError
 from k8scourse.course.checking.answer_cluster import AnswerBackend, answer_backend
-from k8scourse.course.wording.fields import ordinal
+from k8scourse.course.wording.fields import Argument, ordinal
 from k8scourse.course.wording.network import describe_connection
 from k8scourse.course.wording.permissions import describe_request
 from k8scourse.kube.machinery.fieldpath import Path
@@ -23,7 +23,7 @@ from k8scourse.kube.networking.policies.verdict import Connection, evaluate_conn
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 
-Argument = Mapping[str, Any]
+_ROLES = {"egress": "source", "ingress": "destination"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,15 +44,16 @@ class Counterexample:
 def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Compare the allowed connections with those that reference policies allow."""
     network = answer_backend(context).cluster.view.network
-    books = {key: _reference_policies(argument[key]) for key in ("required", "permitted") if key in argument}
     directions = (argument["direction"],) if "direction" in argument else DIRECTIONS
     try:
-        if (permitted := books.get("permitted")) is not None:
+        if "permitted" in argument:
+            permitted = _reference_policies(argument["permitted"])
             # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
             comparison = PolicyComparison(network, [network.book, permitted], with_ipv6=True)
             if extra := comparison.first_extra(network.book, permitted, directions):
                 return UnmetExpectation(_excess_connection(network, permitted, extra, directions))
-        if (required := books.get("required")) is not None:
+        if "required" in argument:
+            required = _reference_policies(argument["required"])
             comparison = PolicyComparison(network, [network.book, required])
             if extra := comparison.first_extra(required, network.book, directions):
                 return UnmetExpectation(_missing_connection(network, extra, directions))
@@ -63,14 +64,12 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
 
 def _reference_policies(specs: Sequence[Argument]) -> PolicyIndex:
     """Parse policy specs, each of which applies to the directions whose key it has."""
-    return index_policies(
-        {
-            "kind": "NetworkPolicy",
-            "metadata": {"name": "reference", "namespace": spec.get("namespace", "default")},
-            "spec": {**spec, "policyTypes": [direction for direction in DIRECTIONS if direction in spec]},
-        }
-        for spec in specs
-    )
+    policies = []
+    for spec in specs:
+        metadata = {"name": "reference", "namespace": spec.get("namespace", "default")}
+        types = [direction for direction in DIRECTIONS if direction in spec]
+        policies.append({"kind": "NetworkPolicy", "metadata": metadata, "spec": {**spec, "policyTypes": types}})
+    return index_policies(policies)
 
 
 def _excess_connection(
@@ -99,16 +98,15 @@ def _missing_connection(network: ClusterNetwork, connection: Connection, directi
     return Counterexample(expected, "it is denied")
 
 
-_ROLES = {"egress": "source", "ingress": "destination"}
-
-
 @expectation("permissions")
 def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Compare what RBAC grants with the required and the permitted rules."""
     backend = answer_backend(context)
-    policy, rows = backend.cluster.view.policy, all_rows(backend.cluster.view.registry)
-    required, permitted = (list(_permissions(backend, argument.get(key, ()))) for key in ("required", "permitted"))
-    found = excess_permission(policy, backend.initial_policy, permitted, rows) if "permitted" in argument else None
+    policy = backend.cluster.view.policy
+    rows = all_rows(backend.cluster.view.registry)
+    required = list(_permissions(backend, argument.get("required", ())))
+    permitted = list(_permissions(backend, argument.get("permitted", ())))
+    found = excess_permission(policy, backend.start.view.policy, permitted, rows) if "permitted" in argument else None
     found = found or missing_permission(policy, required, rows)
     return None if found is None else UnmetExpectation(_permission_counterexample(backend, found, permitted))
 
@@ -118,7 +116,7 @@ def _permissions(backend: AnswerBackend, entries: Sequence[Argument]) -> Iterato
     for entry in entries:
         rules = list(entry.get("rules", ()))
         if "cluster_role" in entry:
-            role = backend.initial_policy.cluster_roles.get(entry["cluster_role"])
+            role = backend.start.view.policy.cluster_roles.get(entry["cluster_role"])
             if role is None:
                 raise UndefinedNameError(f"there is no ClusterRole {entry['cluster_role']} before the answer")
             rules += role.get("rules") or ()
@@ -133,7 +131,9 @@ def _permission_counterexample(
     if grant is None or grant.role is None:
         return Counterexample(f"the {subject} can {describe_request(request)}", "no rule allows it")
     expected = f"the {subject} cannot {describe_request(request)}"
-    binding, role, before = grant.binding, grant.role, backend.initial_policy
+    binding = grant.binding
+    role = grant.role
+    before = backend.start.view.policy
     found = f"it is allowed by {grant.nameless_source}"
     scopes = {item.namespace for item in permitted if item.subject == subject}
     if not any(binding is old for old in before.bindings):

@@ -1,9 +1,4 @@
-"""Exercise-only scenario keywords that generate load and check its cost.
-
-- generate_load: {target: deployment/shop, rate: "00:10 2/s", queue: {kind: ScaledObject, name: shop}}
-- enqueue: {scaled_job: invoices, messages: 3}
-- load_report: {target: deployment/shop, pod_minutes_at_most: 70, mean_wait_at_most: 10}
-"""
+"""The actions that generate load, and the expectation `load_report`, which checks its cost (see docs/tasks.md)."""
 
 from __future__ import annotations
 
@@ -40,14 +35,13 @@ def deliver(context: ScenarioContext, argument: Mapping[str, Any]) -> None:
 @expectation("load_report")
 def load_report(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """Check a workload's cost and request wait times."""
-    found = answer_backend(context).cluster.load.statistics(
-        argument["target"], namespace=argument.get("namespace", "default")
-    )
+    load = answer_backend(context).cluster.load
+    statistics = load.statistics(argument["target"], namespace=argument.get("namespace", "default"))
     measured = {
-        "pod_minutes_at_most": (found.pod_seconds / 60, "pod-minutes"),
-        "mean_wait_at_most": (found.mean_wait, "seconds of mean wait time per request"),
-        "queue_at_most": (found.peak, "requests in the queue at its peak"),
-        "interrupted_at_most": (found.interrupted, "interrupted requests"),
+        "pod_minutes_at_most": (statistics.pod_seconds / 60, "pod-minutes"),
+        "mean_wait_at_most": (statistics.mean_wait, "seconds of mean wait time per request"),
+        "queue_at_most": (statistics.peak, "requests in the queue at its peak"),
+        "interrupted_at_most": (statistics.interrupted, "interrupted requests"),
     }
     for name, (value, words) in measured.items():
         if value > argument.get(name, value):

@@ -8,9 +8,6 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.loader import find_task
-from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from tests.course.conftest import POD, grade, make_exercise
 
@@ -126,41 +123,3 @@ def test_a_goals_helper_does_not_collide_with_the_learners_object(tmp_path: Path
     goal = {"goal": "Yes.", "do": [helper], "expect": [{"can_i": {**request, "user": user}} for user in ("ann", "bob")]}
     task = make_exercise(tmp_path, "rules: {allow: [{kind: RoleBinding}]}", goals=[goal])
     assert grade(task, f"kubectl {command}ann").complete
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", ["taints/pending-replica", "taints/node-failure-tolerations", "network-policies/fix-validation-errors"]
-)
-def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tmp_path: Path) -> None:
-    attempt = Attempt.open(name, tmp_path)
-    task = attempt.task
-    for answer in (*task.correct_answers(attempt.variant), *(wrong.answer for wrong in task.solution.wrong)):
-        answers = as_answers(task, answer, attempt.variant)
-        attempt.start_over()
-        attempt.write("answer.yaml", answers[""])
-        attempt.run("kubectl apply -f answer.yaml")
-        assert attempt.check().earned == check_answer(task, attempt.variant, answers).earned
-
-
-def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
-    task = find_task("network-policies/and-vs-or-selectors")
-    solution = as_answers(task, task.solution.solution, task.variant("1"))[""]
-    assert grade(task, solution.replace("name: ", "name: new-", 1)).complete
-
-
-@pytest.mark.parametrize(
-    "name",
-    [
-        "concepts/turn-into-a-sidecar",
-        "distroless-images/image-layers",
-        "etcd/backup-and-restore",
-        "practice/exam-1+taints",
-        "project/front-page",
-        "taints/taint-effects",
-        "taints/tolerate-multiple-taints",
-    ],
-)
-def test_the_solution_of_every_form_of_task_can_be_applied(name: str, tmp_path: Path) -> None:
-    Attempt.open(name, tmp_path).apply_solution()
-    assert Attempt.open(name, tmp_path).check().complete

@@ -10,6 +10,7 @@ from k8scourse.course import Attempt
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers
+from tests.course.conftest import grade, make_exercise
 
 COMMANDS = """\
 # The container listens on another port.
@@ -84,3 +85,53 @@ def test_a_wrong_answer_in_several_fences_is_pending() -> None:
     assert check_answer(task, variant, {"": block}).problem is None
     problem = check_answer(task, variant, {"": block * 2}).problem
     assert problem is not None and problem.kind == "not simulated"
+
+
+@pytest.mark.parametrize(
+    ("start", "continues"),
+    [("exit 0", False), ("set -e\nfalse", False), ("false", True), ("set -e\nfalse || true", True)],
+)
+def test_a_script_ends_where_bash_would_end_it(tmp_path: Path, start: str, continues: bool) -> None:
+    parts = "parts: [{type: shell, name: a}, {type: shell, name: b}]"
+    task = make_exercise(tmp_path, parts, "exists: {kind: ConfigMap, name: a}", "exists: {kind: ConfigMap, name: b}")
+    answers = {"a": f"{start}\nkubectl create configmap a", "b": "false\nkubectl create configmap b"}
+    result = check_answer(task, task.variant("1"), answers)
+    assert [goal.verdict == "passed" for goal in result.goals] == [continues, True]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", ["taints/pending-replica", "taints/node-failure-tolerations", "network-policies/fix-validation-errors"]
+)
+def test_a_manifest_earns_the_same_when_typed_and_at_the_workbench(name: str, tmp_path: Path) -> None:
+    attempt = Attempt.open(name, tmp_path)
+    task = attempt.task
+    for answer in (*task.correct_answers(attempt.variant), *(wrong.answer for wrong in task.solution.wrong)):
+        answers = as_answers(task, answer, attempt.variant)
+        attempt.start_over()
+        attempt.write("answer.yaml", answers[""])
+        attempt.run("kubectl apply -f answer.yaml")
+        assert attempt.check().earned == check_answer(task, attempt.variant, answers).earned
+
+
+def test_a_typed_manifest_that_renames_an_object_replaces_it() -> None:
+    task = find_task("network-policies/and-vs-or-selectors")
+    solution = as_answers(task, task.solution.solution, task.variant("1"))[""]
+    assert grade(task, solution.replace("name: ", "name: new-", 1)).complete
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "concepts/turn-into-a-sidecar",
+        "distroless-images/image-layers",
+        "etcd/backup-and-restore",
+        "practice/exam-1+taints",
+        "project/front-page",
+        "taints/taint-effects",
+        "taints/tolerate-multiple-taints",
+    ],
+)
+def test_the_solution_of_every_form_of_task_can_be_applied(name: str, tmp_path: Path) -> None:
+    Attempt.open(name, tmp_path).apply_solution()
+    assert Attempt.open(name, tmp_path).check().complete

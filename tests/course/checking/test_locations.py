@@ -1,4 +1,4 @@
-"""A manifest must keep what the task did not ask to change."""
+"""A broken rule or a mistyped choice points to its line of the answer."""
 
 from __future__ import annotations
 

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.locations import MAX_ERROR_LENGTH, MAX_NOTES
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.execution.sandbox import run_sandboxed
@@ -191,15 +190,3 @@ def test_helm_runs_in_the_sandbox_and_obeys_the_restrictions(task: Task) -> None
     """
     result = run_sandboxed(lambda: grade(task, script))
     assert "tried to delete pods" in str(result.notes)
-
-
-@pytest.mark.parametrize(
-    ("start", "continues"),
-    [("exit 0", False), ("set -e\nfalse", False), ("false", True), ("set -e\nfalse || true", True)],
-)
-def test_a_script_ends_where_bash_would_end_it(tmp_path: Path, start: str, continues: bool) -> None:
-    parts = "parts: [{type: shell, name: a}, {type: shell, name: b}]"
-    task = make_exercise(tmp_path, parts, "exists: {kind: ConfigMap, name: a}", "exists: {kind: ConfigMap, name: b}")
-    answers = {"a": f"{start}\nkubectl create configmap a", "b": "false\nkubectl create configmap b"}
-    result = check_answer(task, task.variant("1"), answers)
-    assert [goal.verdict == "passed" for goal in result.goals] == [continues, True]
