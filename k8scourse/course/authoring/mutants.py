@@ -85,7 +85,7 @@ def _enum(obj: Mapping[str, Any], path: Path) -> tuple[str, ...]:
         schema = _schemas().for_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
     except SchemaNotFoundError:
         return ()
-    field = find_field(schema, path)
+    field = find_field(schema, tuple(segment for segment in path if isinstance(segment, str)))
     return field_values(field) if field is not None and field.type == "string" else ()
 
 

@@ -78,7 +78,7 @@ def _starting_state(key: _Key) -> AnswerBackend:
     task = key.task
     instance = key.instance
     backend = AnswerBackend.with_max_steps(instance.config, DEFAULT_MAX_STEPS * task.max_steps_factor)
-    backend.managed_fields = "managedFields" in json.dumps(task.raw)
+    backend.managed_fields = task.mentions("managedFields")
     failures = run_steps(task, instance, backend, do=instance.do[: first_answer_index(instance)], given=instance.given)
     if failures:
         raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")

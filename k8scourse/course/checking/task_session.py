@@ -136,7 +136,11 @@ class TaskSession(Session):
         self.image_tag = self.instance.image_tag
         self._open()
         self._applied = self.files.texts()
-        self._remember_change()
+        self._activity_at_last_change = self._activity()
+        self._state_at_last_change = super()._state()
+        # Only carried files can earn points before the first change, so a replay seldom needs this fork.
+        if is_watched or task.project:
+            self._remember_change()
 
     @property
     def violations(self) -> list[Violation]:
@@ -228,10 +232,9 @@ class TaskSession(Session):
         messages = [_REPLACE_NOTE] if self.needs_replace else []
         # On a node, editing a file can change the cluster without any request.
         if self._stages and (self._activity() != self._activity_at_last_change or self._is_on_node):
-            previous = self._last_change
+            known = {violation.text for violation in self.violations} if self._is_watched else ()
             self._remember_change()
             if self._is_watched:
-                known = {violation.text for violation in previous.violations if not violation.is_harmless}
                 messages += [f"Warning: {broken.sentence}" for broken in self.violations if broken.text not in known]
             messages += self._advance_stage()
         return "".join(map(note, messages))
@@ -260,6 +263,10 @@ class TaskSession(Session):
     def _activity(self) -> object:
         """Return a value that differs after the learner has written to the cluster or built an image."""
         return self._guard.activity, self.cluster.view.images_revision
+
+    @cached_property
+    def _last_change(self) -> Checkpoint:
+        return self._checkpoint()
 
     def _remember_change(self) -> None:
         self._last_change = self._checkpoint()

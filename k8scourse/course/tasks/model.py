@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
@@ -260,6 +261,14 @@ class Task:
     def is_checked_on_new_cluster(self) -> bool:
         """Whether the goals apply the learner's objects to the starting state, and ignore the rest of their cluster."""
         return all(part.subject == "objects" for part in self.parts)
+
+    @cached_property
+    def _text(self) -> str:
+        return json.dumps(self.raw)
+
+    def mentions(self, word: str) -> bool:
+        """Return whether *word* occurs anywhere in the task."""
+        return word in self._text
 
     def correct_answers(self, variant: Variant) -> Sequence[Any]:
         """Return the solution and its alternatives as they are written, or nothing if they are not available."""

@@ -13,7 +13,8 @@ from k8scourse.course.checking.answers import (
     parse_documents,
 )
 from k8scourse.course.checking.result import AnswerProblem
-from k8scourse.course.tasks.model import AnswerPart, Goal, Option
+from k8scourse.course.tasks.model import AnswerPart, Goal, Option, Task
+from tests.course.conftest import grade
 
 MANIFEST = AnswerPart("", "manifest", kinds=("Pod", "Deployment"))
 SHELL = AnswerPart("", "shell")
@@ -65,9 +66,9 @@ def test_a_syntax_error_is_reported_with_its_line(line: str) -> None:
     assert (found.kind, found.line) == ("unreadable", 2)
 
 
-def test_long_answers_are_rejected_before_they_are_read() -> None:
-    assert "the limit is" in problem(MANIFEST, "#" * (MAX_ANSWER_LENGTH + 1)).text
-    assert "the limit is" in problem(SHELL, "true\n" * MAX_ANSWER_LENGTH).text
+def test_long_answers_are_rejected_before_they_are_read(small: Task) -> None:
+    assert "the limit is" in grade(small, "#" * (MAX_ANSWER_LENGTH + 1)).problem.text
+    assert "the limit is" in grade(small, "kubectl version\n" * MAX_ANSWER_LENGTH).problem.text
 
 
 def test_choices_are_a_map_from_questions_to_options() -> None:
