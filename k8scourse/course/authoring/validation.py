@@ -289,7 +289,9 @@ class _Validator:
         listed = self._find_equivalent(change, variant)
         # One phase is enough for a mutant that is known to be equivalent.
         phases = PHASES if listed is None else PHASES[:1]
-        if not check_answer(self.task, variant, answers, phases=phases, stops_at_failure=True).complete:
+        result = check_answer(self.task, variant, answers, phases=phases, stops_at_failure=True)
+        # A change that the API server rejects never reaches the cluster, so no goal could notice it.
+        if not result.complete or (listed is None and _has_failed_command(result)):
             return
         if listed is None:
             self.report.survivors.append(change)

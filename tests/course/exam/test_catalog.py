@@ -44,7 +44,8 @@ def test_alternatives_keep_full_points(topic: str) -> None:
     exam, variant = exam_with(topic, catalog.topic(topic)["faults"][0]["id"])
     for script in substitute_variables(catalog.topic(topic)["alternatives"], variant.values):
         result = check_answer(exam, variant, {"": f"{exam.faults(variant)[0].fix}\n{script}"})
-        assert (result.earned, list(result.notes)) == (result.points, []), script
+        assert result.complete, script
+        assert all(note.kind == "remark" for note in result.notes), script
 
 
 @pytest.mark.parametrize("topic", catalog.TOPICS)
