@@ -119,7 +119,7 @@ class TaskWorkbench(BaseWorkbench):
         task = self.attempt.task
         if "panels" in task.raw:
             return task.raw["panels"]
-        # The map explains why a Pod is failing, which is the task in an exam.
+        # An exam is taken with kubectl alone.
         has_api = "kube-apiserver" in self.attempt.cluster.view.config.components
         if self._is_timed or not self._has_terminal or not has_api:
             return []

@@ -3,7 +3,7 @@ variables:
   name: [catalog, stock, inventory]
   port: [8080, 3000, 9090]
 task: The Pods of the Deployment `$(name)` listen on port $(port). Other Pods should reach them by name. The Pod `client` is there for your tests.
-cluster: {nodes: 2, images: {registry.example/$(name): {listens: [$(port)]}}}
+cluster: {nodes: 2, images: {registry.example/$(name): {listens: [$(port)]}}, visitors: {url: "http://$(name)"}}
 setup:
 - kubectl: create deployment $(name) --image=registry.example/$(name):1.0 --replicas=2
 - kubectl: run client --image=busybox:1.37 -- sleep infinity

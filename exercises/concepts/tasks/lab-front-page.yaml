@@ -4,6 +4,7 @@ minutes: 20
 variables:
   name: [web, storefront, frontend]
 task: The file in the editor has been applied, but the front page does not work. It should run `nginx:1.27`. The Pod `client` and the ConfigMap are correct.
+cluster: {nodes: 2, visitors: {url: "http://$(name)"}}
 setup:
 - kubectl: create configmap settings --from-literal=GREETING=Hello
 - kubectl: run client --image=busybox:1.37 -- sleep infinity

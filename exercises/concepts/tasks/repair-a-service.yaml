@@ -4,6 +4,7 @@ variables:
   name: [web, storefront, frontend]
   typo: [wbe, front, website]
 task: The front page is running, but `kubectl exec client -- wget -qO- http://$(name)` fails. Correct the Service, and leave the Pods as they are.
+cluster: {nodes: 2, visitors: {url: "http://$(name)"}}
 setup:
 - kubectl: create deployment $(name) --image=nginx:1.27 --replicas=2
 - kubectl: expose deployment $(name) --port=80 --selector=app=$(typo)

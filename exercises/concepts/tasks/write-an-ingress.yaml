@@ -3,6 +3,7 @@ variables:
   name: [gallery, showroom, portfolio]
   path: [photos, pictures, images]
 task: The Services `web` and `$(name)` both have port 80, and the cluster has the IngressClass `nginx`. Publish them under one host name.
+cluster: {nodes: 2, visitors: {url: "http://shop.example", from: outside}}
 addons: [ingress-nginx]
 setup:
 - kubectl: create deployment web --image=nginx:1.27

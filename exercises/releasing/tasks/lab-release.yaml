@@ -2,6 +2,7 @@ title: Rescue a release
 minutes: 20
 diagnosis: true
 task: Half of the customers of `shop.example` get an error. The overlay `production` is applied, and should send a tenth of them to `web-canary`. The base and the Gateway are correct.
+cluster: {nodes: 2, visitors: {url: "http://shop.example", from: outside}}
 addons: [gateway-api]
 panels: [Cluster, Traffic]
 setup:

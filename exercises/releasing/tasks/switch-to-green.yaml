@@ -1,5 +1,6 @@
 title: Switch to green
 task: The new version, `web-green`, has passed its tests with one Pod. The Gateway sends all requests to the Service `web`, and its route stays as it is.
+cluster: {nodes: 2, visitors: {url: "http://shop.example", from: outside}}
 addons: [gateway-api]
 panels: [Traffic, Cluster]
 setup:

@@ -4,6 +4,7 @@ variables:
   name: [gallery, showroom, portfolio]
   port: [8080, 8000, 3000]
 task: Since this morning's release, requests to the Service `$(name)` fail. The Pod `client` has curl.
+cluster: {nodes: 2, visitors: {url: "http://$(name)"}}
 given:
 - apiVersion: apps/v1
   kind: Deployment
