@@ -129,7 +129,7 @@ class LivePicture(CourseWidget):
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step if requests have begun to fail, or work again, for a reason that no object shows."""
         traffic = frame["traffic"]
-        if traffic is None or traffic["trouble"] == self._trouble:
+        if traffic is None or traffic["trouble"] == self._trouble or self._stage.hides_causes:
             return []
         self._trouble = traffic["trouble"]
         if not self._trouble and traffic["error"]:

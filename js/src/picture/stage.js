@@ -1,5 +1,5 @@
 import { select } from "d3-selection";
-import { linkHorizontal, linkVertical } from "d3-shape";
+import { line, linkHorizontal, linkVertical } from "d3-shape";
 import "d3-transition";
 import morphdom from "morphdom";
 import { element } from "../dom.js";
@@ -19,9 +19,9 @@ export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduc
 /** Shows scenes. The browser lays them out, and objects move from their old places to the new ones. */
 export class Stage {
   #html = "";
-  #columns = 2;
+  #columns = 1;
   #scale = 1;
-  /** @type {Map<string, {x: number, y: number, width: number, height: number}>} */
+  /** @type {Map<string, {x: number, y: number, width: number, height: number, row: object}>} */
   #boxes = new Map();
   /** The keys of the objects that visitors connect to. */
   entrances = [];
@@ -65,7 +65,7 @@ export class Stage {
   /** Returns an SVG path through the objects that are drawn, or "" if there is none to go to. */
   pathThrough(keys) {
     const boxes = keys.map((key) => this.#boxes.get(key)).filter(Boolean);
-    const parts = boxes.slice(1).map((box, index) => wire(boxes[index], box));
+    const parts = boxes.slice(1).map((box, index) => wire(boxes[index], box, [...this.#boxes.values()]));
     return parts.join("").replace(/(?!^)M/g, "L");
   }
 
@@ -112,7 +112,7 @@ export class Stage {
       return Math.min(MAX_SCALE, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
     };
     let best = scaleWith(this.#columns) * WORTHWHILE_GAIN;
-    for (let columns = 1; columns <= 5 && best < MAX_SCALE; columns++) {
+    for (let columns = 1; columns <= 5 && best < 1; columns++) {
       const scale = scaleWith(columns);
       if (scale <= best) continue;
       best = scale;
@@ -124,7 +124,11 @@ export class Stage {
     this.canvas.style.transform = `scale(${this.#scale})`;
     this.sizer.style.width = `${Math.floor(this.canvas.offsetWidth * this.#scale)}px`;
     this.sizer.style.height = `${Math.floor(this.canvas.offsetHeight * this.#scale)}px`;
-    this.#boxes = new Map(this.#movingParts().map((node) => [node.dataset.key, this.#boxOf(node)]));
+    this.#boxes = new Map();
+    for (const card of this.#movingParts().filter((node) => node.matches(CARDS))) {
+      const row = card.closest(".k8s-lp-pods");
+      this.#boxes.set(card.dataset.key, { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
+    }
     this.#drawWires(duration);
   }
 
@@ -153,14 +157,36 @@ function arrive(node, style) {
   node.animate([{ ...style, offset: 0 }], { duration: MOVE_MS, easing: "cubic-bezier(0.65, 0, 0.35, 1)" });
 }
 
+/**
+ * Returns the points from a box to the left or right edge of its node. A line that passed behind another Pod would seem
+ * to end there, so it runs through the gap below.
+ */
+function exit(box, isRight, boxes) {
+  const edge = box.row.x + (isRight ? box.row.width : 0);
+  const side = box.x + (isRight ? box.width : 0);
+  const isBetween = (other) => (other.x + other.width / 2 - side) * (other.x + other.width / 2 - edge) < 0;
+  const middle = box.y + box.height / 2;
+  const isBlocked = boxes.some((other) => other.y === box.y && isBetween(other));
+  const lane = isBlocked ? box.y + box.height + 4 : middle;
+  const inset = isBlocked ? box.height / 2 : 0;
+  return [
+    [side + (isRight ? -inset : inset), middle],
+    [side, lane],
+    [edge, lane],
+  ];
+}
+
 /** Returns a curve between the facing sides of two boxes. */
-function wire(from, to) {
+function wire(from, to, boxes) {
   const isRight = to.x >= from.x + from.width;
   if (isRight || from.x >= to.x + to.width) {
-    const source = [from.x + (isRight ? from.width : 0), from.y + from.height / 2];
-    return linkHorizontal()({ source, target: [to.x + (isRight ? 0 : to.width), to.y + to.height / 2] });
+    const start = exit(from, isRight, boxes);
+    const end = exit(to, !isRight, boxes).reverse();
+    return line()(start) + linkHorizontal()({ source: start.at(-1), target: end[0] }) + line()(end);
   }
   const isBelow = to.y > from.y;
   const source = [from.x + from.width / 2, from.y + (isBelow ? from.height : 0)];
-  return linkVertical()({ source, target: [to.x + to.width / 2, to.y + (isBelow ? 0 : to.height)] });
+  const target = [to.x + to.width / 2, to.y + (isBelow ? 0 : to.height)];
+  // A transition needs the same number of points in both kinds of line.
+  return line()(Array(3).fill(source)) + linkVertical()({ source, target }) + line()(Array(3).fill(target));
 }
