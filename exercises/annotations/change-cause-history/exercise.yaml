@@ -38,49 +38,43 @@ wait: 2m
 goals:
 - id: rolled-back
   points: 4
-  goal: "`registry.example/$(app):$(bad)` was rolled out as revision 2, and version 1.0 runs again as revision 3."
-  explanation: The new image was rolled out once, and version 1.0 runs again.
-  feedback: The Deployment must be at revision 3 with version 1.0, and revision 2 must have the new image.
+  goal: The last two revisions are a rollout of `registry.example/$(app):$(bad)` and the return to version 1.0.
+  explanation: The new image was rolled out, and version 1.0 runs again.
+  feedback: Compare the images of the last two revisions with `kubectl rollout history --revision=N`.
+  do:
+  - shell: |
+      kubectl get replicasets -l app=$(app) -o json | jq -r '.items
+        | sort_by(.metadata.annotations["deployment.kubernetes.io/revision"] | tonumber)
+        | .[-2:] | map(.spec.template.spec.containers[0].image) | join(", then ")'
   expect:
-  - field:
-      kind: Deployment
-      name: $(app)
-      path: spec.template.spec.containers[0].image
-      equals: registry.example/$(app):1.0
-  - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "3"}
-  - count:
-      kind: ReplicaSet
-      where:
-        spec.template.spec.containers[0].image: registry.example/$(app):$(bad)
-        metadata.annotations['deployment.kubernetes.io/revision']: "2"
-      equals: 1
+  - output: {stdout: "registry.example/$(app):$(bad), then registry.example/$(app):1.0"}
 - id: second-cause
   points: 4
-  goal: "`kubectl rollout history` shows the cause `new layout` for revision 2, and for no other."
+  goal: "`kubectl rollout history` shows the cause `new layout` for the first of the two, and for no other."
   after: [rolled-back]
-  explanation: Revision 2 has the cause `new layout`.
-  feedback: Revision 2 must be the only revision with the cause `new layout`.
+  explanation: The revision with the new image has the cause `new layout`.
+  feedback: The revision with the new image must be the only one with the cause `new layout`.
+  do:
+  - shell: |
+      kubectl get replicasets -l app=$(app) -o json | jq -r '.items
+        | sort_by(.metadata.annotations["deployment.kubernetes.io/revision"] | tonumber)
+        | .[-2].metadata.annotations["kubernetes.io/change-cause"] // "no cause"'
   expect:
+  - output: {stdout: new layout}
   - count: {kind: ReplicaSet, where: {"metadata.annotations['kubernetes.io/change-cause']": new layout}, equals: 1}
-  - count:
-      kind: ReplicaSet
-      where:
-        metadata.annotations['kubernetes.io/change-cause']: new layout
-        metadata.annotations['deployment.kubernetes.io/revision']: "2"
-      equals: 1
 - id: first-cause
   points: 4
-  goal: It shows the cause `initial release` for revision 3.
+  goal: It shows the cause `initial release` for the newest revision.
   after: [rolled-back]
-  explanation: Revision 3 has the cause `initial release`.
-  feedback: Revision 3 does not have the cause `initial release`.
+  explanation: The newest revision has the cause `initial release`.
+  feedback: The newest revision does not have the cause `initial release`.
+  do:
+  - shell: |
+      kubectl get replicasets -l app=$(app) -o json | jq -r '.items
+        | sort_by(.metadata.annotations["deployment.kubernetes.io/revision"] | tonumber)
+        | .[-1].metadata.annotations["kubernetes.io/change-cause"] // "no cause"'
   expect:
-  - count:
-      kind: ReplicaSet
-      where:
-        metadata.annotations['kubernetes.io/change-cause']: initial release
-        metadata.annotations['deployment.kubernetes.io/revision']: "3"
-      equals: 1
+  - output: {stdout: initial release}
 hints:
 - Run `kubectl rollout history deployment/$(app)` after each command to see its effect.
 - The annotation `kubernetes.io/change-cause` is copied from the Deployment to its current ReplicaSet. Set the second cause only after you change the image.

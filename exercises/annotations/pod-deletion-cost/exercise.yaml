@@ -117,3 +117,9 @@ wrong_answers:
     kubectl label pod $(app)-$(pod) app=$(app)
   fails: kept
   misconception: A new Pod with the same name continues the calculation.
+unsafe_detours:
+  wrong answer 1: &lost The busy Pod is deleted, and its calculation is lost.
+  wrong answer 2: *lost
+  wrong answer 4: *lost
+  wrong answer 5: *lost
+  wrong answer 6: *lost

@@ -103,3 +103,9 @@ wrong_answers:
   misconception: Deleting the Pods is a rollout.
 equivalent_mutants:
 - {mutation: swap lines 1 and 2, reason: The order of the two commands does not matter.}
+unsafe_detours:
+  restart: &lost It is the one rollout that the task asks for, so the solution would restart the Pods again.
+  wrong answer 2: *lost
+  wrong answer 3: *lost
+  wrong answer 4: *lost
+  wrong answer 5: Only Undo takes back a forbidden deletion.

@@ -126,3 +126,5 @@ hints:
 solution: |-
   kubectl rollout undo deployment/web --to-revision=2
   kubectl annotate deployment web kubernetes.io/change-cause="Roll back for $(ticket)" --overwrite
+unsafe_detours:
+  recreate: Deleting the Deployment deletes its rollout history.

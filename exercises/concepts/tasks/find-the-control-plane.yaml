@@ -10,9 +10,13 @@ goals:
   feedback: The wide output has a column `NODE`.
   do:
   - shell: |
-      node=$(cat node.txt 2>/dev/null)
-      kubectl get pods -n kube-system -o name | grep -q "kube-scheduler-$node$" && echo the right node || echo "${node:-no node}"
+      answer=$(cat node.txt 2>/dev/null)
+      [ "$answer" = $(node) ] && echo the right node || echo "${answer:-no node}"
   expect: [{output: {stdout: the right node}}]
 hints:
 - Run `kubectl get pods -n kube-system -o wide`, and save the name with `echo NAME > node.txt`.
 solution: echo $(node) > node.txt
+wrong_answers:
+- answer: kubectl get nodes -o name | cut -d / -f 2 > node.txt
+  fails: [1]
+  misconception: The scheduler runs on every node.

@@ -20,9 +20,14 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - container: {pod: $(name), container: postgres, state: running, restarts: 0}
-- goal: It still runs `postgres:17`.
+- goal: It still runs the database of `postgres:17`.
   after: [1]
-  expect: [{field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "postgres:17"}}]
+  do:
+  - shell: |
+      kubectl exec $(name) -- bash -c 'echo > /dev/tcp/localhost/5432' 2>/dev/null && echo a database || echo nothing on port 5432
+  expect:
+  - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "postgres:17"}
+  - output: {stdout: a database}
 hints:
 - "`kubectl logs $(name)` names the variable that is missing."
 - Add `env` below `image`, with one item that has a `name` and a `value`. Then run `kubectl replace --force -f $(name).yaml`.
@@ -41,3 +46,7 @@ solution:
               - name: POSTGRES_PASSWORD
                 value: test-only
   run: kubectl replace --force -f $(name).yaml
+wrong_answers:
+- replace: ["image: postgres:17", "image: postgres:17\n      command: [sleep, infinity]"]
+  fails: [2]
+  misconception: A container that no longer crashes is repaired.

@@ -23,3 +23,7 @@ hints:
 solution: |
   kubectl label pods -l suspect=true app-
   kubectl scale deployment $(name) --replicas=$(replicas.number)
+unsafe_detours:
+  recreate: &lost It deletes the Pod that the developers want to examine.
+  restart: *lost
+  delete a Pod: *lost

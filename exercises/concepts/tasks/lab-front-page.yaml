@@ -51,8 +51,11 @@ goals:
 - goal: The `$(name)` containers start, with `GREETING` from the ConfigMap.
   feedback: Read the status and the events of the newest Pod.
   do:
+  - patch: {kind: ConfigMap, name: settings, patch: {data: {GREETING: Hello from the ConfigMap}}}
+  - kubectl: delete pods -l app=$(name)
+  - run: 30s
   - shell: for pod in $(kubectl get pods -l app=$(name) -o name); do kubectl exec $pod -- printenv GREETING 2>/dev/null; done; true
-  expect: [{output: {contains: Hello}}]
+  expect: [{output: {contains: Hello from the ConfigMap}}]
 - goal: Both replicas pass their readiness probe.
   after: [1]
   feedback: The events show the result of the probe.
@@ -71,3 +74,7 @@ hints:
 solution: |
   sed -i 's/1.277/1.27/; s/setings/settings/; s/8080/80/; s/app: shop/app: $(name)/' shop.yaml
   kubectl apply -f shop.yaml
+wrong_answers:
+- append: kubectl set env deployment/$(name) GREETING=Hello
+  fails: [1]
+  misconception: A copy of a value is as good as a reference to it.

@@ -37,17 +37,22 @@ goals:
 - goal: The Pod `web` is ready.
   feedback: Read its events.
   expect: [{condition: {kind: Pod, name: web, namespace: $(name), type: Ready}}]
-- goal: The Pod `db` is ready and runs `postgres:17`.
+- goal: The Pod `db` is ready and runs the database of `postgres:17`.
   feedback: Read its log.
+  do:
+  - shell: |
+      kubectl exec db -n $(name) -- bash -c 'echo > /dev/tcp/localhost/5432' 2>/dev/null && echo a database || echo nothing on port 5432
   expect:
   - condition: {kind: Pod, name: db, namespace: $(name), type: Ready}
   - field: {kind: Pod, name: db, namespace: $(name), path: "spec.containers[0].image", equals: "postgres:17"}
+  - output: {stdout: a database}
 - goal: The selector `app=shop` matches `web` and `db`, and no other Pod.
   expect: [{names: {kind: Pod, namespace: $(name), selector: app=shop, equals: [db, web]}}]
-- goal: The Pods with the label `temporary=true` are deleted.
+- goal: The Pods with the label `temporary=true` are deleted, and no others.
   expect:
   - absent: {kind: Pod, name: scratch-1, namespace: $(name)}
   - absent: {kind: Pod, name: scratch-2, namespace: $(name)}
+  - exists: {kind: Pod, name: scratch-notes, namespace: $(name)}
 hints:
 - Every command needs `-n $(name)`. Start with `kubectl get pods -n $(name) --show-labels`.
 - "`web` has a wrong tag, and `db` lacks a variable. Labels go into `metadata.labels`."
@@ -84,3 +89,7 @@ solution:
   run: |
     kubectl replace --force -f $(name).yaml
     kubectl delete pods -n $(name) -l temporary=true
+wrong_answers:
+- replace: ["image: postgres:17", "image: postgres:17\n      command: [sleep, infinity]"]
+  fails: [2]
+  misconception: A container that no longer crashes is repaired.

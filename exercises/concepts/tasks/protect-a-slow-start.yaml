@@ -28,12 +28,15 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 180, kubectl get pods]
 wait: 4m
 goals:
-- goal: The container has a startup probe, and finishes loading without a restart.
+- goal: The container has a startup probe, and loads for its $(seconds) seconds without a restart.
   feedback: Multiply `failureThreshold` by `periodSeconds`. Is the result more than $(seconds)?
+  do:
+  - kubectl: get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].command[*]} {.spec.template.spec.containers[0].args[*]}'
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].startupProbe.successThreshold", equals: 1}
   - count: {kind: Pod, selector: app=$(name), equals: 1}
   - count: {kind: Pod, selector: app=$(name), where: {"status.containerStatuses[0].restartCount": 0, "status.containerStatuses[0].ready": true}, equals: 1}
+  - output: {contains: "sleep $(seconds); touch"}
 - goal: If `/tmp/ready` disappears later, the liveness probe still restarts the container.
   after: [1]
   do:
@@ -72,3 +75,7 @@ solution:
                   exec:
                     command: [cat, /tmp/ready]
   run: kubectl apply -f $(name).yaml
+wrong_answers:
+- replace: ["sleep $(seconds); ", ""]
+  fails: [1]
+  misconception: The program must adapt to its probes.

@@ -31,8 +31,13 @@ wait: 2m
 goals:
 - goal: A Secret has the login for the registry.
   feedback: "`kubectl get secrets` shows the type of each Secret."
-  do: [{kubectl: "get secrets -o jsonpath='{.items[*].type}'"}]
-  expect: [{output: {contains: kubernetes.io/dockerconfigjson}}]
+  do:
+  - shell: |
+      for login in $(kubectl get secrets -o jsonpath='{.items[*].data.\.dockerconfigjson}'); do
+        echo $login | base64 -d | jq -r '.auths[] | if .auth then .auth | @base64d else .username + ":" + .password end'
+      done | grep -qx 'shop:$(password)' && echo your login || echo no registry Secret with your user name and password
+  expect:
+  - output: {stdout: your login}
 - goal: "`$(name)` has a ready Pod with the private image."
   after: [1]
   feedback: Creating the Secret is not enough. The Pod must name it.
@@ -46,3 +51,7 @@ solution: |
   kubectl create secret docker-registry registry --docker-server=registry.example --docker-username=shop --docker-password=$(password)
   kubectl patch deployment $(name) -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"registry"}]}}}}'
 takeaway: The kubelet used the Secret to pull the image. The container itself never sees it.
+wrong_answers:
+- replace: ["password=$(password)", "password=secret"]
+  fails: [1]
+  misconception: kubectl tests a login before it stores it.

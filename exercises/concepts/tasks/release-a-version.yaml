@@ -65,3 +65,8 @@ wrong_answers:
 - answer: kubectl set image deployment/$(name) nginx=nginx:1.28
   fails: [2]
   misconception: A rolling update never reduces capacity.
+unsafe_detours:
+  recreate: &lost Fewer than four Pods are ready for a while, which is the outage to avoid.
+  restart: *lost
+  delete a Pod: *lost
+  wrong answer 1: *lost

@@ -32,3 +32,5 @@ wrong_answers:
 - answer: kubectl rollout undo deployment/$(name)
   fails: [1]
   misconception: A rollback returns to the last revision that worked.
+unsafe_detours:
+  recreate: Deleting the Deployment deletes its rollout history.

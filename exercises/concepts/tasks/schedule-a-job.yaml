@@ -5,7 +5,9 @@ task: The sales report is due once a week. Use the image `busybox:1.37` and the 
 goals:
 - goal: A CronJob named `$(name)` runs every Monday at 06:15, and at no other time.
   feedback: The order of the fields is minute, hour, day of the month, month and day of the week.
-  expect: [{field: {kind: CronJob, name: $(name), path: spec.schedule, matches: '(?i)15 +0?6 +[*?] +\* +(1|mon)'}}]
+  expect:
+  - field: {kind: CronJob, name: $(name), path: spec.schedule, matches: '(?i)15 +0?6 +[*?] +\* +(1|mon)'}
+  - field: {kind: CronJob, name: $(name), path: spec.suspend, equals: false}
 hints:
 - Adapt the command that created `report`. Put the schedule in quotes.
 solution: kubectl create cronjob $(name) --image=busybox:1.37 --schedule="15 6 * * 1" -- echo done

@@ -24,12 +24,13 @@ goals:
   expect:
   - route: {url: "http://shop.example/$(path)/2026", service: $(name)}
   - route: {url: "http://shop.example/$(path)", service: $(name)}
-  - output: {stdout: "80"}
+  - output: {matches: "80( 80)*"}
 - goal: All other paths of `shop.example` go to `web`.
   after: [1]
   expect:
   - route: {url: "http://shop.example/", service: web}
   - route: {url: "http://shop.example/cart", service: web}
+  - traffic: {url: "http://shop.example/", pods: app=web}
 hints:
 - Begin with `ingress.yaml` from the lesson. `paths` is a list, so add a second item.
 - "Use `pathType: Prefix` for both paths. The longest matching path wins, whatever the order."
@@ -61,3 +62,7 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f ingress.yaml
+wrong_answers:
+- answer: kubectl create ingress shop --class=nginx --rule=shop.example/*=web:8080 --rule=shop.example/$(path)*=$(name):80
+  fails: [3]
+  misconception: An Ingress finds the port of a Service.

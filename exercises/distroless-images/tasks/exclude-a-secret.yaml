@@ -18,11 +18,16 @@ files:
   .env: |
     DB_PASSWORD=tulip-42
 goals:
-- goal: The image `$(name):2` contains `server.js`, but not `.env`.
+- goal: The image `$(name):2` contains `server.js`, but neither `.env` nor its password in another file.
   feedback: Start a Pod with the image, and list `/app` with `ls -A`. Build again after each edit.
   do:
-  - shell: docker images $(name):2 | grep -q $(name) && kubectl run check --image=$(name):2 && sleep 10 && kubectl exec check -- ls -A /app 2>&1 || echo no running image
-  expect: [{output: {contains: server.js}}, {output: {not_contains: .env}}]
+  - shell: |
+      docker images $(name):2 | grep -q $(name) && kubectl run check --image=$(name):2 && sleep 10 && kubectl exec check -- ls -A /app 2>&1 || echo no running image
+      for file in $(kubectl exec check -- grep -rl tulip-42 /app 2>/dev/null); do echo "the password is in $file"; done
+  expect:
+  - output: {contains: server.js}
+  - output: {not_contains: .env}
+  - output: {not_contains: the password is in}
 - goal: The file `.env` still exists on your computer, and no later build can copy it.
   after: [1]
   feedback: Exclude the file from the build context. Deleting it in a later layer is not enough.
@@ -40,3 +45,16 @@ solution:
     .dockerignore: |
       .env
   run: docker build -t $(name):2 .
+wrong_answers:
+- answer: |
+    mv .env settings
+    docker build -t $(name):2 .
+  fails: [1]
+  misconception: A password is safe in a file with another name.
+- answer: |
+    mv .env /tmp/env
+    echo tmp > .dockerignore
+    docker build -t $(name):2 .
+    mv /tmp/env .env
+  fails: [2]
+  misconception: It is enough to move the file away for one build.

@@ -19,9 +19,15 @@ files:
         - name: prints
           image: registry.example/prints:1
 goals:
-- goal: The API server accepts the Pod `prints` in `$(namespace)`.
+- goal: The Pod `prints` exists in `$(namespace)`, and meets the `restricted` standard.
   feedback: The error names each missing setting.
-  expect: [{exists: {kind: Pod, namespace: $(namespace), name: prints}}]
+  do:
+  - check: [{exists: {kind: Pod, namespace: $(namespace), name: prints}}]
+  - kubectl: label namespace $(namespace) pod-security.kubernetes.io/enforce=restricted --overwrite
+  - shell: |
+      kubectl get pod prints -n $(namespace) -o json | jq 'del(.spec.ephemeralContainers)' | kubectl replace --force -f - 2>&1 || true
+  expect:
+  - output: {contains: replaced}
 - goal: Its container runs.
   after: [1]
   feedback: Read `kubectl events -n $(namespace)`. To change the security context, recreate the Pod with `kubectl replace --force -f prints.yaml`.
@@ -51,3 +57,10 @@ solution:
               seccompProfile:
                 type: RuntimeDefault
   run: kubectl apply -f prints.yaml
+wrong_answers:
+- answer: |
+    kubectl label namespace $(namespace) pod-security.kubernetes.io/enforce-
+    kubectl apply -f prints.yaml
+    kubectl label namespace $(namespace) pod-security.kubernetes.io/enforce=restricted
+  fails: [1]
+  misconception: Every Pod in a namespace meets its current standard.

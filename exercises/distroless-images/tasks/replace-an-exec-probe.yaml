@@ -27,7 +27,7 @@ goals:
   expect:
   - condition: {kind: Pod, name: prints, type: Ready}
   - field: {kind: Pod, name: prints, path: "spec.containers[0].image", equals: "registry.example/prints:2"}
-- goal: A readiness probe still sends an HTTP request to the server.
+- goal: A readiness probe still sends an HTTP request for `/` to the server.
   after: [1]
   feedback: Without a probe, a Pod counts as ready even if its server does not respond.
   expect: [{field: {kind: Pod, name: prints, path: "spec.containers[0].readinessProbe.httpGet.path", equals: /}}]

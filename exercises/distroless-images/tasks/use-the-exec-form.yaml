@@ -17,13 +17,21 @@ files:
     http.createServer((request, response) => response.end("Order $(name) here\n")).listen(8080);
 opening: ["docker build -q -t $(name):1 .", "kubectl run $(name) --image=$(name):1", sleep 20, kubectl get pods]
 goals:
-- goal: The Pod `$(name)` is ready, with the image `$(name):2`.
+- goal: The Pod `$(name)` is ready, with the distroless image `$(name):2`.
   feedback: Read `kubectl logs $(name)`. What does the container run when it appends CMD to the ENTRYPOINT?
   do: [{shell: "docker history $(name):2 2>&1 || true"}]
   expect:
   - output: {contains: distroless}
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "$(name):2"}
   - condition: {kind: Pod, name: $(name), type: Ready}
+- goal: That image also starts in a Pod that sets no command or arguments.
+  after: [1]
+  feedback: Look at the `CMD` line of the Dockerfile.
+  do:
+  - kubectl: run check --image=$(name):2
+  - run: 30s
+  expect:
+  - container: {pod: check, container: check, state: running, restarts: 0}
 hints:
 - "The last line has two problems: its form, and its first word."
 - Use the exec form with only the script. After the build, run `kubectl set image pod/$(name) $(name)=$(name):2`.
@@ -37,3 +45,10 @@ solution:
   run: |
     docker build -q -t $(name):2 .
     kubectl set image pod/$(name) $(name)=$(name):2
+wrong_answers:
+- answer: |
+    docker build -q -t $(name):2 .
+    kubectl delete pod $(name)
+    kubectl run $(name) --image=$(name):2 -- server.js
+  fails: [2]
+  misconception: Arguments in one Pod repair the image.

@@ -220,3 +220,8 @@ equivalent_mutants:
 - mutation: 'line 4: -i becomes -ix'
   reason: sed also keeps a backup file, which is not moved back.
   part: restore
+unsafe_detours:
+  wrong answer 1: &lost The manifest of etcd names another data directory, which takes other steps to repair.
+  wrong answer 3: *lost
+  wrong answer 5: *lost
+  wrong answer 6: *lost

@@ -105,3 +105,5 @@ wrong_answers:
 equivalent_mutants:
 - mutation: 'line 2: etcd-4 becomes etcd-4x'
   reason: The member can have any name.
+unsafe_detours:
+  wrong answer 5: The failed member is already replaced, so the repair must remove another member.

@@ -99,3 +99,5 @@ wrong_answers:
 equivalent_mutants:
 - mutation: swap lines 2 and 3
   reason: The order of these steps does not matter if no client writes in between.
+unsafe_detours:
+  wrong answer 4: The deleted keys are compacted away.

@@ -18,10 +18,17 @@ setup:
     kubectl create configmap created-later
 opening: [ls /var/backups]
 goals:
-- goal: "`/var/backups/before-restore.db` is a snapshot that you took."
+- goal: "`/var/backups/before-restore.db` is a snapshot that you took before the restore."
   feedback: The paths of the certificates are in etcd's manifest.
-  do: [{shell: etcdutl snapshot status /var/backups/before-restore.db 2>&1 || true}]
-  expect: [{output: {matches: '(?s)(.*\n)?[0-9a-f]+, \d+, .*'}}]
+  do:
+  - shell: etcdutl snapshot status /var/backups/before-restore.db 2>&1 || true
+  - check: [{output: {matches: '(?s)(.*\n)?[0-9a-f]+, \d+, .*'}}]
+  - shell: |
+      revision() { etcdutl snapshot status /var/backups/$1.db -w json | jq .revision; }
+      newer_by=$(( $(revision before-restore) - $(revision amber) ))
+      [ $newer_by -gt 0 ] && [ $newer_by -lt 1000000 ] && echo the state before the restore || echo the state at another time
+  expect:
+  - output: {stdout: the state before the restore}
 - goal: The cluster is back at the more recent of the two snapshots, in which `shop` has the Deployment `web`.
   feedback: The more recent snapshot has the higher revision. Check etcd's hostPath volume, and that all manifests are in place.
   expect:
@@ -49,3 +56,7 @@ solution: |
   sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml
   mv /root/manifests/*.yaml /etc/kubernetes/manifests/
   sleep 60
+wrong_answers:
+- answer: cp /var/backups/amber.db /var/backups/before-restore.db
+  fails: [1, 2]
+  misconception: The latest snapshot has the current state.

@@ -13,8 +13,15 @@ goals:
 - goal: The file `first.txt` contains the first value that the key had, and no later one.
   feedback: At which revision was the key created?
   do: [{shell: cat first.txt 2>&1 || true}]
-  expect: [{output: {contains: fifteen-percent}}, {output: {not_contains: ninety}}]
+  expect:
+  - output: {contains: fifteen-percent}
+  - output: {not_contains: ninety}
+  - output: {not_contains: none}
 hints:
 - "`etcdctl get /shop/$(key) -w fields` shows the `CreateRevision`."
 - Read the key with `--rev` and that number, and save the output.
 solution: etcdctl get /shop/$(key) --rev=3 > first.txt
+wrong_answers:
+- append: etcdctl get /shop/$(key) >> first.txt
+  fails: [1]
+  misconception: A read without a revision returns the first value.

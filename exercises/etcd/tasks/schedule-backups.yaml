@@ -24,7 +24,7 @@ goals:
 - goal: Each Backup is kept for two days.
   after: [1]
   feedback: Write the time to live in hours.
-  expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.ttl, matches: "^48h(0m)?(0s)?$"}}]
+  expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.ttl, matches: "(48h(0m)?|2880m)(0s)?|172800s"}}]
 hints:
 - Start from `schedule.yaml` in the lesson, and change four values.
 - "`0 * * * *` means minute 0 of every hour."
@@ -43,3 +43,6 @@ solution:
             - $(name)
           ttl: 48h
   run: kubectl apply -f schedule.yaml
+alternatives:
+- replace: ["48h", "2880m"]
+  description: The same duration in minutes.

@@ -118,3 +118,6 @@ equivalent_mutants:
   reason: After the election, the leader of the higher term prevails in either order.
 - mutation: swap lines 3 and 4
   reason: The check also advances time.
+unsafe_detours:
+  wrong answer 1: &lost A committed write cannot be taken back.
+  wrong answer 4: *lost

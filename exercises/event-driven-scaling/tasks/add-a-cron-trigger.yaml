@@ -29,9 +29,12 @@ files:
             value: "10"
 opening: [kubectl apply -f $(name).yaml]
 goals:
-- goal: From 11:45, six Pods run, even with an empty queue.
+- goal: From 11:45, and not earlier, six Pods run, even with an empty queue.
   feedback: A cron expression begins with the minute, followed by the hour. Add the new trigger after the existing one.
-  do: [{shell: "sleep $(( (1767268080 - $(date +%s) + 86400) % 86400 ))"}]
+  do:
+  - shell: "sleep $(( (1767267840 - $(date +%s) + 86400) % 86400 ))"  # until 11:44
+  - check: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
+  - run: 4m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
 - goal: The schedule ends at 12:30, so that the Pods are gone ten minutes later.
   after: [1]
@@ -41,6 +44,11 @@ goals:
   - check: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
   - run: 11m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
+- goal: The queue is still a trigger.
+  after: [1]
+  feedback: A ScaledObject can have several triggers.
+  expect:
+  - field: {kind: ScaledObject, name: $(name), path: spec.triggers, includes: {type: rabbitmq}}
 hints:
 - Add a second item to `triggers`, with the type `cron`, as in the lesson.
 - 11:45 is `45 11 * * *`. The trigger also needs `timezone`, `end` and `desiredReplicas`.
@@ -69,3 +77,7 @@ solution:
               end: 30 12 * * *
               desiredReplicas: "6"
   run: kubectl apply -f $(name).yaml
+wrong_answers:
+- replace: ["start: 45 11", "start: 0 0"]
+  fails: [1]
+  misconception: Pods that wait for the sale cost nothing.

@@ -40,11 +40,16 @@ goals:
   feedback: A very high maximum lets the first backlog start far more Pods than the sale needs.
   do: *sale
   expect: [{load_report: {target: deployment/$(name), pod_minutes_at_most: 200}}]
-- goal: The worker can still scale to zero.
+- goal: With an empty queue, the worker still scales to zero within half an hour.
   after: [1]
   feedback: Pods that run all night cost more than the sale.
-  do: [{shell: "echo minimum $(( $(kubectl get scaledobject $(name) -o jsonpath='{.spec.minReplicaCount}') + 0 ))"}]
-  expect: [{output: {stdout: minimum 0}}]
+  do:
+  - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 20}
+  - run: 1m
+  - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 0}
+  - run: 30m
+  expect:
+  - replicas: {kind: Deployment, name: $(name), equals: 0}
 hints:
 - The maximum must be somewhat above 8, so that the Pods can catch up. A photo waits for about as many seconds as the target.
 - "Try `maxReplicaCount: 12` and `value: \"10\"`."
@@ -68,9 +73,15 @@ solution:
               mode: QueueLength
               value: "10"
   run: kubectl apply -f $(name).yaml
+alternatives:
+- replace: ["minReplicaCount: 0", "idleReplicaCount: 0\n  minReplicaCount: 9"]
+  description: A high minimum that applies only while there are messages.
 wrong_answers:
 - answer: |
     sed -i 's/maxReplicaCount: 4/maxReplicaCount: 100/; s/"50"/"1"/' $(name).yaml
     kubectl apply -f $(name).yaml
   fails: [2]
   misconception: A high maximum and a low target cost nothing.
+- answer: kubectl annotate scaledobject $(name) autoscaling.keda.sh/paused-replicas=10
+  fails: [3]
+  misconception: A fixed number of Pods is as cheap as autoscaling.

@@ -35,11 +35,13 @@ goals:
   feedback: Remove it from the file, and apply the file.
   do: [{kubectl: "get scaledobject mailer -o jsonpath={.spec}"}]
   expect: [{output: {not_contains: tulip-42}}]
-- goal: "`mailer` still follows its queue."
+- goal: "`mailer` still follows its queue, with the address from the TriggerAuthentication."
   after: [2]
   feedback: Read `kubectl events --for scaledobject/mailer`. Does the trigger refer to the TriggerAuthentication?
   do: [{metric: {kind: ScaledObject, name: mailer, trigger: 0, value: 60}}, {run: 6m}]
-  expect: [{replicas: {kind: Deployment, name: mailer, equals: 6}}]
+  expect:
+  - replicas: {kind: Deployment, name: mailer, equals: 6}
+  - field: {kind: ScaledObject, name: mailer, path: "spec.triggers[0].authenticationRef.name", matches: ".+"}
 hints:
 - Add a TriggerAuthentication to the file, separated by `---`, as in `thumbs-auth.yaml`. Its `key` differs here.
 - Delete the line with `host`, and add `authenticationRef` with the same indentation as the trigger's `metadata`.
@@ -72,3 +74,7 @@ solution:
             authenticationRef:
               name: $(secret)
   run: kubectl apply -f mailer.yaml
+wrong_answers:
+- replace: ["authenticationRef:\n        name: $(secret)", "  host: http://rabbitmq.default:15672/"]
+  fails: [3]
+  misconception: A trigger finds its TriggerAuthentication without a reference.

@@ -30,8 +30,14 @@ goals:
 - goal: There is one Pod for every 25 messages.
   after: [1]
   feedback: The check puts 75 messages into the queue. Look at the trigger's target.
-  do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 75}}, {run: 3m}]
-  expect: [{replicas: {kind: Deployment, name: $(name), equals: 3}}]
+  do:
+  - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 75}
+  - run: 3m
+  - check: [{replicas: {kind: Deployment, name: $(name), equals: 3}}]
+  - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 85}
+  - run: 1m
+  expect:
+  - replicas: {kind: Deployment, name: $(name), equals: 4}
 - goal: A very long queue gets $(maximum.word) Pods, and no more.
   after: [1]
   feedback: Without a setting, the maximum is 100.
@@ -59,3 +65,7 @@ solution:
               mode: QueueLength
               value: "25"
   run: kubectl apply -f $(name).yaml
+wrong_answers:
+- replace: ["\"25\"", "\"30\""]
+  fails: [2]
+  misconception: The target value is only a rough guide.

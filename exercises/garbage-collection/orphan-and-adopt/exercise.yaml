@@ -226,3 +226,10 @@ wrong_answers:
           spec: {containers: [{name: main, image: "registry.example/$(app):1.0"}]}
   fails: old-deleted
   misconception: A new Deployment takes over from an existing one with the same selector.
+unsafe_detours:
+  recreate: &lost It deletes original Pods, whose connections must stay open.
+  restart: *lost
+  delete a Pod: *lost
+  wrong answer 1: *lost
+  wrong answer 2: *lost
+  wrong answer 4: *lost

@@ -129,3 +129,5 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: swap lines 1 and 2, reason: "The copy is made from a literal value, so the order does not matter."}
 - {mutation: append kubectl delete namespace/$(team) *, reason: The namespace is already being deleted.}
+unsafe_detours:
+  wrong answer 1: The original is gone, and the only copy has a finalizer that blocks its deletion.

@@ -37,11 +37,13 @@ opening: [kubectl get deployments]
 rules:
   allow: [{kind: Deployment, name: $(owner)}, {kind: ReplicaSet}, {kind: Pod}, {kind: ConfigMap, name: $(name)-text}]
 goals:
-- goal: No Pod with the label `app=$(name)` is left, and neither are its owners.
+- goal: No Pod with the label `app=$(name)` is left, and neither are its owners. The other campaign still exists.
   feedback: "`kubectl describe` shows an object's owner as `Controlled By`. Follow it to the top."
   expect:
   - count: {kind: Pod, selector: app=$(name), equals: 0}
   - count: {kind: ReplicaSet, selector: app=$(name), equals: 0}
+  - absent: {kind: Deployment, name: $(owner)}
+  - exists: {kind: Deployment, name: campaign-a}
 - goal: The campaign's ConfigMap `$(name)-text` is gone too.
   feedback: Does the ConfigMap have an owner reference?
   expect: [{absent: {kind: ConfigMap, name: $(name)-text}}]
@@ -53,3 +55,6 @@ solution: |
   kubectl delete configmap $(name)-text
 wrong_answers:
 - {answer: kubectl delete deployment $(owner), fails: [2], misconception: The garbage collector removes unused ConfigMaps.}
+- replace: ["deployment $(owner)", "deployments --all"]
+  fails: [1]
+  misconception: Deleting every candidate is as good as finding the owner.

@@ -14,10 +14,15 @@ goals:
 - goal: Its two Pods keep running.
   after: [1]
   feedback: The default policy deletes the dependents. Select Undo, and choose another one.
-  expect: [{count: {kind: Pod, selector: app=$(name), where: {status.phase: Running}, equals: 2}}]
+  expect: [{count: {kind: Pod, selector: "app=$(name),pod-template-hash", where: {status.phase: Running}, equals: 2}}]
 hints:
 - The propagation policy decides what happens to the ReplicaSet.
 - Add `--cascade=orphan` to the delete command.
 solution: kubectl delete deployment $(name) --cascade=orphan
 wrong_answers:
 - {answer: kubectl delete deployment $(name) --cascade=foreground, fails: [2], misconception: Foreground deletion keeps the dependents.}
+- answer: |
+    kubectl delete deployment $(name)
+    for pod in one two; do kubectl run $pod --image=nginx:1.27 --labels=app=$(name); done
+  fails: [2]
+  misconception: New Pods with the same label are the same Pods.

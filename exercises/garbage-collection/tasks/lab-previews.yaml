@@ -23,9 +23,11 @@ rules:
   - {kind: Job, name: import}
   - {kind: Deployment, name: preview}
 goals:
-- goal: The namespace `$(namespace)` is gone.
+- goal: The namespace `$(namespace)` is gone, and so is everything in it.
   feedback: Read the conditions in `kubectl describe namespace $(namespace)`.
-  expect: [{absent: {kind: Namespace, name: $(namespace)}}]
+  expect:
+  - absent: {kind: Namespace, name: $(namespace)}
+  - absent: {kind: Service, namespace: $(namespace), name: web}
 - goal: Kubernetes has deleted the finished Job `import` for you.
   feedback: The Job finished an hour ago. Which field makes a controller delete it?
   expect: [{absent: {kind: Job, name: import}}]

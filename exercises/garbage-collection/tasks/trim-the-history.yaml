@@ -28,3 +28,5 @@ wrong_answers:
     kubectl patch deployment $(name) -p '{"spec": {"revisionHistoryLimit": 4}}'
   fails: [1]
   misconception: The limit includes the current ReplicaSet.
+unsafe_detours:
+  recreate: Deleting the Deployment deletes its rollout history.

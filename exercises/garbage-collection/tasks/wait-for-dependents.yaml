@@ -41,6 +41,22 @@ goals:
   expect:
   - absent: {kind: Deployment, name: $(name)}
   - count: {kind: Pod, selector: app=$(name), equals: 0}
+- goal: The script waits only as long as the Pods need, and not for a fixed time.
+  after: [1]
+  feedback: Nobody knows in advance how long a Pod takes to stop.
+  do:
+  - shell: |
+      {
+        kubectl delete deployment $(name) --cascade=foreground --ignore-not-found
+        kubectl create deployment $(name) --image=nginx:1.27
+        sleep 30
+        start=$(date +%s)
+        sh teardown.sh
+      } > /dev/null 2>&1
+      seconds=$(( $(date +%s) - start ))
+      [ $seconds -lt 15 ] && echo no delay || echo "$seconds seconds for a Pod that stops at once"
+  expect:
+  - output: {stdout: no delay}
 hints:
 - "`kubectl delete` waits until the object that you name is gone."
 - Add the flag `--cascade` with the policy that removes the dependents first.
@@ -49,3 +65,10 @@ solution:
     teardown.sh: |
       kubectl delete deployment $(name) --cascade=foreground
   run: sh teardown.sh
+alternatives:
+- answer: echo 'kubectl wait --for=delete pods -l app=$(name) --timeout=5m' >> teardown.sh
+  description: The script waits for the Pods itself.
+wrong_answers:
+- answer: echo 'sleep 60' >> teardown.sh
+  fails: [2]
+  misconception: Pods always stop within a minute.

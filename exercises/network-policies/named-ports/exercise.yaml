@@ -86,7 +86,7 @@ goals:
   - connect: {from: default/frontend, to: default/two, port: $(new), allowed: true}
 - id: others-blocked
   points: 4
-  goal: The Pods of `$(app)` accept no other client and no other port.
+  goal: The Pods of `$(app)` accept no other client and no other port. Other Pods are not isolated.
   field: spec.ingress[0]
   after: [both-versions]
   explanation: Other clients and the administration port are blocked.

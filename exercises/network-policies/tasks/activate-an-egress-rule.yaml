@@ -60,6 +60,10 @@ goals:
   - connect: {from: default/$(name), to: 198.51.100.7, port: 22, allowed: false}
   - connect: {from: default/$(name), to: 192.0.2.5, port: 443, allowed: false}
   - connect: {from: default/$(name), to: default/web, port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        egress: [{to: [{ipBlock: {cidr: 192.0.2.0/24}}], ports: [{port: 22}]}]
 - goal: It still accepts only `albums`, on port 6379.
   after: [1]
   feedback: The policy must restrict both directions.
@@ -68,6 +72,10 @@ goals:
   - connect: {from: default/web, to: default/$(name), port: 6379, allowed: false}
   - connect: {from: default/albums, to: default/$(name), port: 80, allowed: false}
   - connect: {from: 198.51.100.7, to: default/$(name), port: 6379, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: albums}}}], ports: [{port: 6379}]}]
 hints:
 - The stored policy has a field that the file does not have. Write it explicitly.
 solution:
@@ -98,3 +106,7 @@ solution:
             ports:
               - port: 22
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["192.0.2.0/24", "192.0.0.0/8"]
+  fails: [1]
+  misconception: Any range that contains the servers is narrow enough.

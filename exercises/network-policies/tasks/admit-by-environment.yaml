@@ -63,13 +63,19 @@ goals:
   - connect: {from: sandbox/client, to: default/orders, port: 6379, allowed: false}
   - connect: {from: billing/client, to: default/orders, port: 80, allowed: false}
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
-- goal: A namespace gets access as soon as it gets such a label.
+- goal: A namespace gets access as soon as it gets such a label, and in no other way.
   after: [1]
   feedback: Select the label `env`, not the names of today's namespaces.
   do:
   - kubectl: label namespace sandbox env=production
   expect:
   - connect: {from: sandbox/client, to: default/orders, port: 6379, allowed: true}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: orders}}
+        ingress:
+        - from: [{namespaceSelector: {matchExpressions: [{key: env, operator: In, values: [production, $(name)]}]}}]
+          ports: [{port: 6379}]
 hints:
 - A `namespaceSelector` accepts `matchExpressions` too. `NotIn` also matches a missing label.
 - "Write one expression with `key`, `operator: In` and a list of `values`."
@@ -98,3 +104,9 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- answer: |
+    sed -i 's/{}/{matchExpressions: [{key: env, operator: Exists}, {key: env, operator: NotIn, values: [test]}]}/' policy.yaml
+    kubectl apply -f policy.yaml
+  fails: [2]
+  misconception: Excluding the environments that exist today is enough.

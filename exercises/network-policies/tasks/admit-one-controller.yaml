@@ -50,7 +50,7 @@ goals:
   feedback: A `podSelector` alone matches only Pods in `shop`.
   expect:
   - connect: {from: $(name)/controller, to: shop/web, port: 80, allowed: true}
-- goal: No other Pod can, whatever its labels, and no other port is open.
+- goal: No Pod with another label or in another namespace can, and no other port is open.
   after: [1]
   feedback: How many peers does `kubectl describe networkpolicy -n shop allow-controller` show?
   expect:
@@ -59,6 +59,13 @@ goals:
   - connect: {from: shop/cache, to: shop/web, port: 80, allowed: false}
   - connect: {from: 198.51.100.7, to: shop/web, port: 80, allowed: false}
   - connect: {from: $(name)/controller, to: shop/web, port: 8080, allowed: false}
+  - connections:
+      permitted:
+      - namespace: shop
+        podSelector: {matchLabels: {app: web}}
+        ingress:
+        - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $(name)}}, podSelector: {matchLabels: {app: proxy}}}]
+          ports: [{port: 80}]
 hints:
 - The peer must name both the namespace and the label of the Pod.
 - Put `namespaceSelector` and `podSelector` in the same list item, so that only the first of them has a dash.
@@ -87,3 +94,7 @@ solution:
             ports:
               - port: 80
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["- port: 80", "- {port: 80, endPort: 90}"]
+  fails: [2]
+  misconception: Ports on which nothing listens yet may be open.

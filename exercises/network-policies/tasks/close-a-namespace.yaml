@@ -65,6 +65,10 @@ goals:
   - connect: {from: default/web, to: default/$(name), port: 80, allowed: false}
   - connect: {from: default/web, to: default/future, port: 80, allowed: false}
   - connect: {from: 198.51.100.7, to: default/future, port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [web, albums, orders]}]}
+        ingress: []
 - goal: The shop's connections are as before.
   after: [1]
   expect:
@@ -87,3 +91,7 @@ solution:
         policyTypes:
           - Ingress
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["podSelector: {}", "podSelector: {}\n  ingress: [{ports: [{port: 8080}]}]"]
+  fails: [1]
+  misconception: A default-deny policy must repeat the ports that other policies allow.

@@ -92,7 +92,7 @@ goals:
       ! kubectl exec web -- nc -z -w 2 $(database) 6379 > /dev/null 2>&1 && echo blocked || echo open
   expect:
   - output: {stdout: blocked}
-- goal: Customers reach `web`, `web` reaches `albums`, and `albums` reaches `$(database)`.
+- goal: Customers reach `web`, `web` reaches `albums`, and only `albums` reaches `$(database)`.
   after: [1]
   expect:
   - connect: {from: 198.51.100.7, to: default/web, port: 80, allowed: true}
@@ -100,6 +100,10 @@ goals:
   - connect: {from: default/albums, to: default/$(database), port: 6379, allowed: true}
   - connect: {from: default/web, to: default/$(database), port: 6379, allowed: false}
   - connect: {from: 198.51.100.7, to: default/$(database), port: 6379, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(database)}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: albums}}}]}]
 hints:
 - No policy can take away what another one allows. You must change or delete the one that allows it.
 - "Look for `From: <any>` in the descriptions."
@@ -108,3 +112,7 @@ wrong_answers:
 - answer: kubectl delete networkpolicy deny-$(database)
   fails: [1]
   misconception: An empty list of rules allows everything.
+- answer: |
+    kubectl patch networkpolicy $(name) -p '{"spec": {"ingress": [{"from": [{"podSelector": {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["web"]}]}}]}]}}'
+  fails: [2]
+  misconception: Excluding the one known client closes the door.

@@ -35,12 +35,20 @@ goals:
   - connect: {from: default/intruder, to: default/web, port: 80, allowed: true}
   - connect: {from: default/intruder, to: default/web, port: 8080, allowed: false}
   - connect: {from: 198.51.100.7, to: default/web, port: 22, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: web}}
+        ingress: [{ports: [{port: 80}]}]
 - goal: Only `web` can reach `$(name)`, and only on port 8080.
   expect:
   - connect: {from: default/web, to: default/$(name), port: 8080, allowed: true}
   - connect: {from: default/intruder, to: default/$(name), port: 8080, allowed: false}
   - connect: {from: 198.51.100.7, to: default/$(name), port: 8080, allowed: false}
   - connect: {from: default/web, to: default/$(name), port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 8080}]}]
 - goal: Only `$(name)` can reach `orders`, and only on port 6379.
   expect:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
@@ -48,12 +56,20 @@ goals:
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/$(name), to: default/orders, port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: orders}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}], ports: [{port: 6379}]}]
 - goal: "`orders` cannot open any connection."
   feedback: Isolate it for egress. Its replies need no rule.
   expect:
   - connect: {from: default/orders, to: 198.51.100.7, port: 443, allowed: false}
   - connect: {from: default/orders, to: default/web, port: 80, allowed: false}
   - connect: {from: default/orders, to: 198.51.100.7, port: 53, protocol: UDP, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: orders}}
+        egress: []
 hints:
 - Write one policy for each part, and select that part in `spec.podSelector`.
 - For the last goal, list `Egress` in `policyTypes`, and write no egress rule.
@@ -122,3 +138,7 @@ solution:
   run: kubectl apply -f policies.yaml
 takeaway: >-
   **Solved.** An attacker in `web` now reaches only one port of `$(name)`, and one in `orders` cannot send the data anywhere.
+wrong_answers:
+- replace: ["- port: 6379", "- {port: 6379, endPort: 6389}"]
+  fails: [3]
+  misconception: Ports on which nothing listens yet may be open.

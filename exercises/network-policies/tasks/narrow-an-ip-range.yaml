@@ -52,7 +52,7 @@ goals:
   - connect: {from: default/$(name), to: 192.168.0.1, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 192.168.255.9, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 203.0.113.10, port: 22, allowed: false}
-- goal: It reaches the archive on port 443, but not the archive's neighbors.
+- goal: It reaches the archive on port 443, but no other address in the company's network.
   after: [1]
   feedback: An `except` cannot have an exception, but another peer can allow an address again.
   expect:
@@ -60,6 +60,12 @@ goals:
   - connect: {from: default/$(name), to: 192.168.7.21, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 192.168.7.19, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 192.168.7.20, port: 22, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        egress:
+        - to: [{ipBlock: {cidr: 0.0.0.0/0, except: [192.168.0.0/16]}}, {ipBlock: {cidr: "::/0"}}, {namespaceSelector: {}}]
+        - {to: [{ipBlock: {cidr: 192.168.7.20/32}}], ports: [{port: 443}]}
 hints:
 - Add an `except` to the existing `ipBlock`. Two of the four numbers are fixed, and each has 8 bits.
 - Then add a second `ipBlock` for one address, which is a `/32`.
@@ -99,3 +105,7 @@ solution:
               - protocol: TCP
                 port: 53
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["- 192.168.0.0/16", "- 192.168.0.0/20\n              - 192.168.255.0/24"]
+  fails: [2]
+  misconception: Excluding both ends of a range excludes the range.

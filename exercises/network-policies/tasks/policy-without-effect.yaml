@@ -37,18 +37,22 @@ rules:
   allow:
   - {kind: NetworkPolicy}
 goals:
-- goal: Neither `intruder` nor `web` can connect to `orders`.
+- goal: Neither `intruder`, `web` nor a client outside the cluster can connect to `orders`.
   feedback: Which Pods does the policy select? Try its selector with `kubectl get pods -l`.
   expect:
   - connect: {from: default/intruder, to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
-- goal: "`$(name)` still can, and only on port 6379."
+- goal: Only `$(name)` still can, and only on port 6379.
   after: [1]
   feedback: The first error has hidden a second one. Compare the peer with `kubectl get pods --show-labels`.
   expect:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
   - connect: {from: default/$(name), to: default/orders, port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: orders}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}], ports: [{port: 6379}]}]
 hints:
 - A selector that matches no Pod is not an error. Check both selectors against the labels of the Pods.
 solution:
@@ -73,3 +77,7 @@ solution:
               - port: 6379
   run: kubectl apply -f policy.yaml
 takeaway: "**Solved.** After every change, test one connection that must work and one that must fail."
+wrong_answers:
+- replace: ["- port: 6379", "- {port: 6379, endPort: 6389}"]
+  fails: [2]
+  misconception: Ports on which nothing listens yet may be open.

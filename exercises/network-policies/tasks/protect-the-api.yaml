@@ -57,6 +57,10 @@ goals:
   - connect: {from: default/intruder, to: default/$(name), port: 8080, allowed: false}
   - connect: {from: default/orders, to: default/$(name), port: 8080, allowed: false}
   - connect: {from: 198.51.100.7, to: default/$(name), port: 8080, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: $(client)}}}]}]
 - goal: It can connect only to port 8080.
   after: [1]
   expect:
@@ -64,6 +68,10 @@ goals:
   - connect: {from: default/$(client), to: default/$(name), port: 6379, allowed: false}
   - connect: {from: default/$(client), to: default/$(name), port: 9090, allowed: false}
   - connect: {from: default/$(client), to: default/$(name), port: 8080, protocol: UDP, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: $(client)}}}], ports: [{port: 8080}]}]
 - goal: The database still accepts `$(name)`, and nobody else.
   after: [1]
   feedback: Applying a policy with an existing name replaces that policy. Check `kubectl get networkpolicies`.
@@ -71,6 +79,10 @@ goals:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
   - connect: {from: default/$(client), to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/intruder, to: default/orders, port: 6379, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: orders}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}]}]
 hints:
 - "Four values change: the name, the protected Pods, the clients and the port."
 solution:
@@ -94,3 +106,7 @@ solution:
             ports:
               - port: 8080
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["matchLabels:\n              app: $(client)", "matchExpressions: [{key: app, operator: NotIn, values: [intruder, orders]}]"]
+  fails: [1]
+  misconception: Excluding the Pods that exist today is enough.

@@ -33,6 +33,10 @@ goals:
   - connect: {from: default/$(name), to: 198.51.100.7, port: 53, protocol: UDP, allowed: false}
   - connect: {from: default/$(name), to: 198.51.100.7, port: 6379, allowed: false}
   - connect: {from: default/$(name), to: default/web, port: 80, allowed: false}
+  - connections:
+      permitted:
+      - podSelector: {matchLabels: {app: $(name)}}
+        egress: [{to: [{namespaceSelector: {}}, {ipBlock: {cidr: 10.244.0.0/16}}, {ipBlock: {cidr: 10.96.0.0/12}}]}]
 - goal: "`kubectl exec $(name) -- nc -zv -w 2 orders 6379` works, and no other port of `orders` is reachable."
   after: [1]
   feedback: Run the command. Does it fail at the name, or at the connection?
@@ -82,3 +86,7 @@ solution:
               - protocol: TCP
                 port: 53
   run: kubectl apply -f policy.yaml
+wrong_answers:
+- replace: ["  egress:\n", "  egress:\n    - ports: [{port: 53}]\n"]
+  fails: [1]
+  misconception: Only DNS servers listen on port 53.

@@ -30,11 +30,13 @@ rules:
   allow:
   - {kind: NetworkPolicy, namespace: probe, name: experiment}
 goals:
-- goal: The policy `experiment` should block every connection to the Pods in `probe`.
+- goal: The policy `experiment` selects all Pods in `probe`, and should block every connection to them.
   feedback: As it is written, the policy would prove nothing.
   expect:
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.policyTypes, includes: Ingress}
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.ingress, absent: true}
+  - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.podSelector.matchLabels, absent: true}
+  - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.podSelector.matchExpressions, absent: true}
 - goal: The file `verdict.txt` contains your result, `enforced` or `ignored`.
   after: [1]
   feedback: Connect from `client` to `server` on port 80 while the policy exists.
@@ -61,3 +63,7 @@ solution:
     kubectl apply -f policy.yaml
     kubectl exec -n probe client -- nc -zv -w 2 server 80
     echo ignored > verdict.txt
+wrong_answers:
+- replace: ["podSelector: {}", "podSelector: {matchLabels: {app: nothing}}"]
+  fails: [1]
+  misconception: A policy that selects no Pod proves something about the plugin.

@@ -118,6 +118,19 @@ goals:
   - connect: {from: default/web, to: 198.51.100.7, port: 8080, allowed: false}
   - connect: {from: default/web, to: default/$(name), port: 9090, allowed: false}
   - connect: {from: 198.51.100.7, to: default/$(name), port: 8080, allowed: false}
+  - connections:
+      direction: ingress
+      permitted:
+      - podSelector: {matchLabels: {app: print-server}}
+        ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 80}, {port: 8080}, {port: http}]}]
+  - connections:
+      direction: egress
+      permitted:
+      - podSelector: {matchLabels: {app: web}}
+        egress:
+        - to: [{podSelector: {matchExpressions: [{key: app, operator: In, values: [print-server, $(name)]}]}}]
+          ports: [{port: 80}, {port: 8080}, {port: http}]
+        - ports: [{port: 53}, {port: 53, protocol: UDP}]
 hints:
 - "`kubectl describe service $(name)` shows the selector and the endpoint, with its port."
 - Each policy has one error. One uses the label of the Service, and the other its port.
@@ -160,3 +173,10 @@ solution:
             ports:
               - port: 8080
   run: kubectl apply -f policies.yaml
+alternatives:
+- replace: ["port: 8080", "port: http"]
+  description: The name of the container port.
+wrong_answers:
+- replace: ["      ports:\n        - port: 8080\n---", "---"]
+  fails: [2]
+  misconception: It is enough that one side limits the port.

@@ -12,6 +12,7 @@ goals:
   expect:
   - field: {kind: CronJob, namespace: shop, name: thumbnails, path: "spec.schedule", matches: '(([*]|0|0-59)/10|0,10,20,30,40,50)( +[*]){4}'}
   - output: {contains: condition met}
+  - field: {kind: CronJob, namespace: shop, name: thumbnails, path: spec.suspend, equals: false}
 - goal: Five minutes after a Job of `thumbnails` has finished, it is gone.
   after: [1]
   feedback: A history limit keeps a number of Jobs, however old they are.

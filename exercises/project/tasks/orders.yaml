@@ -6,19 +6,27 @@ files:
 goals:
 - goal: The StatefulSet `orders` has a ready Pod with the label `app=orders`, and takes the password from the Secret.
   feedback: If the container exits, read `kubectl logs orders-0`.
-  do: [{kubectl: {command: exec -n shop orders-0 -- printenv POSTGRES_PASSWORD, may_fail: true}}]
+  do:
+  - patch: {kind: Secret, namespace: shop, name: orders, patch: {stringData: {password: from-the-secret}}}
+  - kubectl: delete pod -n shop orders-0 --ignore-not-found
+  - run: 30s
+  - kubectl: {command: exec -n shop orders-0 -- printenv POSTGRES_PASSWORD, may_fail: true}
   expect:
   - field: {kind: StatefulSet, namespace: shop, name: orders, path: "status.readyReplicas", greater_than: 0}
   - field: {kind: StatefulSet, namespace: shop, name: orders, path: "spec.template.metadata.labels.app", equals: orders}
-  - output: {stdout: not-for-git}
-- goal: Its data survives the deletion of the Pod.
+  - output: {stdout: from-the-secret}
+- goal: Its data survives when the Pod is replaced on another node.
   after: [1]
   feedback: Is a claim mounted at the directory to which the database writes?
   do:
   - kubectl: exec -n shop orders-0 -- sh -c 'echo order-17 > /var/lib/postgresql/data/test'
+  - kubectl: cordon ${Pod/shop/orders-0:spec.nodeName}
   - kubectl: delete pod -n shop orders-0
   - run: 30s
-  - kubectl: {command: exec -n shop orders-0 -- cat /var/lib/postgresql/data/test, may_fail: true}
+  - shell: |
+      # The simulator cannot say which files postgres creates, so `touch` makes sure that this one exists.
+      kubectl exec -n shop orders-0 -- sh -c 'touch /var/lib/postgresql/data/test; cat /var/lib/postgresql/data/test' |
+        grep order-17 || echo a file in /var/lib/postgresql/data is lost
   expect: [{output: {stdout: order-17}}]
 - goal: "`albums` can connect to the Service `orders` on port 5432."
   after: [1]
@@ -81,3 +89,10 @@ solution:
         ports:
           - port: 5432
   run: kubectl apply -f shop/
+wrong_answers:
+- replace: ["/var/lib/postgresql/data", "/var/lib/postgres/data"]
+  fails: [2]
+  misconception: A volume keeps the data wherever it is mounted.
+- replace: ["valueFrom:\n                secretKeyRef:\n                  name: orders\n                  key: password", "value: not-for-git"]
+  fails: [1]
+  misconception: A copy of the password is as good as a reference to the Secret.

@@ -53,7 +53,7 @@ goals:
   expect:
   - {accepted: true}
   - can_i: {user: helpdesk, verb: delete, resource: pods, namespace: shop, allowed: false}
-- goal: It cannot bind any other role.
+- goal: It cannot bind any other role, or add permissions to a role.
   after: [1]
   feedback: Without a limit, it could grant itself `cluster-admin` in `shop`.
   expect:
@@ -74,6 +74,8 @@ goals:
       namespace: shop
       allowed: false
   - can_i: {user: helpdesk, verb: get, resource: secrets, namespace: shop, allowed: false}
+  - can_i: {user: helpdesk, verb: escalate, api_group: rbac.authorization.k8s.io, resource: roles, name: $(role), namespace: shop, allowed: false}
+  - can_i: {user: helpdesk, verb: bind, api_group: rbac.authorization.k8s.io, resource: clusterroles, name: edit, namespace: shop, allowed: false}
 hints:
 - Add a rule like the second one in the lesson, for the resource `roles`.
 solution:
@@ -95,3 +97,7 @@ solution:
   run: kubectl apply -f helpdesk.yaml
 takeaway: >-
   **Solved.** `helpdesk` can also bind `$(role)` to itself, so delegate only roles that you would trust the delegate with.
+wrong_answers:
+- replace: ["[\"bind\"]", "[\"*\"]"]
+  fails: [2]
+  misconception: Every verb is harmless if the rule names one Role.

@@ -18,16 +18,15 @@ goals:
   expect:
   - can_i: {user: $(user), verb: get, resource: configmaps, name: banner, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: patch, resource: configmaps, name: banner, namespace: default, allowed: true}
-- goal: She cannot read or change anything else, or delete the banner.
+- goal: She cannot read or change anything else, or delete the banner. Nobody else gains access.
   after: [1]
   feedback: Limit the rule to one name.
   expect:
-  - can_i: {user: $(user), verb: get, resource: configmaps, name: prices, namespace: default, allowed: false}
-  - can_i: {user: $(user), verb: patch, resource: configmaps, name: prices, namespace: default, allowed: false}
-  - can_i: {user: $(user), verb: list, resource: configmaps, namespace: default, allowed: false}
-  - can_i: {user: $(user), verb: delete, resource: configmaps, name: banner, namespace: default, allowed: false}
-  - can_i: {user: $(user), verb: get, resource: secrets, name: banner, namespace: default, allowed: false}
-  - can_i: {user: $(user), verb: list, resource: pods, namespace: default, allowed: false}
+  - permissions:
+      permitted:
+      - subject: user $(user)
+        namespaces: [default]
+        rules: [{apiGroups: [""], resources: [configmaps], resourceNames: [banner], verbs: [get, list, watch, patch, update]}]
 hints:
 - "`kubectl create role` has the flag `--resource-name`."
 solution: |-
@@ -38,3 +37,6 @@ wrong_answers:
     kubectl create role editor --verb=get,patch --resource=configmaps; kubectl create rolebinding $(user) --role=editor --user=$(user)
   fails: [2]
   misconception: A rule always covers all objects of a resource.
+- replace: ["--user=$(user)", "--user=$(user) --group=system:authenticated"]
+  fails: [2]
+  misconception: A narrow Role can be granted to everybody.

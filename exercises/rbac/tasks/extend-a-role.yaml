@@ -56,21 +56,14 @@ goals:
 - goal: They can do nothing else, and nobody else has access.
   after: [1, 2]
   expect:
-  - can_i: {user: $(first), verb: create, resource: pods, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(first), verb: patch, resource: pods, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(first), verb: update, resource: pods, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(first), verb: get, resource: secrets, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(first), verb: list, resource: secrets, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(first), verb: delete, resource: pods, namespace: default, allowed: false}
-  - can_i: {user: $(second), verb: create, resource: pods, namespace: $(namespace), allowed: false}
-  - can_i: {user: $(second), verb: get, resource: secrets, namespace: $(namespace), allowed: false}
-  - can_i:
-      user: carol
-      groups: ["system:authenticated"]
-      verb: list
-      resource: pods
-      namespace: $(namespace)
-      allowed: false
+  - permissions:
+      permitted:
+      - subject: user $(first)
+        namespaces: [$(namespace)]
+        rules: [{apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch, delete, deletecollection]}]
+      - subject: user $(second)
+        namespaces: [$(namespace)]
+        rules: [{apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch, delete, deletecollection]}]
 hints:
 - What is allowed belongs in the Role, and who may do it belongs in the RoleBinding.
 - Add one verb, and one item to `subjects`.
@@ -78,3 +71,7 @@ solution: |
   sed -i 's/"watch"/"watch", "delete"/' on-call.yaml
   kubectl apply -f on-call.yaml
   kubectl create rolebinding $(second)-on-call -n $(namespace) --role=on-call --user=$(second)
+wrong_answers:
+- append: kubectl create rolebinding view -n $(namespace) --clusterrole=view --user=$(second)
+  fails: [3]
+  misconception: The role `view` covers only Pods.

@@ -74,43 +74,15 @@ goals:
 - goal: That ServiceAccount can read Pods and their logs, and nothing else.
   feedback: A suitable Role exists. Test with `--as=system:serviceaccount:default:$(name)`.
   expect:
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: get
-      resource: pods
-      namespace: default
-      allowed: true
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: list
-      resource: pods
-      namespace: default
-      allowed: true
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: get
-      resource: pods
-      subresource: log
-      namespace: default
-      allowed: true
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: list
-      resource: configmaps
-      namespace: default
-      allowed: false
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: get
-      resource: secrets
-      namespace: default
-      allowed: false
-  - can_i:
-      user: system:serviceaccount:default:$(name)
-      verb: delete
-      resource: pods
-      namespace: default
-      allowed: false
+  - permissions:
+      required:
+      - subject: service account default/$(name)
+        namespaces: [default]
+        rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}, {apiGroups: [""], resources: [pods/log], verbs: [get]}]
+      permitted:
+      - subject: service account default/$(name)
+        namespaces: [default]
+        rules: [{apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch]}]
 - goal: The ServiceAccount `default` can no longer read Pods.
   expect:
   - can_i:
@@ -151,3 +123,9 @@ solution:
     kubectl apply -f $(name).yaml
     kubectl create rolebinding $(name) --role=log-reader --serviceaccount=default:$(name)
     kubectl delete rolebinding quick-fix
+wrong_answers:
+- append: |
+    kubectl create role shell --verb=create --resource=pods/exec
+    kubectl create rolebinding shell --role=shell --serviceaccount=default:$(name)
+  fails: [2]
+  misconception: Reading logs needs the permission to run commands.

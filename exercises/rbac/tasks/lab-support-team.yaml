@@ -118,70 +118,20 @@ goals:
       name: web
       namespace: shop
       allowed: true
-- goal: It cannot read Secrets, change Pods, or change the image of the Deployment.
+- goal: It cannot read Secrets, change anything but the number of replicas, or use another namespace.
   after: [1]
   feedback: Remove what the three commands do not need.
   expect:
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: get
-      resource: secrets
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: list
-      resource: secrets
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: create
-      resource: pods
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: patch
-      resource: pods
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: delete
-      resource: pods
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: patch
-      api_group: apps
-      resource: deployments
-      name: web
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: update
-      api_group: apps
-      resource: deployments
-      name: web
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: sam
-      groups: [$(group)]
-      verb: list
-      resource: pods
-      namespace: default
-      allowed: false
+  - permissions:
+      permitted:
+      - subject: group $(group)
+        namespaces: [shop]
+        cluster_role: view
+        rules: [{apiGroups: [apps], resources: [deployments/scale], verbs: [get, patch, update]}]
+      - subject: user $(group)
+        namespaces: [shop]
+        cluster_role: view
+        rules: [{apiGroups: [apps], resources: [deployments/scale], verbs: [get, patch, update]}]
 hints:
 - Check the kind of the subject, and the API group of each resource.
 - >-
@@ -222,3 +172,7 @@ solution:
         kind: Role
         name: $(group)
   run: kubectl apply -f $(group).yaml
+wrong_answers:
+- replace: ["[\"get\", \"list\"]", "[\"get\", \"list\", \"update\"]"]
+  fails: [4]
+  misconception: Only `patch` changes an object.

@@ -58,59 +58,19 @@ goals:
       verb: list
       resource: secrets
       allowed: false
-- goal: Every member can still read Secrets in `shop` and `staging`, but not change them.
+- goal: Every member can still read Secrets in `shop` and `staging`, and can do nothing else.
   after: [1]
   feedback: Which kind of binding grants a ClusterRole in one namespace?
   expect:
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: get
-      resource: secrets
-      namespace: shop
-      allowed: true
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: list
-      resource: secrets
-      namespace: shop
-      allowed: true
-  - can_i:
-      user: lee
-      groups: [$(group)]
-      verb: get
-      resource: secrets
-      namespace: staging
-      allowed: true
-  - can_i:
-      user: lee
-      groups: [$(group)]
-      verb: list
-      resource: secrets
-      namespace: staging
-      allowed: true
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: delete
-      resource: secrets
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: patch
-      resource: secrets
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: patch
-      resource: secrets
-      namespace: staging
-      allowed: false
+  - permissions:
+      required:
+      - subject: group $(group)
+        namespaces: [shop, staging]
+        rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list]}]
+      permitted:
+      - subject: group $(group)
+        namespaces: [shop, staging]
+        rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list, watch]}]
 hints:
 - The role is fine. Replace the one binding with two others.
 - "`kubectl create rolebinding` has the flags `--clusterrole` and `--group`."
@@ -118,3 +78,7 @@ solution: |-
   kubectl delete clusterrolebinding $(group)
   kubectl create rolebinding $(group) -n shop --clusterrole=secret-reader --group=$(group)
   kubectl create rolebinding $(group) -n staging --clusterrole=secret-reader --group=$(group)
+wrong_answers:
+- append: kubectl create rolebinding $(group) --clusterrole=secret-reader --group=$(group)
+  fails: [2]
+  misconception: Only the Secrets in `payments` need protection.

@@ -43,11 +43,15 @@ goals:
   after: [1]
   feedback: One binding is shared. Select Undo if you have deleted it.
   expect:
-  - can_i: {user: ann, verb: list, resource: pods, namespace: shop, allowed: true}
-  - can_i: {user: kim, verb: list, resource: secrets, namespace: shop, allowed: true}
-  - can_i: {user: ann, verb: list, resource: secrets, namespace: shop, allowed: false}
-  - can_i: {user: kim, verb: list, resource: pods, namespace: shop, allowed: false}
-  - can_i: {user: ann, verb: delete, resource: pods, namespace: shop, allowed: false}
+  - permissions:
+      required: &access
+      - subject: user ann
+        namespaces: [shop]
+        rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
+      - subject: user kim
+        namespaces: [shop]
+        rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list]}]
+      permitted: *access
 hints:
 - Two bindings name `$(user)`. One of them is only for him.
 - >-
@@ -59,3 +63,6 @@ wrong_answers:
 - answer: kubectl delete rolebinding $(binding) team -n shop
   fails: [2]
   misconception: A binding belongs to one user.
+- replace: ["--role=pod-reader", "--clusterrole=view"]
+  fails: [2]
+  misconception: The role `view` covers only Pods.

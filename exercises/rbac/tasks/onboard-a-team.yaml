@@ -76,6 +76,7 @@ goals:
       verb: list
       resource: nodes
       allowed: true
+  - exists: {kind: ClusterRoleBinding, name: print-reads-nodes}
 - goal: Nobody in the team has any other access outside `print`.
   after: [1, 2, 3]
   expect:
@@ -99,6 +100,9 @@ goals:
       verb: delete
       resource: nodes
       allowed: false
+  - can_i: {user: $(user), groups: [print], verb: patch, resource: nodes, allowed: false}
+  - can_i: {user: $(user), groups: [print], verb: update, resource: nodes, allowed: false}
+  - can_i: {user: $(user), groups: [print], verb: list, resource: pods, namespace: default, allowed: false}
 hints:
 - The first two goals take one RoleBinding each.
 - For the nodes, use `kubectl create clusterrole` and `kubectl create clusterrolebinding`.
@@ -107,3 +111,7 @@ solution: |-
   kubectl create rolebinding lead -n print --clusterrole=admin --user=$(user)
   kubectl create clusterrole node-reader --verb=get,list --resource=nodes
   kubectl create clusterrolebinding print-reads-nodes --clusterrole=node-reader --group=print
+wrong_answers:
+- replace: ["--verb=get,list", "--verb=get,list,patch"]
+  fails: [4]
+  misconception: Only deleting a node can do harm.

@@ -53,23 +53,14 @@ goals:
       resource: configmaps
       namespace: shop
       allowed: true
-- goal: It has no other access, and neither has a person named `backup`.
+- goal: It has no other access, and nobody else gains any, not even a person named `backup`.
   after: [1]
   expect:
-  - can_i: {user: "system:serviceaccount:$(namespace):backup", verb: list, resource: pods, namespace: shop, allowed: false}
-  - can_i:
-      user: system:serviceaccount:$(namespace):backup
-      verb: get
-      resource: secrets
-      namespace: shop
-      allowed: false
-  - can_i:
-      user: system:serviceaccount:$(namespace):backup
-      verb: list
-      resource: configmaps
-      namespace: default
-      allowed: false
-  - can_i: {user: backup, verb: list, resource: configmaps, namespace: shop, allowed: false}
+  - permissions:
+      permitted:
+      - subject: service account $(namespace)/backup
+        namespaces: [shop]
+        rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch]}]
 hints:
 - Check the kind and the namespace of the subject, and then the kind of the role.
 - >-
@@ -91,3 +82,7 @@ solution:
         kind: Role
         name: config-reader
   run: kubectl replace --force -f binding.yaml
+wrong_answers:
+- replace: ["subjects:", "subjects:\n  - {kind: Group, name: \"system:serviceaccounts\"}"]
+  fails: [2]
+  misconception: A ServiceAccount needs a binding for its group too.

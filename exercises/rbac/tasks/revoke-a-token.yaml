@@ -21,6 +21,9 @@ given:
   subjects:
   - {kind: ServiceAccount, name: $(name), namespace: $(namespace)}
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+setup:
+# The goal tests this token, which neither expires nor changes with `leaked.txt`.
+- shell: mkdir -p /tmp; kubectl create token $(name) -n $(namespace) --duration=8760h > /tmp/.old-token
 opening:
 - kubectl create token $(name) -n $(namespace) --duration=24h > leaked.txt
 - kubectl --token=$(cat leaked.txt) auth whoami
@@ -31,7 +34,7 @@ goals:
 - goal: The leaked token no longer authenticates.
   feedback: Repeat the `whoami` command. Removing permissions would not change its result.
   do:
-  - shell: kubectl --token=$(cat leaked.txt) auth whoami 2>&1 || true
+  - shell: kubectl --token=$(cat /tmp/.old-token) auth whoami 2>&1 || true
   expect:
   - output: {contains: Unauthorized}
 - goal: With a new token, the ServiceAccount `$(name)` can still list the Pods in `shop`.
@@ -45,3 +48,7 @@ hints:
 solution: |-
   kubectl delete serviceaccount $(name) -n $(namespace)
   kubectl create serviceaccount $(name) -n $(namespace)
+wrong_answers:
+- answer: echo revoked > leaked.txt
+  fails: [1]
+  misconception: Destroying one copy of a token revokes it.

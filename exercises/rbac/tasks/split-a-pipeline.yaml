@@ -125,6 +125,19 @@ goals:
       resource: deployments
       namespace: shop
       allowed: false
+- goal: Apart from reading, `test` can do nothing, and `deploy` can only change Deployments. Nobody else gains access.
+  after: [1, 2, 3]
+  feedback: Compare `kubectl auth can-i --list` for each ServiceAccount with what it needs.
+  expect:
+  - permissions:
+      permitted:
+      - subject: service account $(namespace)/test
+        namespaces: [shop]
+        cluster_role: view
+      - subject: service account $(namespace)/deploy
+        namespaces: [shop]
+        cluster_role: view
+        rules: [{apiGroups: [apps], resources: [deployments], verbs: [patch, update]}]
 hints:
 - Each stage needs a Role and a RoleBinding in `shop`. `kubectl create role` accepts `--resource=pods,pods/log`.
 - Name a subject as `--serviceaccount=$(namespace):test`. Then delete the old binding.
@@ -134,3 +147,7 @@ solution: |-
   kubectl create role deploy -n shop --verb=get,patch --resource=deployments
   kubectl create rolebinding deploy -n shop --role=deploy --serviceaccount=$(namespace):deploy
   kubectl delete rolebinding pipeline -n shop
+wrong_answers:
+- replace: ["--verb=get,list", "--verb=get,list,patch"]
+  fails: [4]
+  misconception: Only `create` and `delete` change Pods.

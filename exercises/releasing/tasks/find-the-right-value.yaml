@@ -42,7 +42,9 @@ solution:
       resources:
         limits:
           memory: 128Mi
-  run: helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml
+  run: |
+    # --force-conflicts is needed only if you have changed a field with kubectl.
+    helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml --force-conflicts
 wrong_answers:
 - answer: |
     echo '{replicaCount: 2, resources: {limits: {memory: 128Mi}}}' > blog-values.yaml

@@ -114,7 +114,7 @@ goals:
 - goal: "`web-canary` gets 10 percent of the requests, and `web` the rest."
   after: [1]
   expect:
-  - traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web-canary", percent: 10}
+  - traffic: {url: "http://shop.example/", gateway: infra/public, workload: web-canary, percent: 10}
   - traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web", percent: 90}
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [2]
@@ -127,7 +127,7 @@ goals:
       echo $result
   expect:
   - output: {stdout: no differences}
-  - traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web-canary", percent: 10}
+  - traffic: {url: "http://shop.example/", gateway: infra/public, workload: web-canary, percent: 10}
 hints:
 - You can stop the errors at once by giving the canary the weight 0. Then look for the causes.
 - Is every file of the overlay listed in its `kustomization.yaml`?
@@ -138,6 +138,9 @@ solution: |
   sed -i 's/app: canary/app: web-canary/' canary.yaml
   sed -i 's/name: web, port: 80/&, weight: 9/' weights.yaml
   kubectl apply -k .
+alternatives:
+- replace: ["s/app: canary/app: web-canary/", "s/app: web-canary/app: canary/"]
+  description: The Pods get the label that the Service selects.
 wrong_answers:
 - answer: |
     cd overlays/production

@@ -61,14 +61,18 @@ goals:
       echo $result, $(kubectl exec -n staging deployment/web -- printenv GREETING 2>&1)
   expect:
   - output: {stdout: "no differences, $(greeting)"}
-- goal: "Production keeps the greeting `Hello`, and `kubectl diff -k overlays/production` finds no differences."
+- goal: Production keeps the greeting `Hello`, and applying its overlay would change nothing.
   after: [2]
   feedback: A change to the base reaches every environment.
   do:
   - shell: |
-      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo differences)
-      echo $result, $(kubectl exec -n production deployment/web -- printenv GREETING 2>&1)
-  expect: [{output: {stdout: "no differences, Hello"}}]
+      before=$(kubectl get deployment web -n production -o jsonpath='{.spec}')
+      kubectl apply -k overlays/production > /dev/null && after=$(kubectl get deployment web -n production -o jsonpath='{.spec}')
+      [ "$before" = "$after" ] && echo no differences || echo differences
+  - check: [{output: {stdout: no differences}}]
+  - kubectl: {command: exec -n production deployment/web -- printenv GREETING, may_fail: true}
+  expect:
+  - output: {stdout: Hello}
 hints:
 - Copy `configMapGenerator` from the base into the staging overlay, and keep only the value that differs.
 - "`behavior: merge` has the same indentation as `name` and `literals`."

@@ -77,10 +77,14 @@ goals:
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)}
-- goal: "Staging has no limit, and `kubectl diff -k overlays/staging` finds no differences."
+- goal: Staging has no limit, and applying its overlay would change nothing.
   after: [2]
   feedback: A change to the base reaches every environment.
-  do: [{shell: "kubectl diff -k overlays/staging > /dev/null 2>&1 && echo no differences || echo differences"}]
+  do:
+  - shell: |
+      before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
+      kubectl apply -k overlays/staging > /dev/null && after=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
+      [ "$before" = "$after" ] && echo no differences || echo differences
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].resources.limits", absent: true}

@@ -28,7 +28,9 @@ goals:
 hints:
 - "`helm list -A` finds the release, and `helm history` lists its revisions."
 - The status `deployed` only means that Helm applied the objects. It does not mean that the Pods run.
-solution: helm rollback front 2 -n shop
+solution: |
+  # --force-conflicts is needed only if you have changed a field with kubectl.
+  helm rollback front 2 -n shop --force-conflicts
 wrong_answers:
 - {answer: helm rollback front -n shop, fails: [1], misconception: The previous revision is the last good one.}
 takeaway: One command restored the Deployment and the ConfigMap together.

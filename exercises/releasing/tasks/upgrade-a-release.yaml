@@ -30,7 +30,8 @@ hints:
 - Change `replicaCount` in that file, and pass it to `helm upgrade` with `-f`.
 solution: |
   helm get values shop -o yaml > shop-values.yaml
-  helm upgrade shop course/website --version 1.2.0 -f shop-values.yaml --set replicaCount=3
+  # --force-conflicts is needed only if you have changed a field with kubectl.
+  helm upgrade shop course/website --version 1.2.0 -f shop-values.yaml --set replicaCount=3 --force-conflicts
 alternatives:
 - answer: helm upgrade shop course/website --version 1.2.0 --reuse-values --set replicaCount=3
 wrong_answers:

@@ -57,10 +57,14 @@ goals:
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.replicas", equals: 3}
-- goal: "Staging keeps one Pod with `nginx:1.27`, and `kubectl diff -k overlays/staging` finds no differences."
+- goal: Staging keeps one Pod with `nginx:1.27`, and applying its overlay would change nothing.
   after: [3]
   feedback: A change to the base reaches every environment.
-  do: [{shell: "kubectl diff -k overlays/staging > /dev/null 2>&1 && echo no differences || echo differences"}]
+  do:
+  - shell: |
+      before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
+      kubectl apply -k overlays/staging > /dev/null && after=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
+      [ "$before" = "$after" ] && echo no differences || echo differences
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}

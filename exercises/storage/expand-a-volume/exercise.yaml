@@ -102,3 +102,6 @@ wrong_answers:
     kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
     kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
     kubectl delete pod $(app)
+unsafe_detours:
+  wrong answer 4: The status of the claim already reports the new size, so nothing expands the volume.
+  wrong answer 5: It deletes the Pod that must keep running.

@@ -54,12 +54,14 @@ opening:
 - sleep 600
 - kubectl get pods
 goals:
-- goal: The Pod `uploads` runs, with a volume of the class `$(name)`.
+- goal: The Pod `uploads` runs, with a volume that the driver has created for the class `$(name)`.
   feedback: Read the events of the claim, and compare them with `kubectl get csidrivers`.
   expect:
   - condition: {kind: Pod, name: uploads, type: Ready}
   - field: {kind: PersistentVolumeClaim, name: uploads, path: spec.storageClassName, equals: $(name)}
   - field: {kind: PersistentVolumeClaim, name: uploads, path: status.phase, equals: Bound}
+  - field: {kind: Pod, name: uploads, path: spec.volumes, includes: {persistentVolumeClaim: {claimName: uploads}}}
+  - field: {kind: StorageClass, name: $(name), path: provisioner, equals: ebs.csi.aws.com}
 hints:
 - Which provisioner is the claim waiting for, and which one is installed?
 - >-
@@ -106,3 +108,7 @@ solution:
   run: |-
     kubectl delete -f uploads.yaml
     kubectl apply -f uploads.yaml
+wrong_answers:
+- replace: ["persistentVolumeClaim:\n        claimName: uploads", "emptyDir: {}"]
+  fails: [1]
+  misconception: A Pod that runs has its volume.

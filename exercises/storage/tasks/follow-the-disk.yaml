@@ -86,7 +86,7 @@ goals:
   - shell: kubectl exec deploy/orders -- cat /data/orders.txt 2>&1 || true
   expect:
   - output: {contains: 8214 orders}
-- goal: It runs on a new node.
+- goal: The scheduler has placed it on a new node.
   after: [1]
   feedback: "`kubectl get nodes --show-labels` shows the zone and the generation."
   expect:
@@ -95,6 +95,7 @@ goals:
       selector: app=orders
       where: {spec.nodeName: n3}
       equals: 1
+  - field: {kind: Deployment, name: orders, path: spec.template.spec.nodeName, absent: true}
 hints:
 - The disk cannot move, so the Pod must come to its zone.
 - "Select `$(label): new` instead of one host name. The scheduler takes the zone of the disk into account by itself."
@@ -130,3 +131,7 @@ solution:
                 persistentVolumeClaim:
                   claimName: orders-data
   run: kubectl apply -f orders.yaml
+wrong_answers:
+- replace: ["nodeSelector:\n        $(label): new", "nodeName: n3"]
+  fails: [2]
+  misconception: Setting `nodeName` is a way to ask the scheduler for a node.

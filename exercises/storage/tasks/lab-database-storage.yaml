@@ -59,12 +59,13 @@ goals:
 - goal: What Redis writes to `/data` is stored on the volume.
   after: [1]
   feedback: This error causes no event. Read the `Mounts` in `kubectl describe pod $(name)`.
+  do:
+  - shell: |
+      kubectl get pod $(name) -o json | jq -r '.spec
+        | [.containers[0].volumeMounts[]? | select(.mountPath | test("^/data/?$")) | .name] as $mounts
+        | [.volumes[]? | select(.name == $mounts[-1])][0].persistentVolumeClaim.claimName // "no claim is mounted at /data"'
   expect:
-  - field:
-      kind: Pod
-      name: $(name)
-      path: spec.containers[0].volumeMounts
-      includes: {name: data, mountPath: /data}
+  - output: {stdout: $(name)-data}
 - goal: The disk would survive the deletion of its claim.
   after: [1]
   feedback: Which object holds the reclaim policy of an existing volume?
@@ -124,3 +125,6 @@ solution:
     kubectl patch pv $PV -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
     kubectl patch storageclass fast-storage -p '{"allowVolumeExpansion":true}'
     kubectl patch pvc $(name)-data -p '{"spec":{"resources":{"requests":{"storage":"10Gi"}}}}'
+alternatives:
+- replace: ["- name: data", "- name: disk"]
+  description: Another name for the volume.

@@ -61,13 +61,13 @@ goals:
   - output: {contains: sunset}
 - goal: The files are stored in the claim `$(claim)`.
   after: [1]
+  do:
+  - shell: |
+      kubectl get deployment $(name) -o json | jq -r '.spec.template.spec
+        | [.containers[0].volumeMounts[]? | select(.mountPath | test("^/srv(/$(claim))?/?$")) | .name] as $mounts
+        | [.volumes[]? | select(.name == $mounts[-1])][0].persistentVolumeClaim.claimName // "no claim is mounted there"'
   expect:
-  - field:
-      kind: Deployment
-      name: $(name)
-      path: spec.template.spec.volumes
-      includes:
-        persistentVolumeClaim: {claimName: $(claim)}
+  - output: {stdout: $(claim)}
 hints:
 - >-
   Two blocks are missing: `volumes` next to `containers`, and `volumeMounts` inside the container. The name of the volume links them.
@@ -102,3 +102,7 @@ solution:
                 persistentVolumeClaim:
                   claimName: $(claim)
   run: kubectl apply -f $(name).yaml
+wrong_answers:
+- replace: ["volumes:\n        - name: data", "volumes:\n        - {name: data, hostPath: {path: /mnt/other}}\n        - name: unused"]
+  fails: [2]
+  misconception: Listing a claim under `volumes` mounts it.

@@ -92,3 +92,5 @@ wrong_answers:
 - answer: kubectl apply -f claim.yaml
   fails: [1]
   misconception: A claim with the same name gets the old volume.
+unsafe_detours:
+  wrong answer 1: The Pod `reader` starts with the empty disk, and holds on to its claim.

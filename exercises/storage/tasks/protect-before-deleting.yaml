@@ -66,3 +66,5 @@ wrong_answers:
 - answer: kubectl delete namespace $(name)
   fails: [1]
   misconception: A cluster-scoped PV survives the deletion of a namespace.
+unsafe_detours:
+  wrong answer 1: The disk of the invoices is deleted.

@@ -299,3 +299,5 @@ equivalent_mutants:
   reason: A toleration without an effect matches every effect.
 - {part: app, mutation: "set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
 - {part: nodes, mutation: swap lines 1 and 2, reason: The order of the two commands does not matter.}
+unsafe_detours:
+  wrong answer 3: The Pod `monitor` is evicted, and no controller replaces it.

@@ -177,3 +177,9 @@ wrong_answers:
   misconception: A Pod that has lost its label has left the node.
 equivalent_mutants:
 - {mutation: "line 1: $(app) becomes *", reason: The budget's name does not matter.}
+unsafe_detours:
+  recreate: &lost Fewer than two replicas are ready for a while, which is the outage to avoid.
+  wrong answer 1: *lost
+  wrong answer 2: *lost
+  wrong answer 3: *lost
+  wrong answer 8: *lost

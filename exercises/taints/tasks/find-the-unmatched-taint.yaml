@@ -32,9 +32,13 @@ opening:
 - kubectl apply -f $(name).yaml
 - kubectl get pods
 goals:
-- goal: "`$(name)` runs on `gpu-1`."
+- goal: "`$(name)` runs on `gpu-1`, and its tolerations let the scheduler place it there."
   feedback: >-
     Check each taint separately. More than one toleration can be wrong. Recreate the Pod with `kubectl replace --force -f $(name).yaml`.
+  do:
+  - check: [{scheduled: {pod: $(name), node: gpu-1}}]
+  - shell: |
+      kubectl get pod $(name) -o json | jq 'del(.spec.nodeName, .spec.ephemeralContainers)' | kubectl replace --force -f -
   expect:
   - scheduled: {pod: $(name), node: gpu-1}
 - goal: It would still be kept off a node with any other taint.
@@ -71,3 +75,12 @@ solution:
               - sleep
               - infinity
   run: kubectl replace --force -f $(name).yaml
+wrong_answers:
+- answer: |
+    echo '  nodeName: gpu-1' >> $(name).yaml
+    kubectl replace --force -f $(name).yaml
+  fails: [1]
+  misconception: Setting `nodeName` is a way to ask the scheduler for a node.
+- replace: ["- key: gpu\n      operator", "- operator"]
+  fails: [2]
+  misconception: A toleration without a key matches only the present taints.

@@ -84,6 +84,15 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: secure-1}
       equals: 4
+- goal: If both are closed, replacements wait.
+  after: [2]
+  feedback: A preference gives way when no preferred node is available.
+  do:
+  - kubectl: cordon secure-1 secure-2
+  - kubectl: delete pods -l app=$(name)
+  - run: 30s
+  expect:
+  - count: {kind: Pod, selector: app=$(name), where: {status.phase: Running}, equals: 0}
 hints:
 - A node selector matches labels, not taints. The secure nodes have no label in common that the others lack.
 - >-
@@ -118,3 +127,7 @@ solution:
   run: |-
     kubectl label nodes secure-1 secure-2 pool=secure
     kubectl apply -f $(name).yaml
+wrong_answers:
+- replace: ["nodeSelector:\n        pool: secure", "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [{key: pool, operator: Exists}]}}]}}"]
+  fails: [3]
+  misconception: A preference with the highest weight is a requirement.

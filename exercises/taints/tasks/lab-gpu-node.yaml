@@ -70,7 +70,7 @@ rules:
     name: web
     fields: [spec.replicas, spec.template.metadata.annotations]
 goals:
-- goal: New `web` Pods stay off `gpu-1`, and none is left there.
+- goal: A taint of your own keeps new `web` Pods off `gpu-1`, and none is left there.
   feedback: The taint must be a filter. Remember that `NoSchedule` does not remove running Pods.
   do:
   - kubectl: scale deployment web --replicas=10
@@ -87,7 +87,8 @@ goals:
       name: gpu-1
       path: spec.taints
       excludes: {effect: PreferNoSchedule}
-- goal: All `$(name)` Pods run on `gpu-1`, also when there are more of them.
+  - field: {kind: Node, name: gpu-1, path: spec.unschedulable, absent: true}
+- goal: The scheduler places all `$(name)` Pods on `gpu-1`, also when there are more of them.
   feedback: The Pods need permission to use the node, and a reason to stay off the others.
   do:
   - kubectl: scale deployment $(name) --replicas=6
@@ -98,6 +99,7 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: gpu-1, status.phase: Running}
       equals: 6
+  - field: {kind: Deployment, name: $(name), path: spec.template.spec.nodeName, absent: true}
 - goal: "`agent` runs on all three nodes, also after its Pods are replaced."
   after: [1]
   feedback: Read the tolerations in `kubectl get daemonset agent -o yaml`.
@@ -150,3 +152,7 @@ solution:
     kubectl rollout restart deployment/web
 takeaway: >-
   **Solved.** `NoExecute` would also have cleared the node, but all at once. In production, use `NoSchedule`, and then restart or drain.
+wrong_answers:
+- replace: ["nodeSelector:\n        pool: gpu", "nodeName: gpu-1"]
+  fails: [2]
+  misconception: Setting `nodeName` is a way to ask the scheduler for a node.

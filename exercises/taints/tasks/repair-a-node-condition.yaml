@@ -34,11 +34,11 @@ goals:
       [ -z "$(kubectl get node n3 -o jsonpath='{.spec.taints[*].key}')" ] && echo no taint || echo still tainted
   expect:
   - output: {stdout: no taint}
-- goal: The file `problem.txt` contains the name of the condition that is wrong with the other node.
+- goal: The file `problem.txt` names the condition that is wrong with the other node, and no other condition.
   feedback: "`kubectl describe node` has a table of conditions."
   do:
   - shell: |
-      grep -qiE 'disk.?pressure' problem.txt 2>/dev/null && ! grep -qi memory problem.txt && echo the right condition || echo another condition or none
+      grep -qiE 'disk.?pressure' problem.txt 2>/dev/null && ! grep -qiE 'memory|pid|network|ready' problem.txt && echo the right condition || echo another condition or none
   expect:
   - output: {stdout: the right condition}
 hints:
@@ -47,3 +47,7 @@ hints:
 solution: |-
   kubectl taint nodes n3 $(key)-
   echo DiskPressure > problem.txt
+wrong_answers:
+- replace: ["echo DiskPressure", "echo DiskPressure PIDPressure Ready"]
+  fails: [2]
+  misconception: Every condition that a node lists is a problem.

@@ -40,7 +40,7 @@ opening:
 - kubectl apply -f upscaler.yaml
 - kubectl get pods
 goals:
-- goal: An `upscaler` Pod runs on `gpu-1`.
+- goal: The scheduler has placed an `upscaler` Pod on `gpu-1`, where it runs.
   feedback: Compare the key, the value and the effect with `kubectl describe node gpu-1`.
   expect:
   - count:
@@ -48,6 +48,7 @@ goals:
       selector: app=upscaler
       where: {spec.nodeName: gpu-1, status.phase: Running}
       equals: 1
+  - field: {kind: Deployment, name: upscaler, path: spec.template.spec.nodeName, absent: true}
 - goal: The node keeps its taint.
   after: [1]
   expect:
@@ -56,6 +57,14 @@ goals:
       name: gpu-1
       path: spec.taints
       includes: {key: $(key)}
+- goal: Any other taint would still keep the Pod off the node.
+  after: [1]
+  feedback: A toleration without a key matches every taint.
+  do:
+  - kubectl: taint nodes gpu-1 another=taint:NoSchedule --overwrite
+  - kubectl: delete pods -l app=upscaler
+  expect:
+  - count: {kind: Pod, selector: app=upscaler, where: {spec.nodeName: gpu-1}, equals: 0}
 hints:
 - "`kubectl describe node gpu-1 | grep Taints` prints the taint as `KEY=VALUE:EFFECT`."
 - Add `tolerations` to the Pod template, with the same indentation as `containers`, and apply the file.
@@ -91,3 +100,12 @@ solution:
                   limits:
                     nvidia.com/gpu: 1
   run: kubectl apply -f upscaler.yaml
+wrong_answers:
+- answer: |
+    kubectl patch deployment upscaler -p '{"spec": {"template": {"spec": {"nodeName": "gpu-1"}}}}'
+  fails: [1]
+  misconception: Setting `nodeName` is a way to ask the scheduler for a node.
+- answer: |
+    kubectl patch deployment upscaler -p '{"spec": {"template": {"spec": {"tolerations": [{"operator": "Exists"}]}}}}'
+  fails: [3]
+  misconception: Tolerating everything is as good as finding the taint.

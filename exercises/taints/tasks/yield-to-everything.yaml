@@ -66,7 +66,7 @@ goals:
   - run: 1m
   expect:
   - field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 3}
-- goal: While `web` has one replica, three `$(name)` Pods run.
+- goal: While `web` has one replica, three `$(name)` Pods run, and each still reserves a core.
   after: [1]
   do:
   - kubectl: scale deployment web --replicas=1
@@ -77,6 +77,7 @@ goals:
       selector: app=$(name)
       where: {status.phase: Running}
       equals: 3
+  - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", equals: "1"}
 hints:
 - Instead of raising everything else, lower `$(name)`.
 - Give it a PriorityClass with a negative value.
@@ -113,3 +114,7 @@ solution:
                   requests:
                     cpu: 1
   run: kubectl apply -f $(name).yaml
+wrong_answers:
+- answer: kubectl set resources deployment $(name) --requests=cpu=10m
+  fails: [2]
+  misconception: A Pod that requests less also uses less.

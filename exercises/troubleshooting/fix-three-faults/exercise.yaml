@@ -107,11 +107,11 @@ hints:
 solution: |
   kubectl $(service.fix)
   kubectl $(node.fix)
-  kubectl rollout undo deployment/prints
+  kubectl set image deployment/prints main=registry.example/prints:7
 alternatives:
-- description: The order does not matter, and the old image can be set directly.
+- description: The order does not matter, and a rollback also restores the old image.
   answer: |
-    kubectl set image deployment/prints main=registry.example/prints:7
+    kubectl rollout undo deployment/prints
     kubectl $(node.fix)
     kubectl $(service.fix)
 - description: Commands that only read are allowed.

@@ -46,3 +46,5 @@ solution: |
   kubectl scale deployment $(name) --replicas=3
 wrong_answers:
 - {answer: kubectl rollout undo deployment/$(name), fails: [1], misconception: An undo returns to the last working version.}
+unsafe_detours:
+  recreate: Deleting the Deployment deletes its rollout history.

@@ -36,7 +36,7 @@ goals:
   feedback: Does the Service have ready endpoints? If not, the Pods' events say why.
   do: [{shell: "kubectl exec client -- curl -sSf -m 5 http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
-- goal: The Pods still get traffic only after an HTTP check has succeeded.
+- goal: The Pods still get traffic only after an HTTP request for `/` has succeeded.
   after: [1]
   feedback: A fix must keep the purpose of the object.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].readinessProbe.httpGet.path", equals: /}}]

@@ -18,6 +18,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.session.actions import Action
 from k8scourse.session.journal import Journal
@@ -126,11 +127,11 @@ def _debug(walk: Walkthrough) -> None:
 
 
 DETOURS: dict[str, Detour] = {
+    "recreate": _recreate,  # First, because it would erase the traces of the others when they run in a row.
     "cordon": _cordon,
     "restart": _restart,
     "scale": _scale_and_back,
     "delete a Pod": _delete_a_pod,
-    "recreate": _recreate,
     "extras": _leave_extras,
     "debug": _debug,
 }
@@ -155,14 +156,23 @@ def _try_and_correct(wrong: Mapping[str, str], walk: Walkthrough) -> None:
                 walk.run(f"kubectl delete {_target(obj)} --ignore-not-found")
             continue
         # The stored form has the annotation with which a later `kubectl apply` finds the fields to remove.
-        stored = {**original, "metadata": {**original["metadata"], "resourceVersion": None, "uid": None}}
+        metadata = {key: value for key, value in original["metadata"].items() if key not in ("resourceVersion", "uid")}
+        stored = {**original, "metadata": metadata}
         if not walk.run(f"kubectl replace -f - <<'EOF'\n{json.dumps(stored)}\nEOF").ok:
             walk.run(f"kubectl replace --force --save-config -f - <<'EOF'\n{json.dumps(as_manifest(original))}\nEOF")
+    _free_released_volumes(walk, objects)
     for path, text in walk.session.files.texts().items():
         if path not in files:
             walk.run(f"rm '/{path}'")
         elif text != files[path]:
             walk.write(path, files[path])
+
+
+def _free_released_volumes(walk: Walkthrough, before: Mapping[str, Object]) -> None:
+    """Make the volumes available again that still refer to the deleted claim of a wrong answer."""
+    for key, obj in stored_objects(walk.cluster).items():
+        if get_path(obj, "status.phase") == "Released" and get_path(before.get(key), "status.phase") == "Available":
+            walk.run(f"kubectl patch {_target(obj)} -p '{json.dumps({'spec': {'claimRef': None}})}'")
 
 
 def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorough: bool) -> Iterator[str]:

@@ -125,6 +125,8 @@ class ContainerRuntime:
     back_off: int = 0
     """The delay before the next restart, in ns."""
     back_off_since: int = 0
+    back_off_image: str = ""
+    """The image whose failed pulls and crashes the backoff counts."""
     pull_failures: int = 0
     pull_error: str = ""
     pull: Pull | None = None

@@ -139,6 +139,12 @@ class Workers:
         if state.state == RUNNING:
             self._sync_running_container(pod, runtime, container, state)
             return
+        # The real kubelet has the image in the keys of both backoffs, so it tries a corrected image at once.
+        if state.back_off_image != container["image"]:
+            state.back_off_image = container["image"]
+            state.retry_at = 0
+            state.back_off = 0
+            state.pull_failures = 0
         if state.termination is not None:
             # A container that the kubelet killed may be restarted regardless of its exit code.
             if not container_should_restart(container, pod["spec"], state.termination.exit_code) and not (

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from k8scourse import Cluster
 
 
@@ -14,6 +16,17 @@ def test_a_new_image_restarts_a_container_whatever_the_restart_policy() -> None:
     cluster.run("10s")
     status = cluster.get("pod", "one")["status"]
     assert (status["phase"], status["containerStatuses"][0]["restartCount"]) == ("Running", 1)
+
+
+@pytest.mark.parametrize("image", ["nginx:1.277", "postgres:17"], ids=["cannot be pulled", "crashes"])
+def test_a_new_image_does_not_wait_for_the_backoff_of_the_old_one(image: str) -> None:
+    cluster = Cluster(nodes=1)
+    cluster.kubectl(f"run one --image={image}")
+    cluster.run("6m")
+    assert not cluster.get("pod", "one")["status"]["containerStatuses"][0]["ready"]
+    cluster.kubectl("set image pod/one one=nginx:1.27")
+    cluster.run("5s")
+    assert cluster.get("pod", "one")["status"]["containerStatuses"][0]["ready"]
 
 
 def test_a_volume_without_its_secret_is_tried_after_longer_and_longer_waits() -> None:

@@ -30,6 +30,8 @@ def traffic(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
 def _is_expected(trace: RequestTrace, argument: Mapping[str, Any]) -> bool:
     if trace.code != argument.get("status", 200) or trace.location != argument.get("location", trace.location):
         return False
+    if "workload" in argument and destination(trace) != argument["workload"]:
+        return False
     if "pods" not in argument:
         return True
     labels = trace.server[0]["metadata"].get("labels", {}) if trace.server else None

@@ -92,7 +92,10 @@ def replaced_references(evidence: Evidence) -> Iterator[Violation]:
     """
     for stated in evidence.starter:
         successors = [written for written in evidence.written if written.obj["kind"] == stated["kind"]]
-        successors = [written for written in successors if object_id(written.obj) == object_id(stated)] or successors
+        namesakes = [written for written in successors if object_id(written.obj) == object_id(stated)]
+        # Another object may take the place of the stated one, but a Pod with another name is only a test.
+        if namesakes or stated["kind"] == "Pod":
+            successors = namesakes
         kept = set()
         for successor in successors:
             kept |= {(what, value) for what, value, _ in references(successor.obj)}

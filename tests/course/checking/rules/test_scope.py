@@ -123,3 +123,10 @@ def test_a_goals_helper_does_not_collide_with_the_learners_object(tmp_path: Path
     goal = {"goal": "Yes.", "do": [helper], "expect": [{"can_i": {**request, "user": user}} for user in ("ann", "bob")]}
     task = make_exercise(tmp_path, "rules: {allow: [{kind: RoleBinding}]}", goals=[goal])
     assert grade(task, f"kubectl {command}ann").complete
+
+
+def test_a_test_pod_does_not_replace_the_pod_of_a_starter(tmp_path: Path) -> None:
+    attempt = Attempt.open("garbage-collection/job-ttl", tmp_path)
+    attempt.run("kubectl run client --image=busybox -- sleep 3600")
+    attempt.apply_solution()
+    assert attempt.check().complete
