@@ -128,6 +128,8 @@ def _traffic(argument: Argument) -> str:
     result = f"get status {argument.get('status', 200)}"
     if "pods" in argument:
         result += f" from Pods with the labels `{argument['pods']}`"
+    if "workload" in argument:
+        result += f" from the Pods of `{argument['workload']}`"
     if "location" in argument:
         result += f" and go to `{argument['location']}`"
     return f"{argument.get('percent', 100)} of 100 requests for `{argument['url']}`{headers} {result}"
