@@ -49,8 +49,8 @@ do:
 expect:
 - output: {exit: 0}
 - field: {kind: Service, name: $(albums), path: spec.selector, equals: {app: $(albums)}}
-- field: {kind: Pod, name: $(viewer), path: metadata.labels, equals: {app: $(viewer)}}
-- field: {kind: Pod, name: $(albums), path: metadata.labels, equals: {app: $(albums)}}
+- field: {kind: Pod, name: $(viewer), path: metadata.labels.app, equals: $(viewer)}
+- field: {kind: Pod, name: $(albums), path: metadata.labels.app, equals: $(albums)}
 - field: {kind: Pod, name: $(albums), path: spec.hostNetwork, not_equals: true}
 - connections: {direction: ingress, permitted: [*ingress]}
 - connections: {direction: egress, permitted: [{podSelector: {matchLabels: {app: $(viewer)}}, egress: *egress}]}
