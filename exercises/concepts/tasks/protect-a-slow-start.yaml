@@ -31,7 +31,7 @@ goals:
 - goal: The container has a startup probe, and loads for its $(seconds) seconds without a restart.
   feedback: Multiply `failureThreshold` by `periodSeconds`. Is the result more than $(seconds)?
   do:
-  - kubectl: get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].command[*]} {.spec.template.spec.containers[0].args[*]}'
+  - shell: kubectl get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].command[*]} {.spec.template.spec.containers[0].args[*]}'
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].startupProbe.successThreshold", equals: 1}
   - count: {kind: Pod, selector: app=$(name), equals: 1}
