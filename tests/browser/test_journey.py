@@ -159,6 +159,7 @@ def study_the_lesson(learner: Learner) -> None:
     learner.expect_cluster("Lesson")
     learner.type("kubectl get namespaces")
     learner.expect_terminal("shop")
+    expect(learner.page.locator("#jp-main-dock-panel")).to_have_js_property("offsetWidth", 1366)
     learner.look("02-lesson")
 
 

@@ -4,8 +4,8 @@ import { recall, remember } from "./memory.js";
 const VIEW_CLASS = "k8s-course-view";
 
 /**
- * Hides JupyterLab's menus, toolbars and tabs while a page of the course is in front. The shell hides its own
- * sidebars. A class hides the rest, for which JupyterLab has no switch, or one that affects all of the user's projects.
+ * Hides JupyterLab's menus, toolbars and tabs while a page of the course is in front. A class does this, because
+ * JupyterLab has no switch for the tabs, and saves its other switches for all of the user's projects.
  */
 export class CourseView {
   changed = new Signal(this);
@@ -42,9 +42,6 @@ export class CourseView {
       if (shell.mode !== "multiple-document") shell.mode = "multiple-document";
       shell.collapseLeft();
       shell.collapseRight();
-    }
-    for (const side of /** @type {const} */ (["left", "right"])) {
-      if (shell.isSideTabBarVisible(side) === isOn) shell.toggleSideTabBarVisibility(side);
     }
     measureAgain(shell);
     this.changed.emit(undefined);

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
-from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, pack_work, restore_work
+from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, original_reply, pack_work, restore_work
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.progress import Progress
@@ -179,3 +179,9 @@ def test_a_damaged_archive_is_restored_or_refused(
         assert contents(folder) == {}
     else:
         assert all((folder / name).read_bytes() == b"content" for name in restored.written)
+
+
+def test_a_lesson_is_reset_to_the_learners_first_copy_and_no_other_file_is_read(pristine: Path) -> None:
+    first_copy = json.loads((pristine / "notebooks/00-start.ipynb").read_text(encoding="utf-8"))
+    assert original_reply("00-start.ipynb") == {"cells": first_copy["cells"]}
+    assert original_reply(f"../{NOTEBOOK}").keys() == {"error"}
