@@ -148,7 +148,6 @@ def load_solution(task: Task) -> Solution:
 
 
 def _load_private_exam(path: FilePath, document: Document, identity: str, *, strict: bool) -> PrivateExam:
-    name = str(path)
     content = document.value
     faults_path = path.with_name(FAULTS_FILE)
     generated = _read(faults_path)[1] if faults_path.is_file() else read_documents("{}")[0]
@@ -173,10 +172,10 @@ def _load_private_exam(path: FilePath, document: Document, identity: str, *, str
         exam.instance(exam.variant("grammar"))
     except UnknownVariableError as error:
         text = f"a manifest or a fault is invalid: {error}; write $$(name) for a literal $(name)"
-        raise _invalid(name, 1, identity, "variables", text) from error
+        raise _invalid(path, 1, identity, "variables", text) from error
     except (KeyError, TypeError) as error:
         text = f"an object lacks a field or has one of the wrong type ({error}); test the manifests with kubectl apply"
-        raise _invalid(name, 1, identity, "goals", text) from error
+        raise _invalid(path, 1, identity, "goals", text) from error
     return exam
 
 
@@ -197,7 +196,7 @@ def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
     slugs = shared.get("milestones", [])
     if path.stem not in slugs:
         text = f"does not list {path.stem}; expected every task of the folder"
-        raise _invalid(str(folder / project.FILE), 1, "", "milestones", text)
+        raise _invalid(folder / project.FILE, 1, "", "milestones", text)
     slugs = slugs[: slugs.index(path.stem) + 1]
     return project.milestone_content(
         shared, {f"{folder.name}/{slug}": _read(path.with_stem(slug))[1].value for slug in slugs}
@@ -207,25 +206,24 @@ def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
 def _read(path: FilePath) -> tuple[str, Document]:
     text, documents = _read_documents(path)
     if len(documents) != 1 or not isinstance(documents[0].value, dict):
-        raise _invalid(str(path), 1, "", "", "has the wrong structure; expected a single YAML mapping")
+        raise _invalid(path, 1, "", "", "has the wrong structure; expected a single YAML mapping")
     return text, documents[0]
 
 
 def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
-    name = str(path)
     try:
         text = path.read_text("utf-8")
-        documents = read_documents(text, name)
+        documents = read_documents(text, str(path))
     except (OSError, UnicodeDecodeError) as error:
-        raise _invalid(name, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
+        raise _invalid(path, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
     except ManifestError as error:
         remedy = error.remedy or "expected a single YAML mapping"
-        raise _invalid(name, error.line, "", "", f"is not YAML: {error.message}; {remedy}") from error
+        raise _invalid(path, error.line, "", "", f"is not YAML: {error.message}; {remedy}") from error
     return text, documents
 
 
-def _invalid(file: str, line: int, identity: str, key: str, text: str) -> InvalidScenarioFileError:
-    return InvalidScenarioFileError([ScenarioDiagnostic(file, line, identity, key, text)])
+def _invalid(file: FilePath | str, line: int, identity: str, key: str, text: str) -> InvalidScenarioFileError:
+    return InvalidScenarioFileError([ScenarioDiagnostic(str(file), line, identity, key, text)])
 
 
 def _raise_if_invalid(errors: Sequence[ScenarioDiagnostic]) -> None:

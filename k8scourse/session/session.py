@@ -59,6 +59,7 @@ class Session:
         changes: The steps that changed the cluster or a file, oldest first.
         choices: The chosen option of each question.
         scrollback: The most recent terminal content.
+        max_action_steps: The simulation steps that one action may take.
         image_tag: What Build calls an image. If it is empty, the image is named after its folder.
     """
 
@@ -70,6 +71,7 @@ class Session:
         self.changes: list[Step] = []
         self.choices: dict[str, str] = {}
         self.scrollback = ""
+        self.max_action_steps = MAX_ACTION_STEPS
         self.image_tag = ""
         self.started_at = cluster.now
         self._first_step = cluster.view.steps
@@ -186,7 +188,7 @@ class Session:
     def _renew_limit(self) -> None:
         if self.cluster.view.steps - self._first_step > MAX_SESSION_STEPS:
             raise ActionError(f"the actions take more than {MAX_SESSION_STEPS} simulation steps")
-        self.cluster.limit_steps(MAX_ACTION_STEPS)
+        self.cluster.limit_steps(self.max_action_steps)
 
     def _poll(self, seconds: int) -> str:
         output = ""

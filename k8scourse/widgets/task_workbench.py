@@ -250,7 +250,7 @@ class TaskWorkbench(BaseWorkbench):
             "rules": instance.text.removeprefix(task.definition(attempt.variant)["task"].strip()).strip(),
             "goals": goals,
             "subject": _MILESTONE_SUBJECT if task.project else subject,
-            "summary": "" if result is None else summary_of(result),
+            "summary": "" if result is None else summary_of(attempt.instance, result),
             "solved": is_solved,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
             "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],

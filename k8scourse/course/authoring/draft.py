@@ -12,9 +12,11 @@ import yaml
 from k8scourse.course.authoring.goal_proposals import Change, GoalProposal, propose_goals
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.checker import Replay, check_answer
+from k8scourse.course.checking.goal_runner import Effort
 from k8scourse.course.checking.objects import manifest_objects, object_id
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError
+from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, escape_variables
 from k8scourse.errors import K8sCourseError
@@ -99,10 +101,10 @@ def _proposals(raw: Mapping[str, Any], solution: str) -> list[GoalProposal]:
     task = _task(raw)
     variant = task.variant(SELF_STUDY)
     parsed = parse_answer(task, task.instance(variant), {"": solution})
-    replay = Replay(task, variant, parsed.entries)
+    replay = Replay(task, variant, parsed.entries, Effort())
     if problems := [*parsed.notes, *replay.failures]:
         raise DraftError(f"the solution fails; correct it, or add the --addon that it needs:\n{problems[0].text}")
-    start = Replay(task, variant, ()).session.cluster.view.store
+    start = TaskSession(task, variant).cluster.view.store
     changes = []
     for edit in replay.session.checkpoints()[-1].evidence.edits:
         record = start.get(edit.key)

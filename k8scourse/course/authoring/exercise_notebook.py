@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8scourse.course.checking.checker import tolerated_keys
+from k8scourse.course.learner.work_folder import serialize_notebook
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout, variant_id
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
@@ -36,7 +37,7 @@ def notebook_of(task: Task, variant: Variant | None = None) -> dict[str, Any]:
 
 def notebook_text(task: Task, variant: Variant | None = None) -> str:
     """Return the notebook of a built-in exercise, serialized as JSON."""
-    return _serialize(notebook_of(task, variant))
+    return serialize_notebook(notebook_of(task, variant))
 
 
 def handout_text(task: Task, variant: Variant) -> str:
@@ -45,7 +46,7 @@ def handout_text(task: Task, variant: Variant) -> str:
     # The cells are made from the public part alone, so that they cannot reveal anything else.
     handout = parse_handout(public)
     cells = _cells(handout, handout.variant(variant.seed), f"%handout {public}")
-    return _serialize(_notebook(task, variant_id(variant.seed), cells))
+    return serialize_notebook(_notebook(task, variant_id(variant.seed), cells))
 
 
 def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict[str, Any]:
@@ -59,10 +60,6 @@ def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict
         "nbformat": 4,
         "nbformat_minor": 5,
     }
-
-
-def _serialize(notebook: dict[str, Any]) -> str:
-    return json.dumps(notebook, ensure_ascii=False, indent=1) + "\n"
 
 
 def is_exercise_notebook(content: bytes) -> bool:

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator, Mapping
-from functools import cache
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.manifests.fields import field_values, find_field
@@ -21,6 +20,8 @@ from k8scourse.kube.images.builder.parser import parse
 from k8scourse.kube.kinds.schemas import SchemaNotFoundError, Schemas
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, remove_path, set_path
 from k8scourse.kube.machinery.yaml import dump_yaml, read_documents
+
+_SCHEMAS = Schemas()
 
 
 class Mutant(NamedTuple):
@@ -74,15 +75,10 @@ def _alternative_values(obj: Mapping[str, Any], path: Path, value: Any) -> list[
     return [other for other in named if other != value] if named else [f"{value}x"]
 
 
-@cache
-def _schemas() -> Schemas:
-    return Schemas()
-
-
 def _enum(obj: Mapping[str, Any], path: Path) -> tuple[str, ...]:
     """Return the enum values of the field at *path*, or an empty tuple."""
     try:
-        schema = _schemas().for_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
+        schema = _SCHEMAS.for_kind(obj.get("apiVersion", ""), obj.get("kind", ""))
     except SchemaNotFoundError:
         return ()
     field = find_field(schema, tuple(segment for segment in path if isinstance(segment, str)))

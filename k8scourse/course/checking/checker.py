@@ -34,6 +34,7 @@ from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.actions import Action, ActionError
+from k8scourse.session.session import MAX_ACTION_STEPS
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 
 T = TypeVar("T")
@@ -58,7 +59,7 @@ def check_answer(
         variant: Its values.
         answers: The text of each part by name, which is "" if there is only one: a manifest, a script, a Dockerfile,
             choices or a workbench log.
-        max_steps: The simulation steps that the goals may take.
+        max_steps: The simulation steps that the goals may take. Each action of the answer gets ten times as many.
         phases: The timings of the autoscalers with which the answer must work.
         stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
         cache: Shares evaluations between processes and runs.
@@ -136,10 +137,16 @@ class Replay:
     """
 
     def __init__(
-        self, task: Task, variant: Variant, entries: Sequence[Entry], files: Mapping[str, str] | None = None
+        self,
+        task: Task,
+        variant: Variant,
+        entries: Sequence[Entry],
+        effort: Effort,
+        files: Mapping[str, str] | None = None,
     ) -> None:
         log = [entry for entry in entries if isinstance(entry, Action)]
         self.session = TaskSession(task, variant, log, files, is_watched=False)
+        self.session.max_action_steps = MAX_ACTION_STEPS * effort.max_steps // DEFAULT_MAX_STEPS
         self.failures: list[AnswerProblem] = []
         self.entry_at: dict[int | None, int] = {}
         self.is_too_long = False
@@ -179,12 +186,12 @@ def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Act
         parts = [part for part in task.parts if part.file_name and part.name in answers]
         return [Action.from_json(["write", part.file_name, answers[part.name]]) for part in parts]
     actions = [entry for entry in entries if isinstance(entry, Action)]
-    return actions if actions == entries else Replay(task, variant, entries).session.actions
+    return actions if actions == entries else Replay(task, variant, entries, Effort()).session.actions
 
 
 @lru_cache(maxsize=1024)
 def _replay_and_evaluate(submitted: _Submitted, effort: Effort) -> Evaluation:
-    replay = Replay(submitted.task, submitted.variant, submitted.entries)
+    replay = Replay(submitted.task, submitted.variant, submitted.entries, effort)
     if replay.is_too_long:
         problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
         return _unchecked(replay.session.instance, problem)
@@ -294,7 +301,7 @@ def _hold_assumed_goals(variant: Variant, log: list[Action], runner: GoalRunner,
     stricter = without_images(runner.task, variant.seed, tuple(assumption.image for assumption in assumptions))
     certain: set[str] = set()
     with suppress(BrokenTaskError):
-        replay = Replay(stricter, variant, log, runner.instance.files)
+        replay = Replay(stricter, variant, log, runner.effort, runner.instance.files)
         if not replay.is_too_long:
             for work in _works(replay.session):
                 _, result = finish(_best_goals(stricter, work, runner.effort))
@@ -343,7 +350,7 @@ def _reference_keys(task: Task, variant: Variant) -> Iterator[frozenset[str]]:
 
 @lru_cache(maxsize=4096)
 def _violation_keys(solution: _Submitted) -> frozenset[str]:
-    work = _works(Replay(solution.task, solution.variant, solution.entries).session)[-1]
+    work = _works(Replay(solution.task, solution.variant, solution.entries, Effort()).session)[-1]
     runner = GoalRunner(solution.task, work, Effort(), work.checkpoint.extras)
     evidence = replace(work.checkpoint.evidence, after=runner.final_state.cluster)
     return frozenset(violation.key for violation in outcome_violations(evidence, work.checkpoint.rules, is_solved=True))

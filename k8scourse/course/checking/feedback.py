@@ -11,7 +11,6 @@ from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
 
 _STATUS_LABELS = {"passed": "passed", "failed": "failed", "pending": "not checked yet", "unanswered": "no answer"}
 _STATUS_SYMBOLS = {"passed": "✔", "failed": "✘", "pending": "○", "unanswered": "○"}
-_PENDING_REASON = "It depends on another goal, which must pass first."
 _COLORS = {"passed": "var(--jp-success-color1, #2e7d32)", "failed": "var(--jp-error-color1, #c62828)"}
 _NEUTRAL_COLOR = "var(--jp-border-color1, #9e9e9e)"
 
@@ -91,7 +90,7 @@ def _goal(goal: GoalResult) -> str:
 
 def _goal_message(goal: GoalResult) -> str:
     if goal.verdict == "pending":
-        return f"Not checked yet. {_PENDING_REASON}"
+        return "Not checked yet. It depends on another goal, which must pass first."
     return "No answer." if goal.verdict == "unanswered" else goal.sentence
 
 

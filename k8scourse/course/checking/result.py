@@ -16,6 +16,8 @@ only the instructor can check the goal."""
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
+_UNREPORTED = ("sentence", "cause", "source", "field", "text")
+
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
 ]
@@ -85,21 +87,9 @@ class GoalResult:
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
-        return {
-            "id": self.id,
-            "verdict": self.verdict,
-            "points": self.points,
-            "earned": self.earned,
-            "message": _NOT_EVALUATED.get(self.verdict, self.sentence),
-            "expected": self.expected,
-            "found": self.found,
-            "why": self.why,
-            "part": self.part,
-            "line": self.line,
-            "quoted": self.quoted,
-            "labels": list(self.labels),
-            "misconception": self.misconception,
-        }
+        reported = {name: value for name, value in vars(self).items() if name not in _UNREPORTED}
+        message = _NOT_EVALUATED.get(self.verdict, self.sentence)
+        return {**reported, "earned": self.earned, "message": message, "labels": list(self.labels)}
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,6 @@ values throughout a goal's objects. They agree with each other, and only the req
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from math import prod
 from typing import Any
@@ -21,8 +20,8 @@ def stated_variables(settings: Data, name: str) -> list[str]:
     goal = settings["goals"][name]
     others = [(other["goal"], other["objects"]) for slug, other in settings["goals"].items() if slug != name]
     addresses = [(obj["metadata"]["name"], obj["metadata"].get("namespace")) for obj in goal["objects"]]
-    revealed = _references([others, addresses, settings["objects"], settings.get("cluster")])
-    usable = (_references(goal["goal"]) & _references(goal["objects"])) - revealed
+    revealed = referenced_variables([others, addresses, settings["objects"], settings.get("cluster")])
+    usable = (referenced_variables(goal["goal"]) & referenced_variables(goal["objects"])) - revealed
     rules = settings.get("variables", {})
     return [variable for variable, rule in rules.items() if variable in usable and isinstance(rule, list) and rule[1:]]
 
@@ -46,7 +45,3 @@ def wrong_values(rules: Data, stated: Sequence[str], goal: str, variant: Variant
         rest, offset = divmod(rest, len(choices))
         values[variable] = choices[(choices.index(values[variable]) + offset) % len(choices)]
     return values
-
-
-def _references(value: Any) -> set[str]:
-    return referenced_variables(json.dumps(value))

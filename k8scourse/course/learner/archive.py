@@ -29,6 +29,7 @@ from typing import Any, Literal
 from k8scourse.course.content import FILES_FOLDER, content_dir
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
 from k8scourse.course.learner.progress import Progress, working_folder
+from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.work_folder import cell_sources, content_without_outputs, is_unchanged_copy
 from k8scourse.course.outline import course_notebooks
 from k8scourse.errors import K8sCourseError
@@ -43,7 +44,6 @@ MAX_PATH_BYTES = 200
 
 _PROGRESS = "my-work/progress.json"
 _LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
-_ATTEMPT_FILES = ".files.json"
 _DATA_MAGICS = ("%%answer ", "%%manifest ", "%%shell\n")
 """Cells that begin with one of these contain no Python."""
 _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
@@ -162,7 +162,7 @@ def _kind(name: str) -> Kind | None:
         return "lesson record" if name.endswith(RECORD_SUFFIX) else "lesson file"
     if name == _PROGRESS:
         return "progress"
-    if name.startswith("my-work/") and name.endswith((".jsonl", _ATTEMPT_FILES)):
+    if name.startswith("my-work/") and name.endswith((".jsonl", FILES_SUFFIX)):
         return "log" if name.endswith(".jsonl") else "attempt files"
     return "text" if name.endswith(".md") and not name.casefold().startswith((_LESSON_FILES, "my-work/")) else None
 
@@ -261,7 +261,7 @@ class _Merge:
         elif kind == "lesson record":
             self._write(name, b"".join(line + b"\n" for line in dict.fromkeys([*local.split(), *other.split()])))
         elif kind == "lesson file":
-            self._add_lesson_file(name, other)
+            self._add_lesson_file(name, local, other)
         elif kind == "notebook":
             self._add_notebook(name, local, other)
         elif kind == "text":
@@ -278,12 +278,11 @@ class _Merge:
     def _add_log(self, name: str, local: bytes, other: bytes) -> None:
         merged = merge_logs(local, other)
         self._write(name, merged)
-        files = name.removesuffix(".jsonl") + _ATTEMPT_FILES
+        files = name.removesuffix(".jsonl") + FILES_SUFFIX
         if files in self._files and current_actions(merged) != current_actions(local):
             self._write(files, self._files[files])
 
-    def _add_lesson_file(self, name: str, other: bytes) -> None:
-        local = self._local(name) or b""
+    def _add_lesson_file(self, name: str, local: bytes, other: bytes) -> None:
         if was_written_by_cell(name, other, self._files.get):
             return
         if was_written_by_cell(name, local, self._local):

@@ -48,7 +48,7 @@ def _check(attempt: Attempt) -> str:
     lines += [
         f"{problem.heading} {problem.text}".strip() for problem in problems_of(attempt.task, attempt.session, result)
     ]
-    return "\n".join([*lines, summary_of(result)])
+    return "\n".join([*lines, summary_of(attempt.instance, result)])
 
 
 def _hint(attempt: Attempt) -> str:

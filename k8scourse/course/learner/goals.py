@@ -13,6 +13,7 @@ from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.project_files import UNPORTABLE, project_files, unportable_files
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.tasks.project import EARLIER
+from k8scourse.kube.machinery.text import pluralize
 
 
 class GoalView(NamedTuple):
@@ -69,21 +70,13 @@ def _join_earlier(goals: list[GoalView]) -> list[GoalView]:
     return [*own, GoalView(EARLIER, "The goals of the earlier milestones still hold.", first.verdict, feedback)]
 
 
-def summary_of(result: TaskResult) -> str:
+def summary_of(instance: TaskInstance, result: TaskResult) -> str:
     """Return the state of a task in a few words."""
     if result.complete:
         return "Solved"
-    public = _join_earlier(
-        [
-            GoalView(check.id, "", "passed" if check.verdict == "passed" else "open")
-            for check in result.goals
-            if check.verdict != "hidden"
-        ]
-    )
-    passed = sum(goal.verdict == "passed" for goal in public)
-    return f"{passed} of {len(public)} {'goal' if len(public) == 1 else 'goals'}" + (
-        ", but a rule is broken" if result.has_violation else ""
-    )
+    verdicts = [goal.verdict for goal in goals_of(instance, result, has_feedback=False) if goal.verdict != "hidden"]
+    summary = f"{verdicts.count('passed')} of {pluralize(len(verdicts), 'goal')}"
+    return f"{summary}, but a rule is broken" if result.has_violation else summary
 
 
 def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Problem]:

@@ -107,7 +107,7 @@ def content_without_outputs(path: Path) -> bytes:
     if path.suffix != ".ipynb":
         return data
     notebook = json.loads(data)
-    return data if not isinstance(notebook, dict) else _json(clear_outputs(notebook))
+    return data if not isinstance(notebook, dict) else serialize_notebook(clear_outputs(notebook)).encode()
 
 
 def clear_outputs(notebook: dict[str, Any]) -> dict[str, Any]:
@@ -123,8 +123,9 @@ def _clear_cell(cell: dict[str, Any]) -> dict[str, Any]:
     return {**cell, "metadata": metadata, "outputs": [], "execution_count": None}
 
 
-def _json(notebook: dict[str, Any]) -> bytes:
-    return (json.dumps(notebook, indent=1, ensure_ascii=False) + "\n").encode()
+def serialize_notebook(notebook: dict[str, Any]) -> str:
+    """Return a notebook as Jupyter writes it."""
+    return json.dumps(notebook, indent=1, ensure_ascii=False) + "\n"
 
 
 def _hash(data: bytes) -> str:

@@ -93,7 +93,6 @@ class Goal:
     expect: tuple[LocatedValue, ...]
     question: str
     options: tuple[Option, ...]
-    path: Path
     is_withheld: bool = False
     """Whether this is a handout's placeholder for a hidden goal."""
     text: str = ""
@@ -373,7 +372,6 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         expect=with_paths(item.get("expect", ()), (*path, "expect")),
         question=item.get("question", ""),
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
-        path=path,
         is_withheld=item.get("withheld", False),
         text=item.get("goal") or item.get("question") or item.get("explanation", ""),
         is_hidden=item.get("hidden", False),

@@ -105,9 +105,9 @@ def substitute_variables(value: Any, values: Mapping[str, Any]) -> Any:
     return value
 
 
-def referenced_variables(text: str) -> set[str]:
-    """Return the names of the variables that *text* refers to."""
-    return {match[2].partition(".")[0] for match in _REFERENCE.finditer(text) if not match[1]}
+def referenced_variables(value: Any) -> set[str]:
+    """Return the names of the variables that the strings in *value* refer to."""
+    return {match[2].partition(".")[0] for match in _REFERENCE.finditer(str(value)) if not match[1]}
 
 
 def escape_variables(text: str) -> str:

@@ -23,7 +23,7 @@ CHOICE = AnswerPart("", "choice")
 
 def question(name: str, *options: str) -> Goal:
     shown = tuple(Option(option, option, "", (), ()) for option in options)
-    return Goal(name, 1, "r", "w", (), "", (), (), "Which?", shown, ())
+    return Goal(name, 1, "r", "w", (), "", (), (), "Which?", shown)
 
 
 def problem(part: AnswerPart, text: str) -> AnswerProblem:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from k8scourse.course.checking.objects import object_title, pod_spec, pod_spec_path
+from k8scourse.course.checking.objects import RBAC_KINDS, object_title, pod_spec, pod_spec_path
 from k8scourse.course.checking.rules.diff import PROBES
 from k8scourse.course.checking.rules.evidence import Comparison
 from k8scourse.course.checking.rules.table import RULES
@@ -17,7 +17,7 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.values import matches_subset
 
-_REPLACEABLE_KINDS = ("NetworkPolicy", "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
+_REPLACEABLE_KINDS = ("NetworkPolicy", *RBAC_KINDS)
 """Other expectations compare what these allow, so a learner may replace them by others."""
 _CONTENT = {
     "ConfigMap": ("data",),
