@@ -19,7 +19,7 @@ from k8scourse.grading.execution.workers import (
     WorkerStartError,
     WorkerTimeoutError,
 )
-from tests.grading.classes import answer, notebook, place, right_pod, write
+from tests.grading.classes import answer, notebook, place, write
 
 
 def act(request: WorkerRequest) -> Reply:
@@ -136,7 +136,7 @@ def test_running_out_of_memory_becomes_a_reply(root, monkeypatch) -> None:
 
 def test_max_steps_stops_an_answer_before_the_timeout(root) -> None:
     exercise = place(root)
-    request = make_check_request(exercise, "s", {"": right_pod(exercise, "s")}, 2)
+    request = make_check_request(exercise, "s", {"": "kubectl create deployment a --image=nginx --replicas=50"}, 20)
     assert handle_request(request)["result"]["problem"]["kind"] == "too long"
     assert handle_request(request) == handle_request(request)
 
