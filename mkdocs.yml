@@ -56,6 +56,7 @@ nav:
 - Contributors:
   - Architecture: architecture.md
   - Performance: performance.md
+  - Changed verdicts: verdict-changes.md
 - Reference:
   - Python API: api.md
   - Commands: commands.md

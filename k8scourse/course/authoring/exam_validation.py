@@ -8,8 +8,9 @@ from typing import Any
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import GoalResult, TaskResult
 from k8scourse.course.checking.starting_state import BrokenTaskError, prepare
+from k8scourse.course.exam.catalog import broken_object
 from k8scourse.course.exam.generator import Exam
-from k8scourse.course.exam.private import FAULTS_FILE, NO_FAULT, PrivateExam, broken_object, find_object, with_faults
+from k8scourse.course.exam.private import FAULTS_FILE, NO_FAULT, PrivateExam, find_object, with_faults
 from k8scourse.course.tasks.variants import Variant, substitute_variables
 
 _SEED = "proof-0"

@@ -64,18 +64,12 @@ class AnswerBackend(ClusterBackend):
         line = error.line if error else None
         return ActionResponse(ok=error is None, code=line, stderr=str(error or ""), exit_code=0, warnings=assumed)
 
-    def fork(self) -> Self:
-        """Return an independent copy with the same state, history, pending events, and limits."""
+    def fork(self, phase: PollingPhase | None = None) -> Self:
+        """Return an independent copy with the same limits, which applies any *phase* when load first arrives."""
         clone = super().fork()
         clone.start = self.start
-        clone.pending_phase = self.pending_phase
+        clone.pending_phase = phase or self.pending_phase
         clone.learners_keys = self.learners_keys
-        return clone
-
-    def in_phase(self, phase: PollingPhase) -> Self:
-        """Return a fork that applies *phase* when load first arrives."""
-        clone = self.fork()
-        clone.pending_phase = phase
         return clone
 
     def measure(self, entry: Mapping[str, Any]) -> None:

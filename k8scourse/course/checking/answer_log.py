@@ -154,7 +154,7 @@ def _applying(manifest: TypedManifest, session: TaskSession) -> Iterator[Action]
     written = set(map(object_id, manifest_objects(manifest.text)))
     # A file that renames an object of its starter replaces that object, but has no way to delete it.
     if written - stated:
-        for obj in session.created_objects():
+        for obj in session.checkpoints()[0].created:
             if object_id(obj) in stated - written:
                 namespace = obj["metadata"].get("namespace", "default")
                 yield from typing(f"kubectl delete {obj['kind']} {obj['metadata']['name']} -n {namespace}", terminal)

@@ -151,9 +151,8 @@ class Replay:
         self.entry_at: dict[int | None, int] = {}
         self.is_too_long = False
         try:
-            with gc_paused():
-                for index, entry in enumerate(entries):
-                    self._perform(index, entry)
+            for index, entry in enumerate(entries):
+                self._perform(index, entry)
         except (StepLimitError, ActionError):
             self.is_too_long = True
 
@@ -190,6 +189,7 @@ def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Act
 
 
 @lru_cache(maxsize=1024)
+@gc_paused()
 def _replay_and_evaluate(submitted: _Submitted, effort: Effort) -> Evaluation:
     replay = Replay(submitted.task, submitted.variant, submitted.entries, effort)
     if replay.is_too_long:

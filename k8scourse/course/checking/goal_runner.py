@@ -117,7 +117,7 @@ class GoalRunner:
         has_autoscalers = has_loops(backend.cluster)
         for phase in self.effort.phases:
             if phase not in self._by_phase:
-                self._by_phase[phase] = backend.in_phase(phase) if has_autoscalers else backend
+                self._by_phase[phase] = backend.fork(phase) if has_autoscalers else backend
                 self._run_task_actions(self._by_phase[phase], actions)
             yield self._by_phase[phase]
             if not has_autoscalers:
@@ -214,8 +214,7 @@ class GoalRunner:
             backend = self._after_wait[key]
             actions = actions[1:]
         if actions:
-            backend = backend.fork()
-            backend.pending_phase = start.pending_phase
+            backend = backend.fork(start.pending_phase)
         return backend, actions
 
     def _run_goal_actions(

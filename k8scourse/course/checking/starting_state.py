@@ -120,7 +120,7 @@ def _option_failures(key: _OptionKey, _expectations: str) -> tuple[Failure, ...]
 @lru_cache(maxsize=64)
 def _run_option(key: _OptionKey, phase: PollingPhase) -> tuple[ScenarioRun, tuple[Failure, ...]]:
     backend = _state_without_answer(key.setup)
-    run = _run(key.scenario, backend.in_phase(phase) if key.scenario.do else backend)
+    run = _run(key.scenario, backend.fork(phase) if key.scenario.do else backend)
     return run, tuple(run.run_actions())
 
 

@@ -27,6 +27,7 @@ from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
 
 _WAIT_TIMEOUT = "10m"
 """The default --timeout for `kubectl drain` and `kubectl delete`. Real kubectl would wait for days."""
+_ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
 _USES_FILES = re.compile(r"\b(apply|create|replace)\b")
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
@@ -169,10 +170,6 @@ class TaskSession(Session):
         """Return the command that broke a rule, if it can be undone."""
         return next((step for step in self.changes if step.start == violation.step), None)
 
-    def created_objects(self) -> list[Object]:
-        """Return the existing objects that the learner or the opening commands have created."""
-        return self._last_change.created
-
     def unapplied_files(self) -> list[str]:
         """Return the manifests that were changed after they were last sent to the cluster."""
         paths = []
@@ -199,9 +196,10 @@ class TaskSession(Session):
 
     def _open(self) -> None:
         self.cluster.limit_steps(MAX_ACTION_STEPS)
-        # Without stages, nothing in the terminal counts, so the opening commands are only there to be read.
-        commands = self.instance.opening if self._stages or self._is_watched else ()
-        for command in commands:
+        for command in self.instance.opening:
+            # A replay needs only the commands whose effect the goals can see.
+            if not self._is_watched and (not self._stages or _ONLY_SHOWS.fullmatch(command)):
+                continue
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_result()

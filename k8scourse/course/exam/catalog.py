@@ -62,9 +62,14 @@ def fault(name: str, fault_id: str) -> Data:
 
 def broken_state(name: str, fault_id: str) -> Data:
     """Return the `objects` and `setup` of a topic with a fault applied."""
-    state, edits = {key: topic(name).get(key, {}) for key in ("objects", "setup")}, fault(name, fault_id)
+    state = {key: topic(name).get(key, {}) for key in ("objects", "setup")}
+    return broken_object(state, fault(name, fault_id))
+
+
+def broken_object(obj: Any, edits: Data) -> Any:
+    """Return an object with the `unset` and `set` of a fault. Raises FieldPathError."""
     for path in edits.get("unset", ()):
-        state = remove_path(state, path)
+        obj = remove_path(obj, path)
     for path, value in edits.get("set", {}).items():
-        state = set_path(state, path, value)
-    return state
+        obj = set_path(obj, path, value)
+    return obj

@@ -11,12 +11,13 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from k8scourse.course.exam.catalog import broken_object
 from k8scourse.course.exam.generator import Exam, Fault, fault_variable, with_exam_settings
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
 from k8scourse.course.tasks.restrictions import RULE_NAMES
 from k8scourse.course.tasks.variants import Variant, substitute_variables
-from k8scourse.kube.machinery.fieldpath import FieldPathError, remove_path, set_path
+from k8scourse.kube.machinery.fieldpath import FieldPathError
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.diagnostics import Violation, suggest
@@ -147,15 +148,6 @@ def object_name(obj: Object) -> str:
 def find_object(objects: Sequence[Object], name: str) -> Object | None:
     """Return the object that a fault names, or None."""
     return next((obj for obj in objects if object_name(obj) == name), None)
-
-
-def broken_object(obj: Object, fault: Data) -> Object:
-    """Return an object with a fault's edits. Raises FieldPathError."""
-    for path in fault.get("unset", ()):
-        obj = remove_path(obj, path)
-    for path, value in fault.get("set", {}).items():
-        obj = set_path(obj, path, value)
-    return obj
 
 
 def fault_violations(
