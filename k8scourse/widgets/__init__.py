@@ -18,10 +18,9 @@ if TYPE_CHECKING:
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
     from k8scourse.widgets.layer_explorer import LayerExplorer
-    from k8scourse.widgets.live_picture import LivePicture
+    from k8scourse.widgets.live_picture import LivePicture, ObjectGraph, RoleGraph
     from k8scourse.widgets.manifest_editor import ManifestEditor
     from k8scourse.widgets.match_table import MatchTable
-    from k8scourse.widgets.object_graph import ObjectGraph
     from k8scourse.widgets.policy_editor import PolicyEditor
     from k8scourse.widgets.raft_visualizer import RaftVisualizer
     from k8scourse.widgets.reach_matrix import ReachMatrix
@@ -54,6 +53,7 @@ __all__ = [
     "RaftVisualizer",
     "ReachMatrix",
     "RequestTracer",
+    "RoleGraph",
     "RolloutTimeline",
     "ScalingTimeline",
     "StorageMap",
@@ -79,7 +79,8 @@ _EXPORTS = {
     "LayerExplorer": "k8scourse.widgets.layer_explorer",
     "ManifestEditor": "k8scourse.widgets.manifest_editor",
     "MatchTable": "k8scourse.widgets.match_table",
-    "ObjectGraph": "k8scourse.widgets.object_graph",
+    "ObjectGraph": "k8scourse.widgets.live_picture",
+    "RoleGraph": "k8scourse.widgets.live_picture",
     "PolicyEditor": "k8scourse.widgets.policy_editor",
     "PracticeExam": "k8scourse.widgets.task_workbench",
     "RaftVisualizer": "k8scourse.widgets.raft_visualizer",

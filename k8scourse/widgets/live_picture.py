@@ -14,7 +14,8 @@ from k8scourse.views.drawing.markup import Glyph, Html, element, glyph
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.events import enumeration
-from k8scourse.views.live.scene import Objects, Scene, Stage, objects_of
+from k8scourse.views.live.relations import OwnerStage, RoleStage
+from k8scourse.views.live.scene import Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
@@ -45,6 +46,7 @@ class LivePicture(CourseWidget):
         <LivePicture 2 nodes, 3 pods>
     """
 
+    _stage_type: type[Stage] = Stage
     _renderer = traitlets.Unicode("picture").tag(sync=True)
     story = traitlets.List().tag(sync=True)
     """The steps since the last command. Each has a `number`, a `caption`, the `keys` to highlight, and a frame."""
@@ -62,7 +64,7 @@ class LivePicture(CourseWidget):
         hides_causes: bool = False,
     ) -> None:
         self._checks = dict(checks or {})
-        self._stage = Stage(hides_causes)
+        self._stage = self._stage_type(hides_causes)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._step_count = 0
@@ -77,16 +79,16 @@ class LivePicture(CourseWidget):
         cluster = self.cluster
         # After Undo or a restore, the history is no longer the one that was shown.
         is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
-        steps = steps_since(cluster, self._revision, told=len(self.story)) if is_continued else []
+        steps = steps_since(cluster, self._revision, self._stage, told=len(self.story)) if is_continued else []
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
             self._stage.forget_room()
         story += self._frames(steps)
         self._store = cluster.view.store
         self._revision = cluster.revision
-        objects = objects_of(cluster)
+        objects = self._stage.objects_of(cluster)
         self._scene = self._scene_of(objects, cluster.now)
-        present = self._frame(self._scene, traffic_at(cluster, objects, cluster.now))
+        present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
         story += self._news_from_visitors(present)
         self._health = self._health_checks()
         with self.hold_sync():
@@ -113,18 +115,21 @@ class LivePicture(CourseWidget):
         return {"details": self._details}
 
     def _details(self, message: Message) -> Message:
-        return {"html": details(self.cluster, str(message["key"]), hides_causes=self._stage.hides_causes)}
+        return {"html": details(self.cluster, str(message["key"]), self._stage)}
 
     def _frames(self, steps: list[Step]) -> list[Message]:
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
         frames = []
         for index, step in enumerate(steps):
             is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
-            frame = self._frame(scenes[index], traffic_at(self.cluster, step.objects, step.time, is_result=is_result))
+            frame = self._frame(scenes[index], self._traffic(step.objects, step.time, is_result=is_result))
             frames.append(self._numbered(frame, step.caption, step.keys))
             if is_result:
                 frames += self._news_from_visitors(frame)
         return frames
+
+    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> Message | None:
+        return traffic_at(self.cluster, objects, time, is_result=is_result)
 
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step if requests have begun to fail, or work again, for a reason that no object shows."""
@@ -163,7 +168,7 @@ class LivePicture(CourseWidget):
         if not changes:
             return {}
         # The copy keeps Pods that never come to exist from taking places and colors.
-        scene = deepcopy(self._stage).scene(objects_of(fork), {})
+        scene = deepcopy(self._stage).scene(self._stage.objects_of(fork), {})
         drawing = Drawing(is_interactive=True, previewed={write.key for write in writes})
         return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
 
@@ -175,3 +180,42 @@ class LivePicture(CourseWidget):
             else:
                 items.append(element("span", glyph(Glyph("cross", "bad")), f" {name}: failing"))
         return element("div", items, class_="k8s-lp-health")
+
+
+class _RelationPicture(LivePicture):
+    """A live picture of references between objects, in which visitors have no place."""
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {pluralize(sum(map(len, self._scene.levels)), 'object')}>"
+
+    def _traffic(self, objects: Objects, time: int, *, is_result: bool) -> None:
+        return None
+
+
+class ObjectGraph(_RelationPicture):
+    """Shows which object owns which, and plays how a deletion spreads. It takes the arguments of `LivePicture`.
+
+    Example:
+        >>> cluster = Cluster()
+        >>> _ = cluster.kubectl("create deployment web --image=nginx:1.27 --replicas=3")
+        >>> _ = cluster.kubectl("expose deployment web --port=80")
+        >>> ObjectGraph(cluster)
+        <ObjectGraph 7 objects>
+    """
+
+    _stage_type = OwnerStage
+
+
+class RoleGraph(_RelationPicture):
+    """Shows which binding gives which role to whom, and where. It takes the arguments of `LivePicture`.
+
+    Example:
+        >>> cluster = Cluster()
+        >>> _ = cluster.kubectl("create role pod-reader --verb=get,list --resource=pods")
+        >>> _ = cluster.kubectl("create rolebinding support --role=pod-reader --user=ann --group=helpdesk")
+        >>> _ = cluster.kubectl("create clusterrolebinding auditors --clusterrole=view --user=bo")
+        >>> RoleGraph(cluster)
+        <RoleGraph 7 objects>
+    """
+
+    _stage_type = RoleStage

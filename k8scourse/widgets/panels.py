@@ -11,7 +11,7 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import element
 from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
-from k8scourse.widgets.live_picture import LivePicture
+from k8scourse.widgets.live_picture import LivePicture, ObjectGraph, RoleGraph
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -154,12 +154,6 @@ def _layers(cluster: Cluster) -> CourseWidget:
     return LayerExplorer(cluster, _last_image(cluster))
 
 
-def _owners(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.object_graph import ObjectGraph
-
-    return ObjectGraph(cluster)
-
-
 def _traffic(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.traffic_split import TrafficSplit
 
@@ -175,11 +169,12 @@ def _shop(cluster: Cluster) -> CourseWidget:
 PANELS: Mapping[str, Panel] = {
     "Cluster": LivePicture,
     "Connections": _connections,
+    "Roles": RoleGraph,
     "Permissions": _permissions,
     "Storage": _storage,
     "Scaling": _scaling,
     "Layers": _layers,
-    "Owners": _owners,
+    "Owners": ObjectGraph,
     "Traffic": _traffic,
     "Shop": _shop,
 }

@@ -75,10 +75,11 @@ class TaskWorkbench(BaseWorkbench):
             self._check({})
             self._has_feedback = False
         panels = {title: PANELS[title] for title in self._panel_titles() if title in PANELS}
-        if "Cluster" in panels:
-            # The commands that set the task up are not the learner's, and may plant its fault.
-            hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
-            panels["Cluster"] = partial(LivePicture, has_history=False, hides_causes=hides_causes)
+        hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
+        for title, panel in panels.items():
+            if isinstance(panel, type) and issubclass(panel, LivePicture):
+                # The commands that set the task up are not the learner's, and may plant its fault.
+                panels[title] = partial(panel, has_history=False, hides_causes=hides_causes)
         super().__init__(attempt, panels, attempt.key)
 
     def __repr__(self) -> str:
@@ -125,7 +126,11 @@ class TaskWorkbench(BaseWorkbench):
             return []
         if any(part.kind == "dockerfile" for part in task.parts):
             return ["Layers", "Cluster"]
-        return [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
+        titles = [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
+        # The picture of roles would show where a chain is broken.
+        if "Permissions" in titles and not self.attempt.instance.is_diagnosis:
+            titles.insert(titles.index("Permissions"), "Roles")
+        return titles
 
     # Checks
 

@@ -13,9 +13,9 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.widgets import (
     LivePicture,
     ManifestEditor,
-    ObjectGraph,
     RequestTracer,
     RolloutTimeline,
+    StorageMap,
 )
 from k8scourse.widgets.base import open_widgets, update_all
 
@@ -178,17 +178,8 @@ def test_a_timeline_waits_for_its_deployment_and_then_follows_it(cluster: Cluste
     timeline.close()
 
 
-def test_the_graph_sends_dot_and_shows_a_list(cluster: Cluster) -> None:
-    cluster.apply(DEPLOYMENT)
-    graph = ObjectGraph(cluster)
-    assert repr(graph) == "<ObjectGraph 4 objects, 3 arrows>"
-    assert "digraph" in graph.html and "Deployment <strong>web</strong>" in graph.static_html()
-    assert "Graph of 00:00:00, namespace default: 4 objects" in graph.html
-    graph.close()
-
-
 def test_the_script_that_draws_graphs_is_sent_on_demand(cluster: Cluster) -> None:
-    graph = ObjectGraph(cluster)
+    graph = StorageMap(cluster)
     sent: list[tuple[Any, Any]] = []
     graph.send = lambda content, buffers=None: sent.append((content, buffers))
     graph._handle_custom_msg({"kind": "chunk", "name": "graphs", "id": "v1:1"}, [])

@@ -8,6 +8,7 @@ const MOVE_MS = 450;
 /** Below this scale the text is too small to read, so the picture scrolls instead. */
 const MIN_SCALE = 0.66;
 const MAX_SCALE = 1.15;
+const NARROW_PX = 700;
 /** Pods are rearranged only if that makes the picture this much larger. */
 const WORTHWHILE_GAIN = 1.12;
 /** More lines would hide the Pods, whose color also shows their owner. */
@@ -107,6 +108,7 @@ export class Stage {
   #layOut(duration) {
     const { offsetWidth, offsetHeight } = this.dom;
     if (!offsetWidth) return;
+    this.canvas.classList.toggle("k8s-lp-narrow", offsetWidth < NARROW_PX);
     const scaleWith = (columns) => {
       this.canvas.style.setProperty("--columns", String(columns));
       return Math.min(MAX_SCALE, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.dispatch import explain
@@ -12,25 +13,37 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs
 from k8scourse.views.live.drawing import node_verdicts
-from k8scourse.views.live.scene import objects_of
+from k8scourse.views.live.scene import Stage
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 
-def details(cluster: BaseCluster, key: str, *, hides_causes: bool) -> Html:
-    """Describe the present state of the object Kind/namespace/name. With *hides_causes*, only say where to look."""
-    obj = objects_of(cluster).get(key)
+def details(cluster: BaseCluster, key: str, stage: Stage) -> Html:
+    """Describe the present state of the object Kind/namespace/name. If causes are hidden, only say where to look."""
+    if key.startswith(("User//", "Group//")):
+        return _subject_details(*key.split("//", 1))
+    obj = stage.objects_of(cluster).get(key)
     if obj is None:
         return element("p", "This object is not in the cluster now.")
     kind, namespace, name = key.split("/")
     command = f"kubectl describe {kind.lower()} {name}" + ("" if namespace in ("", "default") else f" -n {namespace}")
     try:
         # Explaining sends requests, so it runs on a fork.
-        reasons = ["Finding the cause is part of this task."] if hides_causes else _reasons(cluster.fork(), obj)
+        reasons = ["Finding the cause is part of this task."] if stage.hides_causes else _reasons(cluster.fork(), obj)
     except ApiError as error:
         reasons = [str(error)]
     return fragment(element("b", f"{kind} {name}"), paragraphs(reasons), element("code", command))
+
+
+def _subject_details(kind: str, name: str) -> Html:
+    flag = "--as" if kind == "User" else "--as=someone --as-group"
+    texts = [
+        f"Kubernetes stores no {kind.lower()}s. The name comes from the credentials of a request.",
+        "This command lists the permissions in one namespace, which you choose with `-n`.",
+    ]
+    command = f"kubectl auth can-i --list {flag}={shlex.quote(name)}"
+    return fragment(element("b", f"{kind} {name}"), paragraphs(texts), element("code", command))
 
 
 def _reasons(cluster: BaseCluster, obj: Object) -> list[str]:

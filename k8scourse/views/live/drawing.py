@@ -6,13 +6,14 @@ import json
 import re
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
 from k8scourse.kube.machinery.status import not_found
 from k8scourse.views.drawing.markup import Child, Html, element, prose, view
 from k8scourse.views.drawing.picture import Picture
-from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage, objects_of
+from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage
 from k8scourse.views.live.story import queues_at
 
 if TYPE_CHECKING:
@@ -50,7 +51,10 @@ class Drawing:
         for name, cards in columns.items():
             if cards:
                 children.append(element("div", cards, class_=f"k8s-lp-column k8s-lp-{name}", data_uid=name))
-        return element("div", children, class_="k8s-lp-scene")
+        for depth, level in enumerate(scene.levels):
+            if level:
+                children.append(element("div", self._cards(level), class_="k8s-lp-column k8s-lp-level", data_uid=depth))
+        return element("div", children or element("span", scene.hint, class_="k8s-soft"), class_="k8s-lp-scene")
 
     def _cards(self, cards: Sequence[Card | None]) -> list[Html]:
         if len(cards) > MAX_CARDS:
@@ -74,6 +78,7 @@ class Drawing:
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
             element("span", card.status, class_="k8s-lp-status") if card.status else None,
             notes,
+            element("span", card.relation, class_="k8s-lp-kind") if card.relation and not self.is_interactive else None,
         )
         drawn = element(
             "button" if self.is_interactive else "div",
@@ -95,13 +100,17 @@ class Drawing:
 
 def _describe(card: Card) -> str:
     name = card.label if " " in card.label else card.key.partition("/")[2].removeprefix("default/").lstrip("/")
-    return f"{card.kind} {name}: {', '.join(filter(None, [card.status, *card.notes]))}".removesuffix(": ")
+    return f"{card.kind} {name}: {', '.join(filter(None, [card.status, *card.notes, card.relation]))}".removesuffix(
+        ": "
+    )
 
 
 def to_text(scene: Scene) -> str:
     """Return one line for each object, with the Pods below their nodes."""
     lines = []
-    for card in (*scene.routes, *scene.services, *scene.nodes, *scene.unscheduled, *scene.owners, *scene.data):
+    for card in chain(
+        scene.routes, scene.services, scene.nodes, scene.unscheduled, scene.owners, scene.data, *scene.levels
+    ):
         lines.append(_describe(card))
         lines += [f"  {_describe(pod)}" for pod in card.pods if pod]
     return "\n".join(lines)
@@ -130,7 +139,7 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
     Raises:
         ApiError: 404 if the Pod does not exist.
     """
-    objects = objects_of(cluster)
+    objects = Stage().objects_of(cluster)
     scene = Stage().scene(objects, queues_at(cluster, objects, cluster.now))
     if pod:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:

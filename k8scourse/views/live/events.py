@@ -114,12 +114,18 @@ def _is_deletion(old: Object, new: Object | None) -> bool:
 
 
 def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
+    if old is None and obj["kind"] in ("RoleBinding", "ClusterRoleBinding") and obj.get("subjects"):
+        role = f"the {obj['roleRef']['kind']} **{obj['roleRef']['name']}**"
+        subjects = enumeration([f"**{subject['name']}**" for subject in obj["subjects"]])
+        return _about(obj, f"{actor} bound {role} to {subjects} with {{}}.")
     if old is None:
         return _about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
         return _about(obj, "The **API server** removed {}, because no finalizer is left.", 1)
     if new is None or _is_deletion(old, new):
         return _about(obj, f"{actor} deleted {{}}.")
+    if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
+        return _about(obj, f"{actor} removed the owner reference from {{}}.")
     before = get_path(old, "spec.replicas")
     after = get_path(new, "spec.replicas")
     if obj["kind"] in scene.OWNERS and before != after:
@@ -138,6 +144,8 @@ def _changed_part(old: Object, new: Object) -> str:
         "spec.template": "the Pod template of ",
         "spec.selector": "the selector of ",
         "spec": "",
+        "rules": "the rules of ",
+        "subjects": "the subjects of ",
         "data": "the data of ",
         "metadata.labels": "the labels of ",
         "metadata.annotations": "the annotations of ",

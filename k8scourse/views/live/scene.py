@@ -68,7 +68,9 @@ class Card:
     notes: Sequence[str] = ()
     badges: Sequence[Badge] = ()
     links: Sequence[tuple[str, str]] = ()
-    """The lines that start here: the key of the other end, and `route`, `idle`, `owns` or `uses`."""
+    """The lines that start here: the key of the other end, and `route`, `idle`, `owns`, `uses` or `refers`."""
+    relation: str = ""
+    """What the `refers` lines mean, for those who cannot see them."""
     pods: Sequence[Card | None] = ()
     """The Pods of a node by their place. A place stays empty until a new Pod takes it."""
 
@@ -77,17 +79,21 @@ class Card:
 class Scene:
     """The columns of the picture, in the direction of a request."""
 
-    routes: list[Card]
-    services: list[Card]
-    nodes: list[Card]
-    owners: list[Card]
-    unscheduled: list[Card]
-    data: list[Card]
+    routes: list[Card] = field(default_factory=list)
+    services: list[Card] = field(default_factory=list)
+    nodes: list[Card] = field(default_factory=list)
+    owners: list[Card] = field(default_factory=list)
+    unscheduled: list[Card] = field(default_factory=list)
+    data: list[Card] = field(default_factory=list)
+    levels: list[list[Card]] = field(default_factory=list)
+    """The columns of a scene that shows references between objects instead."""
+    hint: str = "The cluster has no nodes."
+    """What to say if there is nothing to draw."""
 
 
 def key_of(obj: Object) -> str:
     """Return Kind/namespace/name."""
-    return _key_beside(obj, obj["kind"], obj["metadata"]["name"])
+    return key_beside(obj, obj["kind"], obj["metadata"]["name"])
 
 
 def label_of(obj: Object) -> str:
@@ -101,15 +107,6 @@ def is_system(obj: Object) -> bool:
     namespace = obj["metadata"].get("namespace", "")
     is_built_in = obj["metadata"]["name"] in _SYSTEM_NAMES or obj.get("type") == "helm.sh/release.v1"
     return is_built_in or namespace.startswith("kube-") or namespace in _SYSTEM_NAMESPACES
-
-
-def objects_of(cluster: BaseCluster) -> dict[str, Object]:
-    """Return the present objects that a scene can show. This works while the API server is down."""
-    objects = {}
-    for resource in cluster.view.registry:
-        if resource.kind in _KINDS:
-            objects |= {key_of(obj): obj for obj in cluster.view.informers.list(resource.group_resource)}
-    return objects
 
 
 def pod_state(pod: Object) -> State:
@@ -133,7 +130,7 @@ def endpoints_of(endpoint_slice: Object | None) -> dict[str, bool]:
     endpoints = {}
     for endpoint in (endpoint_slice or {}).get("endpoints") or ():
         name = get_path(endpoint, "targetRef.name") or endpoint["addresses"][0]
-        endpoints[_key_beside(endpoint_slice or {}, "Pod", name)] = get_path(endpoint, "conditions.ready") is not False
+        endpoints[key_beside(endpoint_slice or {}, "Pod", name)] = get_path(endpoint, "conditions.ready") is not False
     return endpoints
 
 
@@ -146,11 +143,12 @@ def controller_key(obj: Object) -> str:
     """Return the key of an object's controller, or ""."""
     for owner in obj["metadata"].get("ownerReferences") or ():
         if owner.get("controller"):
-            return _key_beside(obj, owner["kind"], owner["name"])
+            return key_beside(obj, owner["kind"], owner["name"])
     return ""
 
 
-def _key_beside(obj: Object, kind: str, name: str) -> str:
+def key_beside(obj: Object, kind: str, name: str) -> str:
+    """Return the key of another object in the namespace of *obj*."""
     return f"{kind}/{obj['metadata'].get('namespace', '')}/{name}"
 
 
@@ -166,6 +164,22 @@ class Stage:
     _places: dict[str, int] = field(default_factory=dict)
     _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
+
+    def needs(self, kind: str) -> bool:
+        """Return whether the scenes depend on objects of a kind."""
+        return kind in _KINDS
+
+    def tells_about(self, kind: str) -> bool:
+        """Return whether changes to objects of a kind get a caption."""
+        return True
+
+    def objects_of(self, cluster: BaseCluster) -> dict[str, Object]:
+        """Return the present objects that a scene needs. This works while the API server is down."""
+        objects = {}
+        for resource in cluster.view.registry:
+            if self.needs(resource.kind):
+                objects |= {key_of(obj): obj for obj in cluster.view.informers.list(resource.group_resource)}
+        return objects
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         """Return the scene for *objects*, given the latest value that each KEDA object has read."""
@@ -185,7 +199,7 @@ class Stage:
             self._color(pod)
 
         is_grouped = len(by_kind["Pod"]) > MAX_PODS
-        scene = Scene([], [], [], [], self._pod_cards(pods_by_node.get("", []), is_grouped), [])
+        scene = Scene(unscheduled=self._pod_cards(pods_by_node.get("", []), is_grouped))
         places: dict[str, int] = {}
         for node in by_kind["Node"]:
             pods = pods_by_node.get(node["metadata"]["name"], [])
@@ -265,10 +279,10 @@ class Stage:
         links = []
         for path, name in all_fields(pod["spec"]):
             if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
-                links.append((_key_beside(pod, kind, name), "uses"))
+                links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
         return replace(
-            _card(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links
+            card_of(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links
         )
 
     def _node(self, node: Object, pods: list[Object], system: list[Object]) -> Card:
@@ -280,16 +294,16 @@ class Stage:
             facts.append(pluralize(len(system), "system Pod"))
         taints = [] if self.hides_causes else [taint_text(taint) for taint in get_path(node, "spec.taints") or ()]
         return replace(
-            _card(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts)), notes=taints
+            card_of(node, "plain" if status.startswith("Ready") else "failing", " · ".join(facts)), notes=taints
         )
 
     def _service(self, service: Object, slices: list[Object], objects: Objects) -> Card:
         spec = service["spec"]
         if spec.get("externalName"):
-            return _card(service, "plain", spec["externalName"])
+            return card_of(service, "plain", spec["externalName"])
         endpoints: dict[str, bool] = {}
         for endpoint_slice in slices:
-            if _key_beside(endpoint_slice, "Service", service_name(endpoint_slice)) == key_of(service):
+            if key_beside(endpoint_slice, "Service", service_name(endpoint_slice)) == key_of(service):
                 endpoints |= endpoints_of(endpoint_slice)
         if spec.get("selector"):
             # A deleted Pod leaves the EndpointSlice within the same moment, but several steps later.
@@ -297,9 +311,9 @@ class Stage:
                 endpoints[key] &= key in objects and pod_state(objects[key]) != "terminating"
         ready = sum(endpoints.values())
         card = (
-            _card(service, "plain", pluralize(ready, "endpoint"))
+            card_of(service, "plain", pluralize(ready, "endpoint"))
             if ready
-            else _card(service, "failing", "No endpoints")
+            else card_of(service, "failing", "No endpoints")
         )
         selector = [] if self.hides_causes else [f"{key}={value}" for key, value in spec.get("selector", {}).items()]
         links = [(key, "route" if is_ready else "idle") for key, is_ready in endpoints.items()]
@@ -309,21 +323,24 @@ class Stage:
         links = [(key_of(pod), "owns") for pod in pods]
         spec = owner["spec"]
         if owner["kind"] == "CronJob":
-            return replace(_card(owner, "plain", "Suspended" if spec.get("suspend") else spec["schedule"]), links=links)
+            return replace(
+                card_of(owner, "plain", "Suspended" if spec.get("suspend") else spec["schedule"]), links=links
+            )
         if owner["kind"] == "Job":
             status = f"{get_path(owner, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed"
-            return replace(_card(owner, "plain", status), links=links)
+            return replace(card_of(owner, "plain", status), links=links)
         # Counting the Pods keeps the card in step with them. The owner's own status follows a moment later.
         active = [pod for pod in pods if pod_state(pod) != "terminating" and not is_terminal(pod)]
         desired = spec.get("replicas", get_path(owner, "status.desiredNumberScheduled") or 0)
         ready = sum(map(is_pod_ready, active))
         badges = [Badge("", self._color(pod), is_pod_ready(pod)) for pod in sorted(active, key=self._color)]
         badges += [Badge("", -1, False)] * min(desired - len(badges), MAX_CARDS)
-        card = _card(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
+        card = card_of(owner, "unready" if ready < desired else "plain", f"{ready} ready, {desired} desired")
         return replace(card, badges=badges if len(badges) <= MAX_CARDS else (), links=links)
 
 
-def _card(obj: Object, state: State, status: str) -> Card:
+def card_of(obj: Object, state: State, status: str) -> Card:
+    """Return an object's card. A deletion takes precedence over the given state."""
     if "deletionTimestamp" in obj["metadata"]:
         return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), "terminating", "Terminating")
     return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), state, status)
@@ -356,7 +373,7 @@ def _route(route: Object) -> Card:
             kind = "Gateway" if path[0] == "parentRefs" else "Service"
             namespace = value.get("namespace", route["metadata"]["namespace"])
             links.append((f"{kind}/{namespace}/{value['name']}", "route"))
-    return replace(_card(route, "plain", hosts[0] if hosts else ""), links=links)
+    return replace(card_of(route, "plain", hosts[0] if hosts else ""), links=links)
 
 
 def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
@@ -365,9 +382,9 @@ def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
     maximum = spec.get("maxReplicas", spec.get("maxReplicaCount", 100))
     links = [(key_of(pod), "owns") for pod in pods]
     if target := spec.get("scaleTargetRef"):
-        links.append((_key_beside(scaler, target.get("kind", "Deployment"), target["name"]), "owns"))
+        links.append((key_beside(scaler, target.get("kind", "Deployment"), target["name"]), "owns"))
     notes = list(_readings(scaler, queue))
-    return replace(_card(scaler, "plain", f"{minimum} to {maximum} Pods"), notes=notes, links=links)
+    return replace(card_of(scaler, "plain", f"{minimum} to {maximum} Pods"), notes=notes, links=links)
 
 
 def _readings(scaler: Object, queue: float | None) -> Iterator[str]:
@@ -381,8 +398,8 @@ def _readings(scaler: Object, queue: float | None) -> Iterator[str]:
 
 def _data(obj: Object) -> Card:
     if obj["kind"] != "PersistentVolumeClaim":
-        return _card(obj, "plain", "")
+        return card_of(obj, "plain", "")
     phase = get_path(obj, "status.phase") or "Pending"
     if phase == "Bound":
-        return _card(obj, "plain", f"Bound, {get_path(obj, 'status.capacity.storage')}")
-    return _card(obj, "pending" if phase == "Pending" else "failing", phase)
+        return card_of(obj, "plain", f"Bound, {get_path(obj, 'status.capacity.storage')}")
+    return card_of(obj, "pending" if phase == "Pending" else "failing", phase)

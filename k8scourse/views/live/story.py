@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.views.live.events import Event, enumeration, event_of
-from k8scourse.views.live.scene import Objects, is_system, key_of, objects_of
+from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -79,13 +79,13 @@ def before_last_command(cluster: BaseCluster) -> int:
     return revision
 
 
-def steps_since(cluster: BaseCluster, revision: int, *, told: int = 0) -> list[Step]:
+def steps_since(cluster: BaseCluster, revision: int, stage: Stage, *, told: int = 0) -> list[Step]:
     """Return what has happened after a revision, in at most `MAX_STEPS` steps.
 
     *told* is the number of steps that the story already has. A long one omits details, to keep up with the clock.
     """
-    writes = list(writes_since(cluster, revision))
-    objects = objects_of(cluster)
+    writes = [write for write in writes_since(cluster, revision) if stage.tells_about(write.key.partition("/")[0])]
+    objects = stage.objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)
     steps = []

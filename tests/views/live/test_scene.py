@@ -4,7 +4,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.views.live.drawing import still_html, to_text
-from k8scourse.views.live.scene import Stage, objects_of, pod_state
+from k8scourse.views.live.scene import Stage, pod_state
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ def test_a_new_pod_takes_a_free_place_and_the_others_stay():
 
     def places_after(script):
         cluster.shell(script)
-        return [pod and pod.label for pod in stage.scene(objects_of(cluster), {}).nodes[0].pods]
+        return [pod and pod.label for pod in stage.scene(Stage().objects_of(cluster), {}).nodes[0].pods]
 
     assert places_after("kubectl run a --image=nginx; kubectl run b --image=nginx") == ["a", "b"]
     assert places_after("kubectl delete pod a") == [None, "b"]
@@ -40,14 +40,14 @@ def test_a_new_pod_takes_a_free_place_and_the_others_stay():
 def test_system_pods_are_folded_and_many_replicas_are_grouped():
     cluster = Cluster(nodes=1, addons=["keda"])
     cluster.kubectl("create deployment web --image=nginx --replicas=40")
-    assert [pod.label for pod in Stage().scene(objects_of(cluster), {}).nodes[0].pods] == ["40 × web"]
+    assert [pod.label for pod in Stage().scene(Stage().objects_of(cluster), {}).nodes[0].pods] == ["40 × web"]
 
 
 @pytest.mark.parametrize("cause", ["secret=yes", "app=wbe", "1.99"])
 def test_a_diagnosis_shows_symptoms_only(cause):
     cluster = Cluster(nodes=[{"name": "n1", "taints": ["secret=yes:NoSchedule"]}])
     cluster.shell("kubectl run web --image=nginx:1.99; kubectl expose pod web --port=80 --selector=app=wbe")
-    hidden = Stage(hides_causes=True).scene(objects_of(cluster), {})
-    assert cause in still_html(Stage().scene(objects_of(cluster), {}))
+    hidden = Stage(hides_causes=True).scene(Stage().objects_of(cluster), {})
+    assert cause in still_html(Stage().scene(Stage().objects_of(cluster), {}))
     assert cause not in still_html(hidden)
     assert "Pending" in to_text(hidden)

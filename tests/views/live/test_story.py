@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from k8scourse import Cluster
 from k8scourse.views.live.drawing import to_text
-from k8scourse.views.live.scene import Stage, objects_of
+from k8scourse.views.live.scene import Stage
 from k8scourse.views.live.story import MAX_STEPS, Step, steps_since
 
 COMMANDS = [
@@ -30,7 +30,7 @@ def story(script: str) -> tuple[Cluster, list[Step]]:
     cluster.shell("kubectl create deployment web --image=nginx --replicas=3; sleep 10")
     revision = cluster.revision
     cluster.shell(script)
-    return cluster, steps_since(cluster, revision)
+    return cluster, steps_since(cluster, revision, Stage())
 
 
 def actors(steps: list[Step]) -> list[str]:
@@ -69,5 +69,7 @@ def test_any_story_is_short_and_ends_in_the_present(commands):
     cluster, steps = story("\n".join(["kubectl create configmap first", *commands]))
     assert len(steps) <= MAX_STEPS
     assert [step.time for step in steps] == sorted(step.time for step in steps)
-    told, present = (to_text(Stage().scene(objects, {})) for objects in (steps[-1].objects, objects_of(cluster)))
+    told, present = (
+        to_text(Stage().scene(objects, {})) for objects in (steps[-1].objects, Stage().objects_of(cluster))
+    )
     assert sorted(told.splitlines()) == sorted(present.splitlines())
