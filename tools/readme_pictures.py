@@ -50,6 +50,21 @@ class Recorder:
         first.save(path, save_all=True, append_images=rest, duration=self.milliseconds, loop=0, optimize=True)
 
 
+def record_steps(recorder: Recorder) -> None:
+    """Take a frame of each step that the picture has played."""
+    picture = recorder.page.locator(".k8s-dock .k8s-live:visible")
+    expect(picture).to_have_attribute("data-playing", "false")
+    back, forward, _ = picture.locator(".k8s-lp-steps button").all()
+    while back.is_enabled():
+        back.click()
+    while True:
+        recorder.page.wait_for_timeout(700)  # The objects are still moving.
+        recorder.show(1500)
+        if not forward.is_enabled():
+            return
+        forward.click()
+
+
 def solve(recorder: Recorder) -> None:
     """Open the task, complete its manifest, apply it, and list the Pods."""
     page = recorder.page
@@ -71,11 +86,13 @@ def solve(recorder: Recorder) -> None:
                 page.keyboard.press("End")
                 page.keyboard.press("Shift+Enter")
     dock.locator(".xterm-screen").click()
-    recorder.type("kubectl apply -f gallery.yaml\n")
+    recorder.type("kubectl apply -f gallery.yaml")
+    page.keyboard.press("Enter")
     expect(terminal).to_contain_text("created")
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
     expect(dock.get_by_text("Ready", exact=True).nth(1)).to_be_visible()
-    recorder.show(1200)
+    record_steps(recorder)
+    dock.locator(".xterm-screen").click()
     recorder.type("kubectl get pods\n")
     expect(terminal).to_contain_text("Running")
     recorder.show(4000)
