@@ -304,9 +304,10 @@ export class Lesson {
     const tasks = this.#reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
     this.#declined = this.#declined.filter((target) => tasks.includes(target));
     const [target] = tasks;
+    const isOccupied = dock.isTyping || dock === this.unfinishedDock || this.#reader.hasCellToRun;
     if (!target || tasks.includes(dock.target)) {
       dock.offer(null);
-    } else if (hasMoved && !dock.isTyping && !this.#declined.includes(target) && !this.#reader.hasCellToRun) {
+    } else if (hasMoved && !isOccupied && !this.#declined.includes(target)) {
       this.openTask(target);
     } else {
       this.#reader.hold();
