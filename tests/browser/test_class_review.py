@@ -42,8 +42,9 @@ def test_the_queue_and_the_replay_work_by_keyboard(page: Page, tmp_path: Path, m
         expect(page.locator("h1")).to_contain_text("Bob Kahn")
         page.emulate_media(color_scheme="light")
         page.keyboard.press("r")
-        expect(page.locator(".cluster")).to_contain_text("1 pod")
+        picture = page.get_by_role("group", name="Cluster", exact=True)
+        expect(picture).to_contain_text("green")
         assert axe_findings(page, page.locator("html")) == []
         page.keyboard.press("h")
-        expect(page.locator(".cluster")).to_contain_text("0 pods")
+        expect(picture).not_to_contain_text("green")
     assert course.column("final-grades.csv", "learner", "earned") == {"ada": "4", "bob": "6", "cyd": "0", "eve": "0"}
