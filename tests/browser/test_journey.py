@@ -239,7 +239,7 @@ def test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server(p
         expect(page.get_by_role("dialog")).to_contain_text("Tasks solved: 2")
         learner.look("10-restored")
         page.get_by_role("dialog").get_by_role("button", name="Ok").click()
-        learner.show_panel().get_by_text("Basics", exact=True).click()
+        learner.show_panel().locator("summary", has_text="Basics").click()
         learner.show_panel().get_by_role("button", name=f"{EXERCISE.title} , solved").click()
         learner.expect_solved()
         learner.expect_terminal("before-the-break")

@@ -116,7 +116,7 @@ def test_the_clock_runs_until_it_is_paused_and_goals_are_ticked_as_it_does(run_n
     expect(bench.root.get_by_role("note")).to_contain_text("Hint 1")
     assert axe_findings(bench.page, bench.root) == []
     bench.run("kubectl set image pod/hello hello=nginx:1.27", "updated")
-    expect(bench.root.get_by_role("button", name="Next")).to_be_visible()
+    expect(bench.root.get_by_role("button", name="Next", exact=True)).to_be_visible()
     assert axe_findings(bench.page, bench.root) == []
 
 
@@ -125,7 +125,7 @@ def test_a_warning_takes_back_only_the_command_that_broke_the_rule(run_notebook:
     bench.run("kubectl cordon n1", "Warning")
     bench.run("kubectl set selector service web app=web", "updated")
     bench.root.locator(".k8s-wb-warning").get_by_role("button", name="Undo").click()
-    expect(bench.root.get_by_role("button", name="Next")).to_be_visible()
+    expect(bench.root.get_by_role("button", name="Next", exact=True)).to_be_visible()
     expect(bench.log).not_to_contain_text("cordoned")
 
 
@@ -164,7 +164,7 @@ def test_a_prediction_is_answered_and_checked(run_notebook: Callable[..., Page])
     for question, option in (line.split(": ") for line in answer.splitlines()):
         bench.root.locator(f'[data-question="{question}"] [value="{option}"]').check()
     bench.click("Check")
-    expect(bench.root.get_by_role("button", name="Next")).to_be_visible()
+    expect(bench.root.get_by_role("button", name="Next", exact=True)).to_be_visible()
     assert axe_findings(bench.page, bench.root) == []
 
 
