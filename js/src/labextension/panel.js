@@ -46,7 +46,8 @@ export class CoursePanel extends Widget {
     this.node.addEventListener("beforetoggle", ({ newState }) => {
       if (newState !== "open") return;
       this.#shownStep = undefined;
-      this.update();
+      this.#draw();
+      requestAnimationFrame(() => this.node.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }));
       void course.refresh();
     });
     this.node.addEventListener("click", ({ target }) => {
@@ -59,7 +60,10 @@ export class CoursePanel extends Widget {
   }
 
   onUpdateRequest() {
-    if (!this.#isOpen) return;
+    if (this.#isOpen) this.#draw();
+  }
+
+  #draw() {
     const { outline } = this.#course;
     const next = this.#course.nextStep(this.#navigator.currentPath);
     const current = this.#course.stepAt(this.#navigator.currentPath);
@@ -88,7 +92,6 @@ export class CoursePanel extends Widget {
     );
     redraw(this.node, [this.#header(next), list, this.#footer()]);
     list.scrollTop = scrollTop;
-    if (hasMoved) this.node.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
   }
 
   #header(next) {
