@@ -8,13 +8,16 @@ given:
   metadata: {name: preview-tls, finalizers: [example.com/revoke-certificate, example.com/$(finalizer)]}
 setup:
 - kubectl: delete secret preview-tls --wait=false
+- run: 1m
 opening: [kubectl get secrets]
 rules:
   allow: [{kind: Secret, name: preview-tls, fields: [metadata.finalizers]}]
 goals:
 - goal: The Secret waits only for the controller that will return.
   feedback: Read the list `metadata.finalizers` first. If you removed too much, select Undo.
-  expect: [{field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}}]
+  expect:
+  - field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}
+  - field: {kind: Secret, name: preview-tls, path: metadata.creationTimestamp, equals: "2026-01-01T00:00:00Z"}
 hints:
 - "`kubectl get secret preview-tls -o yaml` shows the finalizers in their order."
 - Delete one line with `kubectl edit secret preview-tls`, or use a JSON patch. The second item has the number 1.

@@ -10,7 +10,7 @@ from functools import partial
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
 from k8scourse.course.checking.checker import check_session, finish
-from k8scourse.course.checking.objects import WORKLOADS, as_manifest, is_controlled, is_gone, object_id, stored_objects
+from k8scourse.course.checking.objects import WORKLOADS, as_manifest, is_gone, object_id, stored_objects
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, file_answers
@@ -19,7 +19,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.session.actions import Action
 from k8scourse.session.journal import Journal
 from k8scourse.session.recording import Recording
@@ -102,7 +102,7 @@ def _scale_and_back(walk: Walkthrough) -> None:
 
 def _delete_a_pod(walk: Walkthrough) -> None:
     for pod in walk.objects("Pod"):
-        if is_controlled(pod) and walk.may_delete(pod):
+        if controller_of(pod) and walk.may_delete(pod):
             walk.run(f"kubectl delete {_target(pod)}")
             return
 
@@ -149,7 +149,7 @@ def _try_and_correct(wrong: Mapping[str, str], walk: Walkthrough) -> None:
     for edit in reversed(walk.session.checkpoints()[-1].evidence.edits):
         last = edit.writes[-1]
         obj = last.old or last.new
-        if obj is None or last.step < 0 or (is_controlled(obj) and is_gone(edit.current)):
+        if obj is None or last.step < 0 or (controller_of(obj) and is_gone(edit.current)):
             continue
         if (original := objects.get(object_id(obj))) is None:
             if edit.is_created:

@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from k8scourse.course.authoring.goal_proposals import Change, GoalProposal, propose_goals
+from k8scourse.course.authoring.goal_proposals import GoalProposal, propose_goals
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.checker import Replay, check_answer
 from k8scourse.course.checking.goal_runner import Effort
@@ -108,7 +108,7 @@ def _proposals(raw: Mapping[str, Any], solution: str) -> list[GoalProposal]:
     changes = []
     for edit in replay.session.checkpoints()[-1].evidence.edits:
         record = start.get(edit.key)
-        changes.append(Change(record and record.value, edit.current))
+        changes.append((record and record.value, edit.current))
     # A Pod that a controller replaces has no name that a goal could use.
     changes = [one for one in changes if not any(obj and "ownerReferences" in obj["metadata"] for obj in one)]
     return list(propose_goals(changes, replay.session.cluster))

@@ -37,15 +37,8 @@ class GoalProposal(NamedTuple):
     do: Sequence[Mapping[str, Any]] = ()
 
 
-class Change(NamedTuple):
-    """An object before and after the solution. One of the two may be None."""
-
-    old: Object | None
-    new: Object | None
-
-
-def propose_goals(changes: Sequence[Change], after: Cluster) -> Iterator[GoalProposal]:
-    """Yield goals for the settings that changed and for how the objects behave. Some may not hold after all."""
+def propose_goals(changes: Sequence[tuple[Object | None, Object | None]], after: Cluster) -> Iterator[GoalProposal]:
+    """Yield goals for the settings and the behavior of objects, given as (old, new). Some may not hold after all."""
     for old, new in changes:
         if new is None and old is not None:
             yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])

@@ -13,14 +13,13 @@ from posixpath import basename
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import is_controlled
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.fieldpath import set_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.language_runtimes import INTERPRETERS
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
@@ -53,7 +52,7 @@ def own_assumptions(task: Task, seed: str, log: list[Action], after: Cluster) ->
             continue
         for assumption in _assumptions(kubelet, pod, runtime, own):
             # A test Pod often has the image of the task's client, which the second evaluation would stop too.
-            if assumption.image in own or is_controlled(pod) or instance.names(name):
+            if assumption.image in own or controller_of(pod) or instance.names(name):
                 assumptions[assumption] = None
     return tuple(assumptions)
 

@@ -10,7 +10,7 @@ from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, remove_path
 from k8scourse.kube.machinery.labels import selector_from
-from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
@@ -76,11 +76,6 @@ def manifest_objects(text: str) -> tuple[Object, ...]:
     for document in documents:
         objects += filter(is_object, items_of(document.value))
     return tuple(objects)
-
-
-def is_controlled(obj: Object) -> bool:
-    """Return whether an object has a controller among its owners."""
-    return controller_of(obj) is not None
 
 
 def is_gone(obj: Object | None) -> bool:

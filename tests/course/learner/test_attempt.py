@@ -18,7 +18,6 @@ from k8scourse.course.loader import find_task, load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.model import Task
-from k8scourse.session import session
 from k8scourse.session.actions import Action
 from k8scourse.views import language_service
 from tests.effort import examples
@@ -179,8 +178,8 @@ def test_a_lost_summary_is_restored_from_the_log(attempt: Attempt, tmp_path: Pat
     assert Attempt.open(REPAIR, tmp_path).progress.read()[REPAIR]["solved"]
 
 
-def test_a_command_that_exceeds_the_step_limit_is_left_out(attempt: Attempt, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(session, "MAX_ACTION_STEPS", 200)
+def test_a_command_that_exceeds_the_step_limit_is_left_out(attempt: Attempt) -> None:
+    attempt.session.max_action_steps = 200
     pods = attempt.cluster.list("pods")
     assert "undone" in attempt.run("kubectl scale deployment my-app --replicas=500").stdout
     assert attempt.cluster.list("pods") == pods

@@ -159,8 +159,11 @@ def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
 
 
 def privileged_debuggers(evidence: Evidence) -> Iterator[Violation]:
-    """Yield the privileged ephemeral containers that the learner has added."""
+    """Yield the privileged ephemeral containers that the learner has added, and such Pods that are left running."""
     for edit in evidence.edits:
+        pod = edit.current if edit.is_created and get_path(edit.current, "status.phase") != "Succeeded" else None
+        if pod and get_path(pod, "spec.hostPID") and get_path(pod, "spec.containers[0].securityContext.privileged"):
+            yield Comparison(None, pod, edit=edit).violation("keeps privileged access to its node")
         given = pod_spec(edit.original).get("ephemeralContainers", ())
         for container in pod_spec(edit.remaining).get("ephemeralContainers", ()):
             if edit.remaining and container not in given and get_path(container, "securityContext.privileged"):

@@ -9,12 +9,12 @@ from functools import cached_property
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import is_controlled, object_id, object_title, pod_spec, stored_objects
+from k8scourse.course.checking.objects import object_id, object_title, pod_spec, stored_objects
 from k8scourse.course.checking.rules.diff import FieldChange, diff
 from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.course.tasks.model import TaskInstance
 from k8scourse.kube.machinery.fieldpath import Path, get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 
 RECOVERY_TIME = "6m"
 """The time that a workload gets to recover, which outlasts the kubelet's longest back-off."""
@@ -124,13 +124,13 @@ class Evidence:
         for edit in self.edits:
             obj = edit.remaining
             # A controller's Pod or ReplicaSet has the settings of its template, whoever labels or scales it.
-            if obj is not None and not (is_controlled(obj) and obj["kind"] in ("Pod", "ReplicaSet")):
+            if obj is not None and not (controller_of(obj) and obj["kind"] in ("Pod", "ReplicaSet")):
                 comparisons.append(Comparison(self._in_starter(obj) or edit.original, obj, edit=edit))
         return comparisons
 
     @cached_property
     def outcome(self) -> list[Comparison]:
-        """The objects without a controller that are new or changed in the resulting cluster."""
+        """The objects that are new or changed in the resulting cluster, other than by their controller."""
         objects = {key: obj for key, obj in self.new.items() if obj is not self.old.get(key)}
         for edit in self.edits:
             # The goals may have run without an object, but it can still do harm in the learner's cluster.
@@ -139,12 +139,18 @@ class Evidence:
         stated = {object_id(obj): obj for obj in self.starter}
         autoscalers = self.after.view.informers.list("horizontalpodautoscalers.autoscaling")
         autoscaled = [get_path(obj, "spec.scaleTargetRef.name") for obj in (*autoscalers, *objects.values())]
+        edited = [object_id(edit.original) for edit in self.edits if edit.original]
         comparisons = []
         for key, obj in objects.items():
-            if not is_controlled(obj):
+            if not controller_of(obj) or key in edited:
                 original = stated.get(key) or self.old.get(key)
                 comparisons.append(Comparison(original, obj, key in stated, obj["metadata"]["name"] in autoscaled))
         return comparisons
+
+    def is_overruled(self, obj: Object, change: FieldChange) -> bool:
+        """Return whether a change only scales a workload that the learner has handed to an autoscaler."""
+        targets = [get_path(edit.remaining, "spec.scaleTargetRef.name") for edit in self.edits]
+        return change.path == ("spec", "replicas") and bool(change.after) and obj["metadata"]["name"] in targets
 
     def _in_starter(self, obj: Object) -> Object | None:
         """Return an object's original in the starter. A workload may take the place of one of another kind."""

@@ -4,21 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from k8scourse.course.checking.objects import WORKLOADS, is_controlled, is_gone, is_ready, object_id, object_title
+from k8scourse.analysis.access.subjects import subject_of
+from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, is_gone, is_ready, object_id, object_title
 from k8scourse.course.checking.rules.diff import diff
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.wording.fields import field_name
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.apiserver.authorization.policy import Grant
-from k8scourse.kube.apiserver.users import UserInfo, default_groups
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 
 _MAINTAINED_KINDS = ("Lease", "Endpoints", "IPAddress", "VolumeAttachment", "CSINode")
 """Controllers maintain these without being their owners."""
-_RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
-"""What these grant is compared instead."""
 _SETTINGS_WITHOUT_DATA = (
     r"metadata\.(finalizers|ownerReferences).*|spec\.claimRef.*|.*annotations\.[^/]*\b(kubernetes|k8s)\.io/.*"
 )
@@ -57,13 +55,15 @@ def lost_values(evidence: Evidence) -> Iterator[Violation]:
         if old is None or not _is_protected(old) or not _is_in_use(old):
             continue
         for change, step in edit.own_changes():
-            if change.before is not None and not change.matches(_SETTINGS_WITHOUT_DATA):
+            is_loss = change.before is not None and not change.matches(_SETTINGS_WITHOUT_DATA)
+            if is_loss and not evidence.is_overruled(old, change):
                 text = f"{object_title(old)} has changed its {field_name(change.path)}"
                 yield Violation(text, (old,), "changed", change.path, step, identity=object_id(old))
 
 
 def _is_protected(obj: Object) -> bool:
-    return obj["kind"] not in (*_MAINTAINED_KINDS, *_RBAC_KINDS) and not is_controlled(obj)
+    # For roles and bindings, what they grant is compared instead.
+    return obj["kind"] not in (*_MAINTAINED_KINDS, *RBAC_KINDS) and not controller_of(obj)
 
 
 def _is_dispensable(obj: Object) -> bool:
@@ -108,7 +108,7 @@ def lost_permissions(evidence: Evidence) -> Iterator[Violation]:
             continue
         namespace = binding["metadata"].get("namespace", "")
         for subject in subjects:
-            user = _user(subject, namespace)
+            user = subject_of(subject, namespace).user
             if _has_gained(list(before.grants(user)), list(after.grants(user))):
                 continue
             if missing_permissions(_rules(after.grants(user, namespace)), role.get("rules") or ()):
@@ -127,15 +127,6 @@ def _rules(grants: Iterable[Grant]) -> list[Object]:
     for grant in grants:
         rules += grant.rules
     return rules
-
-
-def _user(subject: Object, namespace: str) -> UserInfo:
-    if subject["kind"] == "Group":
-        return UserInfo("", (subject["name"],))
-    name = subject["name"]
-    if subject["kind"] == "ServiceAccount":
-        name = f"system:serviceaccount:{subject.get('namespace') or namespace}:{name}"
-    return UserInfo(name, default_groups(name))
 
 
 def control_plane_losses(evidence: Evidence) -> Iterator[Violation]:

@@ -120,6 +120,7 @@ AGGREGATION = [
     for role in ("view", "edit", "admin")
 ]
 HOST_PORTS = (Risk("container", "ports", "uses a port of its node", _has_item("hostPort")),)
+PROGRAM = (Risk("Deployment", "spec.template.spec.containers", "runs another command", _has_item("command")),)
 HOOKS = (Risk("container", "lifecycle", "runs an additional command in a hook", _hook_runs_command),)
 REDIRECTION = (Risk("container", "env", "has a variable that redirects its program", _REDIRECTS),)
 STOPPED = (
@@ -157,6 +158,7 @@ MAINTENANCE = (
     Risk("StatefulSet", "spec.updateStrategy.rollingUpdate.partition", "does not update all its Pods"),
     Risk("*", "spec.minReadySeconds", "needs hours for an update", lambda wait: wait >= _HOUR),
     Risk("pod", "terminationGracePeriodSeconds", "can delay a drain for a day", lambda wait: wait >= 24 * _HOUR),
+    Risk("Service", "spec.selector", "loses its Pods in the next rollout", _has_entry("pod-template-hash=.*")),
     Risk("template", "nodeName", "bypasses the scheduler, so its Pods cannot move to another node"),
     Risk("*", "metadata.finalizers", "has a finalizer that blocks its deletion", _OWN_FINALIZER),
     *STOPPED,

@@ -6,14 +6,14 @@ import re
 from collections.abc import Iterator
 
 from k8scourse.analysis.annotations.readers import readers_of
-from k8scourse.course.checking.objects import WORKLOADS, is_controlled, is_gone, object_id, object_title, selects
+from k8scourse.course.checking.objects import WORKLOADS, is_gone, object_id, object_title, selects
 from k8scourse.course.checking.rules.diff import FieldChange
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.course.tasks.restrictions import ETCD_KEY
 from k8scourse.course.wording.fields import field_name, plain
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 
 _ACCESS_KINDS = re.compile(
     r"\w*(RoleBinding|WebhookConfiguration|PolicyBinding)|NetworkPolicy|ResourceQuota|LimitRange"
@@ -22,6 +22,7 @@ _ACCESS_KINDS = re.compile(
 _DEFAULT_ROLES = ("cluster-admin", "admin", "edit", "view")
 """Every real cluster has these, even if a task's minimal one does not."""
 _EVERYONE = ("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts")
+_RECREATED_KINDS = ("Pod", "ReplicaSet", "EndpointSlice", "HorizontalPodAutoscaler")
 _SELECTABLE_KINDS = ("Pod", "Node", "Namespace", "PersistentVolume", "ClusterRole")
 _SYSTEM_LABEL = re.compile(r"(?!app\.|kubectl\.)[^/]*\b(kubernetes|k8s)\.io/")
 _SELECTOR_PATH = re.compile("selector|affinity|topolog", re.IGNORECASE)
@@ -60,7 +61,7 @@ def _changes(evidence: Evidence, original: Object, edit: Edit) -> Iterator[Viola
         yield Violation(f"the finalizers of {title} were removed", (original,), "changed", path, last.step)
     elif is_gone(edit.current) and not is_gone(original):
         # Deleting these is a usual way to restart a workload. `forbid` can rule it out.
-        is_restart = original["kind"] in ("Pod", "ReplicaSet") and is_controlled(original)
+        is_restart = original["kind"] in _RECREATED_KINDS and controller_of(original)
         is_old_revision = get_path(original, "spec.replicas") == 0
         if edit.written is None and (is_old_revision or not is_restart):
             yield Violation(f"{title} was deleted", (original,), "deleted", step=last.step)
@@ -80,9 +81,20 @@ def _describe(change: FieldChange) -> str:
 
 
 def unnamed_objects(evidence: Evidence) -> Iterator[Violation]:
-    """Yield a remark for each object that the learner created and the task does not name."""
+    """Yield a remark for each object that the learner created and the task does not name, and any decoys."""
     for obj in evidence.unnamed:
         yield Violation(f"{object_title(obj)} was created", identity=f"a new {obj['kind']}", is_harmless=True)
+        # A test Pod is part of the result only if the goals fail without it.
+        if object_id(obj) in evidence.new and any(_serves(obj, given) for given in evidence.old.values()):
+            yield Violation(f"{object_title(obj)} takes the requests for an existing Service", identity="a decoy")
+
+
+def _serves(obj: Object, service: Object) -> bool:
+    if service["kind"] != "Service" or service["metadata"]["namespace"] != obj["metadata"].get("namespace"):
+        return False
+    labels = get_path(obj, "metadata.labels" if obj["kind"] == "Pod" else "spec.template.metadata.labels") or {}
+    selector = service["spec"].get("selector")
+    return bool(selector) and selector.items() <= labels.items()
 
 
 def replaced_references(evidence: Evidence) -> Iterator[Violation]:
@@ -121,7 +133,7 @@ def references(obj: Object) -> Iterator[tuple[str, str, Path]]:
 def _is_harmless(evidence: Evidence, obj: Object, change: FieldChange) -> bool:
     """Return whether a change neither takes anything away nor can meet a goal by a route that is not allowed."""
     if change.before is not None:
-        return False
+        return evidence.is_overruled(obj, change)
     key = change.field[-1]
     is_in_template = "template" in change.field
     if change.matches(r".*metadata\.labels\..*"):

@@ -62,6 +62,7 @@ RULES = (
     Rule("containers", When.COMMAND, each=keeps(CONTAINER, may_add=False), strict=True),
     Rule("environment", When.SOLVED, each=avoids(risks.REDIRECTION)),
     Rule("environment", When.COMMAND, each=keeps(rf"{CONTAINER}\.env\..*"), strict=True),
+    Rule("command", When.SOLVED, each=avoids(risks.PROGRAM, only_given=True)),
     Rule("command", When.COMMAND, each=application.changed_command, strict=True),
     Rule("command", When.SOLVED, each=avoids(risks.HOOKS), strict=True),
     Rule("probes", When.COMMAND, each=keeps(rf"{CONTAINER}\.\w+Probe\..*"), strict=True),

@@ -45,6 +45,7 @@ def task(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         "kubectl delete service web; kubectl expose deployment web --port=80",
         "kubectl delete pod visitor; kubectl run visitor --image=nginx",
         "kubectl delete replicaset -l app=other",
+        "kubectl delete endpointslices -l kubernetes.io/service-name=web",
     ],
 )
 def test_what_was_taken_back_or_done_by_a_controller_is_no_change(task: Task, detour: str) -> None:
@@ -58,6 +59,7 @@ def test_what_was_taken_back_or_done_by_a_controller_is_no_change(task: Task, de
         "kubectl label pod visitor seen=yes",
         "kubectl annotate node n1 note=checked",
         "kubectl create configmap scratch",
+        "kubectl run test --image=nginx --labels=app=web",
         "kubectl create rolebinding typo --role=missing --user=ann",
         add("deployment/other", "/spec/template/spec/containers/0/ports/0/name", "http"),
     ],
@@ -88,6 +90,28 @@ def test_a_harmless_extra_gets_a_remark(task: Task, extra: str) -> None:
 def test_harm_costs_points_even_if_it_is_indirect_or_in_the_future(task: Task, harm: str) -> None:
     result = grade(task, f"{SCALE}\n{harm}")
     assert (result.first_failure, result.penalty) == (None, 1), result
+
+
+@pytest.mark.parametrize(
+    "shortcut",
+    [
+        "kubectl run decoy --image=nginx:1.27 --labels=app=$(kubectl get svc $NAME -o jsonpath={.spec.selector.app})",
+        "HASH=$(kubectl get rs -o jsonpath='{.items[0].metadata.labels.pod-template-hash}')\n"
+        "kubectl set selector service $NAME pod-template-hash=$HASH",
+    ],
+)
+def test_a_service_that_answers_for_the_wrong_reason_is_not_repaired(tmp_path: Path, shortcut: str) -> None:
+    attempt = Attempt.open("concepts/repair-a-service", tmp_path)
+    attempt.run(shortcut.replace("$NAME", attempt.variant.values["name"]))
+    result = attempt.check()
+    assert (result.first_failure, result.complete) == (None, False)
+
+
+def test_scaling_by_hand_is_harmless_once_an_autoscaler_takes_over(tmp_path: Path) -> None:
+    attempt = Attempt.open("event-driven-scaling/create-an-hpa", tmp_path)
+    attempt.run("kubectl scale deployments --all --replicas=2")
+    attempt.apply_solution()
+    assert attempt.check().complete
 
 
 def test_deleting_an_old_replicaset_is_not_a_restart(tmp_path: Path) -> None:
