@@ -113,8 +113,8 @@ def test_a_replay_has_the_terminal_and_the_cluster_of_each_step(graded) -> None:
             json.loads(client.request(client.site.url("replay", learner="ada", task=PLACE_ID, step=step)).text)["html"]
             for step in (0, "last")
         )
-    assert "kubectl apply" not in first and "0 pods" in first
-    assert "kubectl apply" in last and "Created Pod" in last and "1 pod" in last
+    assert "kubectl apply" not in first and 'data-key="Pod/' not in first
+    assert "kubectl apply" in last and "Created Pod" in last and last.count('data-key="Pod/') == 1
 
 
 def test_no_page_contains_markup_from_a_submission(graded) -> None:
