@@ -82,7 +82,7 @@ def run_notebook(
     def run(cells: Sequence[str] | Mapping[str, Any]) -> Page:
         if not desk:
             desk.append(browser.new_page())
-            name = f"desk-{failed}.ipynb"  # after a failure, the kernel is a new one as well
+            name = f"desk-{request.session.items.index(request.node)}.ipynb"  # A new name gets a new kernel.
             lab.write_notebook(name, [])
             lab.open(desk[0], name)
         lab.replace(desk[0], cells if isinstance(cells, Mapping) else notebook_of(cells))
@@ -90,5 +90,6 @@ def run_notebook(
         return desk[0]
 
     yield run
-    if desk and request.session.testsfailed > failed:
+    # An unfinished task stays open beside the notebook, even if its cells are replaced.
+    if desk and (request.session.testsfailed > failed or desk[0].locator(".k8s-card-goals").count()):
         desk.pop().close()
