@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { markSelected, tabButton } from "./layout.js";
 
-/** Other widgets, such as the cluster map, as tabs. Only the selected one exists in the kernel. */
+/** Other widgets, such as the live picture, as tabs. Only the selected one exists in the kernel. */
 export class PanelPane {
   #id = "";
   #cleanup;

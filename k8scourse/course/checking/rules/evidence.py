@@ -139,10 +139,11 @@ class Evidence:
         stated = {object_id(obj): obj for obj in self.starter}
         autoscalers = self.after.view.informers.list("horizontalpodautoscalers.autoscaling")
         autoscaled = [get_path(obj, "spec.scaleTargetRef.name") for obj in (*autoscalers, *objects.values())]
-        edited = [object_id(edit.original) for edit in self.edits if edit.original]
+        # A controller may overwrite the rest of its dependent, but leaves a finalizer that the learner has added.
+        held = [edit.current for edit in self.edits if get_path(edit.remaining, "metadata.finalizers")]
         comparisons = []
         for key, obj in objects.items():
-            if not controller_of(obj) or key in edited:
+            if not controller_of(obj) or key in map(object_id, filter(None, held)):
                 original = stated.get(key) or self.old.get(key)
                 comparisons.append(Comparison(original, obj, key in stated, obj["metadata"]["name"] in autoscaled))
         return comparisons
