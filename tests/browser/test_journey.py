@@ -547,6 +547,8 @@ def test_random_keys_and_clicks_damage_neither_the_lesson_nor_the_work(page: Pag
     with running_course(tmp_path) as lab:
         learner = open_the_first_lesson(page, lab)
         learner.notebook.locator("[data-k8s-task]").first.click()
+        page.keyboard.type("x")
+        page.keyboard.press("Control+c")  # The workbench is usually still starting.
         page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4\n")
         learner.expect_terminal("gallery created")
         chance = random.Random(seed)
@@ -561,6 +563,7 @@ def test_random_keys_and_clicks_damage_neither_the_lesson_nor_the_work(page: Pag
         learner.expect_notebook("Your first application")
         learner.notebook.get_by_role("region", name="Your progress").get_by_role("button").first.click()
         learner.expect_cluster("gallery")
+        learner.dock.locator(".xterm-screen").click()
         page.keyboard.press("Control+c")
         learner.type("kubectl get deployment gallery -o jsonpath='found {.metadata.name}'")
         learner.expect_terminal("found gallery")

@@ -127,6 +127,9 @@ export class Dock extends Panel {
 
   #noteKey(event) {
     this.#lastKeyTime = event.key === "Enter" ? 0 : Date.now();
+    // Ctrl+C must reach the terminal too, which may restore an unfinished line.
+    const isInterrupt = event.ctrlKey && event.key === "c" && event.target.selectionStart === event.target.selectionEnd;
+    if (event.target === this.#typeAhead && isInterrupt) this.#typeAhead.value = "\x03";
     // As in the terminal, Tab after text asks for a completion and keeps the focus.
     if (event.target === this.#typeAhead && event.key === "Tab" && !event.shiftKey && this.#typeAhead.value) {
       event.preventDefault();
