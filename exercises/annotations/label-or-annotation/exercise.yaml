@@ -45,7 +45,7 @@ goals:
   goal: The Pod is a ready endpoint of the Service `$(component)`.
   field: metadata.labels
   explanation: The Service selects the Pod.
-  feedback: The Service does not select the Pod. Selectors match only labels.
+  feedback: The Service does not select the Pod.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/component=$(component), equals: [$(app)]}
   - count: {kind: EndpointSlice, where: {"endpoints[0].targetRef.name": $(app)}, equals: 1}

@@ -35,7 +35,7 @@ goals:
   points: 5
   goal: All three Pods are replaced in exactly one rollout, so that the Deployment has two revisions.
   explanation: All three Pods were replaced in one rollout.
-  feedback: The Pods were not replaced, or there was more than one rollout. Check `kubectl rollout history`.
+  feedback: Check `kubectl rollout history`.
   expect:
   - count: {kind: ReplicaSet, selector: app=$(app), equals: 2}
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}

@@ -42,7 +42,6 @@ goals:
       equals: 2
 - goal: Their replacements will have it too.
   after: [1]
-  feedback: What you add to a Pod directly is lost with that Pod.
   expect:
   - field:
       kind: Deployment

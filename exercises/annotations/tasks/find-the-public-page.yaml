@@ -87,7 +87,7 @@ goals:
       path: metadata.annotations['nginx.ingress.kubernetes.io/auth-type']
       equals: basic
 - goal: The page that nobody can open answers `401 Unauthorized` too.
-  feedback: Its keys are right. Check what its values refer to.
+  feedback: Check what its values refer to.
   do:
   - kubectl: {command: "exec client -- wget -qO- http://reports.shop.example", may_fail: true}
   expect:

@@ -28,7 +28,6 @@ goals:
   expect: [{field: {kind: DaemonSet, name: $(name), path: status.numberReady, equals: 3}}]
 - goal: The old Deployment is gone.
   after: [1]
-  feedback: Applying a file with another kind creates a second object.
   expect: [{absent: {kind: Deployment, name: $(name)}}]
 hints:
 - Change `kind`, and remove the field that this kind does not have.

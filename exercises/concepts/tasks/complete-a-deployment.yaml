@@ -23,7 +23,6 @@ goals:
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}}]
 - goal: Its Pods have the label `app=$(name)`.
   after: [1]
-  feedback: A selector cannot be changed later, so recreate the Deployment.
   expect: [{count: {kind: Pod, selector: app=$(name), equals: 2}}]
 hints:
 - The same label appears twice, under `selector.matchLabels` and under `template.metadata.labels`.

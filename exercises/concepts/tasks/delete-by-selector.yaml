@@ -19,7 +19,7 @@ goals:
   expect: [{absent: {kind: Pod, name: amber}}, {absent: {kind: Pod, name: delta}}]
 - goal: All other Pods still exist.
   after: [1]
-  feedback: The selector matched too much. Select Undo, and try it with `kubectl get pods` first.
+  feedback: Try a selector with `kubectl get pods` before you delete with it. Undo brings deleted Pods back.
   expect: [{exists: {kind: Pod, name: birch}}, {exists: {kind: Pod, name: cedar}}, {exists: {kind: Pod, name: ember}}]
 hints:
 - Try a selector with `kubectl get pods -l ...` until it lists the right Pods. Then replace `get` with `delete`.

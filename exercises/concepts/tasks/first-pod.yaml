@@ -12,7 +12,7 @@ goals:
   expect: [{exists: {kind: Pod, name: $(name)}}]
 - goal: It runs the image `nginx:1.27`.
   after: [1]
-  feedback: Compare the image with the task, character by character. Select Undo, and type the command again.
+  feedback: Compare the image with the task, character by character.
   expect:
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "nginx:1.27"}
   - condition: {kind: Pod, name: $(name), type: Ready}

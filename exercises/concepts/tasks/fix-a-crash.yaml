@@ -16,7 +16,7 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` is ready and does not restart.
-  feedback: Read its log. Variables cannot be added to an existing Pod, so recreate it.
+  feedback: Read its log.
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - container: {pod: $(name), container: postgres, state: running, restarts: 0}

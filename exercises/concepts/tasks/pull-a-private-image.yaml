@@ -40,7 +40,7 @@ goals:
   - output: {stdout: your login}
 - goal: "`$(name)` has a ready Pod with the private image."
   after: [1]
-  feedback: Creating the Secret is not enough. The Pod must name it.
+  feedback: Read the events of the Pod.
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "registry.example/$(name):1"}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 1}

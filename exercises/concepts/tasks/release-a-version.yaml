@@ -53,7 +53,7 @@ goals:
   - count: {kind: Pod, selector: app=$(name), where: {"spec.containers[0].image": "nginx:1.28", "status.containerStatuses[0].ready": true}, equals: 4}
 - goal: At least four Pods are ready at every moment.
   after: [1]
-  feedback: Select Undo to go back in time, and change the strategy together with the image.
+  feedback: This goal reads the history of the Pods. Undo goes back in time.
   expect: [{ready_pods: {selector: app=$(name), at_least: 4}}]
 hints:
 - If no replica may be unavailable, the rollout needs room for an additional Pod.

@@ -18,7 +18,6 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` has ended in the phase `Succeeded`.
-  feedback: The restart policy of an existing Pod cannot be changed, so recreate the Pod.
   expect: [{field: {kind: Pod, name: $(name), path: status.phase, equals: Succeeded}}]
 - goal: Its log still contains the report.
   after: [1]

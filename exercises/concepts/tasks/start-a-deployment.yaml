@@ -10,7 +10,7 @@ goals:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "httpd:2.4"}
 - goal: It has $(replicas.word) ready replicas.
   after: [1]
-  feedback: Count the Pods with `kubectl get pods`. Without a flag, a Deployment has one replica.
+  feedback: Count the Pods with `kubectl get pods`.
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: $(replicas.number)}
 hints:

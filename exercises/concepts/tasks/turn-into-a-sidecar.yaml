@@ -23,7 +23,6 @@ opening: [kubectl apply -f export.yaml, sleep 60, "kubectl get jobs,pods"]
 wait: 2m
 goals:
 - goal: The Job `export` completes.
-  feedback: The template of a Job cannot be changed, so recreate the Job.
   expect: [{condition: {kind: Job, name: export, type: Complete}}]
 - goal: The container `$(name)` runs while the export does.
   after: [1]

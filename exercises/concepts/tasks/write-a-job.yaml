@@ -6,7 +6,6 @@ files: {$(name).yaml: ""}
 wait: 3m
 goals:
 - goal: The Job `$(name)` completes after six Pods have succeeded.
-  feedback: Most fields of a Job cannot be changed, so recreate it after a correction.
   expect:
   - condition: {kind: Job, name: $(name), type: Complete}
   - field: {kind: Job, name: $(name), path: status.succeeded, equals: 6}

@@ -9,7 +9,6 @@ goals:
   expect: [{field: {kind: Pod, name: $(name), path: spec.containers, includes: {image: "nginx:1.27"}}}]
 - goal: It has a second container with the image `redis:8.0`.
   after: [1]
-  feedback: A container cannot be added to an existing Pod. Recreate it with `kubectl replace --force -f $(name).yaml`.
   expect: [{field: {kind: Pod, name: $(name), path: spec.containers, includes: {image: "redis:8.0"}}}]
 - goal: Both containers are ready.
   after: [2]

@@ -30,7 +30,7 @@ goals:
   - output: {not_contains: the password is in}
 - goal: The file `.env` still exists on your computer, and no later build can copy it.
   after: [1]
-  feedback: Exclude the file from the build context. Deleting it in a later layer is not enough.
+  feedback: Exclude the file from the build context.
   do:
   - shell: |
       printf 'FROM node:24-slim\nCOPY .env /\n' > /tmp/check.Dockerfile

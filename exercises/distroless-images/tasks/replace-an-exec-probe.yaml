@@ -23,7 +23,7 @@ files:
 opening: [kubectl apply -f prints.yaml, sleep 30, kubectl get pods]
 goals:
 - goal: The Pod `prints` is ready, with the same image.
-  feedback: Read its events. A probe cannot be changed, so recreate the Pod with `kubectl replace --force -f prints.yaml`.
+  feedback: Read its events.
   expect:
   - condition: {kind: Pod, name: prints, type: Ready}
   - field: {kind: Pod, name: prints, path: "spec.containers[0].image", equals: "registry.example/prints:2"}

@@ -6,7 +6,6 @@ cluster: {}
 addons: [kubeadm]
 goals:
 - goal: The file `$(file)` contains the member list.
-  feedback: A timeout means that etcdctl lacks one of the three files for mutual TLS.
   do: [{shell: cat $(file) 2>&1 || true}]
   expect: [{output: {contains: started}}, {output: {contains: ":2380"}}]
 hints:

@@ -11,7 +11,7 @@ setup:
 opening: [etcdctl alarm list]
 goals:
 - goal: etcd accepts writes again, also several large ones.
-  feedback: Compaction is the first of three steps. If the file is still too large, the alarm returns.
+  feedback: If the file is still too large, the alarm returns.
   do: [{etcd.fill: {key: next, bytes: 14000, max: 3, as: to three large writes}}]
   expect: [{etcd.ok: {of: to three large writes}}]
 - goal: The keys `settings` and `report` still exist.

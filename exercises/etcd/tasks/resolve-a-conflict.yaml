@@ -13,11 +13,9 @@ rules:
   allow: [{kind: ConfigMap, name: $(name), fields: [data, metadata.annotations]}]
 goals:
 - goal: A poster costs 12.
-  feedback: The file contains an old resourceVersion.
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.poster, equals: "12"}}]
 - goal: Ben's new price for a print is kept.
   after: [1]
-  feedback: Without its resourceVersion, the old file overwrites newer changes. Select Undo.
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.print, equals: "4"}}]
 hints:
 - Start from the current object, or send only the field that changes.

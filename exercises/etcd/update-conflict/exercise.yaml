@@ -51,7 +51,7 @@ goals:
   goal: Both of Ben's changes are kept.
   after: [cpu-changed]
   explanation: Ben's value and label are unchanged.
-  feedback: Ben's value or label was lost. Send only the field that changes.
+  feedback: Ben's value or label was lost.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.memory, equals: $(memory)}
   - field: {kind: ConfigMap, name: $(name), path: metadata.labels.checked, equals: ben}

@@ -70,8 +70,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, fails: true}
   - run: 2m
   explanation: $(q.safe) Pods run while the scaler fails.
-  feedback: $(q.safe) Pods must run two minutes after the scaler starts to fail. `failureThreshold` counts failures, not seconds. The trigger must
-    keep its queue and the mode `QueueLength`.
+  feedback: $(q.safe) Pods must run two minutes after the scaler starts to fail. The trigger must keep its queue and the mode `QueueLength`.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.safe)}
   - count:

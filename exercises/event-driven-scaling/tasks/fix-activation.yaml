@@ -34,7 +34,6 @@ goals:
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 1}}]
 - goal: With an empty queue, `$(name)` still scales to zero.
   after: [1]
-  feedback: A minimum of one Pod hides the problem, and costs money all night.
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 0}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
 hints:

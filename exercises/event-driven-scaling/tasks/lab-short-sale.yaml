@@ -37,12 +37,10 @@ goals:
   expect: [{load_report: {target: deployment/$(name), mean_wait_at_most: 20}}]
 - goal: The sale costs at most 200 pod-minutes.
   after: [1]
-  feedback: A very high maximum lets the first backlog start far more Pods than the sale needs.
   do: *sale
   expect: [{load_report: {target: deployment/$(name), pod_minutes_at_most: 200}}]
 - goal: With an empty queue, the worker still scales to zero within half an hour.
   after: [1]
-  feedback: Pods that run all night cost more than the sale.
   do:
   - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 20}
   - run: 1m

@@ -36,7 +36,7 @@ goals:
   - field: {kind: ScaledJob, name: calendars, path: "spec.triggers[0].metadata.value", equals: "1"}
 - goal: Exactly four Jobs run.
   after: [1]
-  feedback: Count them with `kubectl get jobs`. Without a limit, up to 100 run at the same time.
+  feedback: Count them with `kubectl get jobs`.
   expect: [{count: {kind: Job, where: {status.active: 1}, equals: 4}}]
 hints:
 - "`value` is the number of messages for each Job."

@@ -34,7 +34,6 @@ goals:
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 4}}]
 - goal: Applying `$(name).yaml` at such a time changes neither the number of replicas nor the HPA's ability to scale.
   after: [1]
-  feedback: Two parties set the number of replicas. The file must also contain your first correction.
   do:
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 200m}
   - run: 7m

@@ -29,7 +29,7 @@ goals:
   - replicas: {kind: Deployment, name: $(name), equals: 0}
 - goal: There is one Pod for every 25 messages.
   after: [1]
-  feedback: The check puts 75 messages into the queue. Look at the trigger's target.
+  feedback: Consider a queue with 75 messages. Look at the trigger's target.
   do:
   - metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 75}
   - run: 3m
@@ -40,7 +40,6 @@ goals:
   - replicas: {kind: Deployment, name: $(name), equals: 4}
 - goal: A very long queue gets $(maximum.word) Pods, and no more.
   after: [1]
-  feedback: Without a setting, the maximum is 100.
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 300}}, {run: 3m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: $(maximum.number)}}]
 hints:

@@ -46,7 +46,7 @@ goals:
   goal: The CronJob still runs every ten minutes, and the number of successful Jobs that it keeps is $(keep).
   field: spec.successfulJobsHistoryLimit
   explanation: The CronJob runs on schedule and keeps the required number of Jobs.
-  feedback: The number of successful Jobs is not $(keep), or the CronJob no longer runs every ten minutes.
+  feedback: Count the Jobs with `kubectl get jobs` after an hour.
   do:
   - run: 10m
   expect:
@@ -72,7 +72,7 @@ goals:
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
   after: [history]
   explanation: After a suspension, all Jobs and Pods are deleted on time.
-  feedback: Jobs or Pods remain after a suspension. A history limit does not delete Jobs by age.
+  feedback: Jobs or Pods remain after a suspension.
   do:
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'
   - run: $(ttl.after)m

@@ -20,7 +20,7 @@ files:
                 - Database migrated
 goals:
 - goal: When `$(name).yaml` is applied, the Job completes, and its log can be read ten minutes later.
-  feedback: The check applies your file again. Is the time in seconds?
+  feedback: The goal is about a new Job from your file. Is the time in seconds?
   do:
   - check: [{event: {kind: Job, name: $(name), reason: Completed}}]
   - shell: kubectl delete job $(name) --ignore-not-found --cascade=foreground; kubectl apply -f $(name).yaml || true
@@ -29,7 +29,6 @@ goals:
   expect: [{output: {contains: Database migrated}}]
 - goal: Half an hour after it has finished, the Job is gone.
   after: [1]
-  feedback: The time to live belongs to the Job's `spec`, not to the Pod template.
   do:
   - shell: kubectl apply -f $(name).yaml
   - run: 31m

@@ -13,7 +13,6 @@ goals:
   expect: [{absent: {kind: Deployment, name: $(name)}}]
 - goal: Its two Pods keep running.
   after: [1]
-  feedback: The default policy deletes the dependents. Select Undo, and choose another one.
   expect: [{count: {kind: Pod, selector: "app=$(name),pod-template-hash", where: {status.phase: Running}, equals: 2}}]
 hints:
 - The propagation policy decides what happens to the ReplicaSet.

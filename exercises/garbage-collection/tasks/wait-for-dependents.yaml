@@ -22,7 +22,7 @@ rules:
   allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: When `teardown.sh` ends, the Deployment and all of its Pods are gone.
-  feedback: The check runs your script on a new copy of `$(name)`. Which policy removes the owner last?
+  feedback: The script must also work on a new copy of `$(name)`. Which policy removes the owner last?
   do:
   - shell: kubectl delete deployment $(name) --cascade=foreground --ignore-not-found
   - apply:

@@ -139,7 +139,7 @@ goals:
   points: 2
   goal: Pods with `app=a` accept only TCP port 80, from any source.
   explanation: Policy a does what its comment says.
-  feedback: Policy a does not do what its comment says. Write the port as a number.
+  feedback: Policy a does not do what its comment says.
   expect:
   - connections:
       direction: ingress
@@ -202,7 +202,7 @@ goals:
   points: 2
   goal: Pods with `app=e` can neither accept nor open connections.
   explanation: Policy e does what its comment says.
-  feedback: Policy e does not do what its comment says. Both policy types must be listed.
+  feedback: Policy e does not do what its comment says.
   expect:
   - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}]}
 - id: others-unchanged

@@ -47,7 +47,6 @@ rules:
   - {kind: NetworkPolicy, name: allow-controller}
 goals:
 - goal: The Pod `controller` can connect to `web` on port 80.
-  feedback: A `podSelector` alone matches only Pods in `shop`.
   expect:
   - connect: {from: $(name)/controller, to: shop/web, port: 80, allowed: true}
 - goal: No Pod with another label or in another namespace can, and no other port is open.

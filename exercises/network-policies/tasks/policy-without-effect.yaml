@@ -45,7 +45,7 @@ goals:
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
 - goal: Only `$(name)` still can, and only on port 6379.
   after: [1]
-  feedback: The first error has hidden a second one. Compare the peer with `kubectl get pods --show-labels`.
+  feedback: Compare the peer with `kubectl get pods --show-labels`.
   expect:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
   - connect: {from: default/$(name), to: default/orders, port: 80, allowed: false}

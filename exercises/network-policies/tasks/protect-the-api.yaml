@@ -74,7 +74,7 @@ goals:
         ingress: [{from: [{podSelector: {matchLabels: {app: $(client)}}}], ports: [{port: 8080}]}]
 - goal: The database still accepts `$(name)`, and nobody else.
   after: [1]
-  feedback: Applying a policy with an existing name replaces that policy. Check `kubectl get networkpolicies`.
+  feedback: Check `kubectl get networkpolicies`.
   expect:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
   - connect: {from: default/$(client), to: default/orders, port: 6379, allowed: false}

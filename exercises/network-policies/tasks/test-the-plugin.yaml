@@ -31,7 +31,6 @@ rules:
   - {kind: NetworkPolicy, namespace: probe, name: experiment}
 goals:
 - goal: The policy `experiment` selects all Pods in `probe`, and should block every connection to them.
-  feedback: As it is written, the policy would prove nothing.
   expect:
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.policyTypes, includes: Ingress}
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.ingress, absent: true}

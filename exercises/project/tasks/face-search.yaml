@@ -12,7 +12,6 @@ goals:
   - output: {contains: gpu-1}
 - goal: If that node is unavailable, `faces` waits and does not run elsewhere.
   after: [1]
-  feedback: A toleration permits a node. It does not require it.
   do:
   - kubectl: cordon gpu-1
   - kubectl: delete pods -n shop -l app=faces

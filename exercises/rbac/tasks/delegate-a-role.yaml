@@ -47,7 +47,6 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: "`helpdesk` can bind `$(role)`, without holding its permissions."
-  feedback: "`$(role)` is a Role, not a ClusterRole."
   do:
   - kubectl: {command: create rolebinding goal-check -n shop --role=$(role) --user=bob --as=helpdesk, may_fail: true}
   expect:

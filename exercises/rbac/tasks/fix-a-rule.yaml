@@ -40,7 +40,6 @@ goals:
       allowed: true
   - can_i: {user: $(user), verb: list, api_group: batch, resource: cronjobs, namespace: default, allowed: true}
 - goal: "`kubectl exec web --as=$(user) -- ls` works."
-  feedback: There is no verb `exec`.
   expect:
   - can_i: {user: $(user), verb: get, resource: pods, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: create, resource: pods, subresource: exec, namespace: default, allowed: true}

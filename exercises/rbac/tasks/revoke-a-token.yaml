@@ -32,7 +32,7 @@ rules:
   - {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
 goals:
 - goal: The leaked token no longer authenticates.
-  feedback: Repeat the `whoami` command. Removing permissions would not change its result.
+  feedback: Repeat the `whoami` command.
   do:
   - shell: kubectl --token=$(cat /tmp/.old-token) auth whoami 2>&1 || true
   expect:

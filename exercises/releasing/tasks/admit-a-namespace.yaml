@@ -67,7 +67,7 @@ goals:
   expect: [{traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web"}}]
 - goal: No route in `$(other)`, or in a namespace that is created later, can attach to the Gateway.
   after: [1]
-  feedback: The check adds a route for `shop.example/login` in such namespaces. Which namespaces does `allowedRoutes` admit?
+  feedback: Consider a route for `shop.example/login` in such a namespace. Which namespaces does `allowedRoutes` admit?
   do:
   - kubectl: create namespace created-later
   - create:

@@ -28,7 +28,6 @@ goals:
   expect: [{output: {stdout: the same}}]
 - goal: The page still shows `Our blog`.
   after: [1]
-  feedback: The file had one value that the chart does read.
   do: [{shell: "kubectl exec deployment/blog-website -- curl -s localhost 2>&1; true"}]
   expect: [{output: {contains: Our blog}}]
 hints:

@@ -63,7 +63,7 @@ goals:
   - output: {stdout: "no differences, $(greeting)"}
 - goal: Production keeps the greeting `Hello`, and applying its overlay would change nothing.
   after: [2]
-  feedback: A change to the base reaches every environment.
+  feedback: Compare the output of `kubectl kustomize` for both overlays.
   do:
   - shell: |
       before=$(kubectl get deployment web -n production -o jsonpath='{.spec}')

@@ -79,7 +79,7 @@ goals:
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)}
 - goal: Staging has no limit, and applying its overlay would change nothing.
   after: [2]
-  feedback: A change to the base reaches every environment.
+  feedback: Compare the output of `kubectl kustomize` for both overlays.
   do:
   - shell: |
       before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')

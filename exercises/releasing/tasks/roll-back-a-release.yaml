@@ -22,7 +22,6 @@ goals:
   - field: {kind: Deployment, namespace: shop, name: front-website, path: status.unavailableReplicas, absent: true}
 - goal: The release's values are those of that revision, so Helm knows about the repair.
   after: [1]
-  feedback: Changes with kubectl are not recorded in the release.
   do: [{shell: "helm get values front -n shop -o json | jq -c . 2>&1; true"}]
   expect: [{output: {stdout: '{"message":"Spring sale"}'}}]
 hints:

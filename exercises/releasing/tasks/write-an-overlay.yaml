@@ -59,7 +59,7 @@ goals:
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.replicas", equals: 3}
 - goal: Staging keeps one Pod with `nginx:1.27`, and applying its overlay would change nothing.
   after: [3]
-  feedback: A change to the base reaches every environment.
+  feedback: Compare the output of `kubectl kustomize` for both overlays.
   do:
   - shell: |
       before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')

@@ -60,7 +60,7 @@ goals:
   points: 8
   goal: The claim `$(app)` is bound to the volume `$(volume)`, with its old data.
   explanation: The claim is bound to its old volume.
-  feedback: The claim is not bound to its old volume. With the old UID in spec.claimRef, no claim can bind. Without a claimRef, any claim can.
+  feedback: The claim is not bound to its old volume.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.volumeName, equals: $(volume)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.phase, equals: Bound}

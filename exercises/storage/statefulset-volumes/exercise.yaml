@@ -89,7 +89,7 @@ goals:
   field: spec.persistentVolumeClaimRetentionPolicy.whenDeleted
   after: [own-volumes]
   explanation: No volume remains after the StatefulSet is deleted.
-  feedback: Volumes remain after the StatefulSet is deleted, because their claims still exist.
+  feedback: Volumes remain after the StatefulSet is deleted.
   do:
   - kubectl: {command: delete statefulset --all, may_fail: true}
   - run: 10m

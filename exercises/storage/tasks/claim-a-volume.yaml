@@ -57,7 +57,7 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: status.phase, equals: Bound}
 - goal: Its volume has at least 20Gi, and is not the largest one.
   after: [1]
-  feedback: A claim gets the smallest volume of its class that is large enough. Select Undo, and change the request.
+  feedback: A claim gets the smallest volume of its class that is large enough.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: spec.volumeName, equals: disk-2}
 hints:

@@ -64,8 +64,7 @@ goals:
   - condition: {kind: Pod, name: archive, type: Ready}
 - goal: Its volume is a hard disk of $(size).
   after: [1]
-  feedback: >-
-    `kubectl describe storageclass` shows the type of disk. The class of a claim is immutable, so select Undo to try again.
+  feedback: "`kubectl describe storageclass` shows the type of disk."
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: spec.storageClassName, equals: bulk-storage}
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: status.capacity.storage, equals: $(size)}

@@ -42,7 +42,6 @@ opening:
 - kubectl apply -f $(name).yaml
 goals:
 - goal: Each replica has its own bound claim of $(size).
-  feedback: "`volumeClaimTemplates` is immutable, so recreate the StatefulSet with `kubectl replace --force -f $(name).yaml`."
   expect:
   - count:
       kind: PersistentVolumeClaim

@@ -75,8 +75,7 @@ rules:
     fields: [spec.claimRef]
 goals:
 - goal: The Pod `reader` can read the old file `/data/invoices.txt`.
-  feedback: >-
-    If `kubectl get pv` lists two volumes, the claim got a new, empty disk. Select Undo until that claim is gone, and prepare the old volume first.
+  feedback: If `kubectl get pv` lists two volumes, the claim got a new, empty disk. `kubectl get pv` shows the claim of each volume.
   do:
   - shell: kubectl exec -n $(name) reader -- cat /data/invoices.txt 2>&1 || true
   expect:

@@ -46,7 +46,6 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: goal-check, path: spec.storageClassName, equals: encrypted}
 - goal: It is the only default class.
   after: [2]
-  feedback: The old class still has its annotation.
   do:
   - kubectl: get storageclass $(old) --ignore-not-found
   expect:

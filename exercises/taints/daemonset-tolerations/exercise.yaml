@@ -93,7 +93,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [ordinary-nodes]
   explanation: The DaemonSet avoids n5, and leaves nodes that are quarantined later.
-  feedback: The DaemonSet runs on a quarantined node, so a toleration matches too many taints.
+  feedback: Compare the tolerations with the taint of a quarantined node.
   do:
   - check: [{count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n5}, equals: 0}}]
   - kubectl: taint nodes n1 n2 n4 quarantine:NoExecute

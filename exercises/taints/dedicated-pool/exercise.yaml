@@ -72,7 +72,7 @@ goals:
   goal: The Pods of `$(app)` request 2 CPUs each. They can use both nodes and no other, even when the pool is full.
   field: spec.template.spec
   explanation: With six replicas, four Pods fill the pool and the others stay Pending.
-  feedback: With six replicas, the Pods do not fill the pool, or some run outside it. A toleration alone does not restrict a Pod to a node.
+  feedback: With six replicas, the Pods do not fill the pool, or some run outside it.
   do:
   - kubectl: {command: scale deployment $(app) --replicas=6, may_fail: true}
   expect:

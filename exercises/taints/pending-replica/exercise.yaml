@@ -83,7 +83,7 @@ goals:
   goal: Two replicas never share a node.
   field: spec.template.spec.affinity
   after: [three-nodes]
-  feedback: When n2 becomes unavailable, two replicas share a node. Keep the anti-affinity rule.
+  feedback: When n2 becomes unavailable, two replicas share a node.
   do:
   - kubectl: taint nodes n2 closed:NoExecute
   expect:
@@ -95,7 +95,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [three-nodes]
   explanation: A fourth replica does not run on n4.
-  feedback: A fourth replica would run on n4, so the toleration matches too many taints.
+  feedback: Compare the tolerations with the taint of n4.
   do:
   - kubectl: scale deployment $(app) --replicas=4
   expect:

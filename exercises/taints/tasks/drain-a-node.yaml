@@ -54,7 +54,6 @@ goals:
       where: {spec.nodeName: n1}
       equals: 0
 - goal: The budget of `$(name)` is met and allows a disruption, so the next drain will finish too.
-  feedback: "With one replica, `minAvailable: 1` never allows an eviction."
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, greater_than: 0}
 hints:

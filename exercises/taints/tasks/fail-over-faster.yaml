@@ -72,7 +72,6 @@ goals:
       equals: 1
 - goal: An interruption of ten seconds does not evict the Pod.
   after: [1]
-  feedback: The limit is too short.
   do:
   - patch:
       kind: Node

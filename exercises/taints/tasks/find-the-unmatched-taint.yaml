@@ -43,7 +43,6 @@ goals:
   - scheduled: {pod: $(name), node: gpu-1}
 - goal: It would still be kept off a node with any other taint.
   after: [1]
-  feedback: A toleration without a key matches too much.
   do:
   - shell: kubectl get pod $(name) -o jsonpath='{range .spec.tolerations[*]}key={.key};{end}'
   expect:

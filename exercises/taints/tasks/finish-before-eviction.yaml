@@ -46,7 +46,6 @@ goals:
   - field: {kind: Deployment, name: uploads, path: status.readyReplicas, equals: 1}
 - goal: After five minutes, it has been evicted.
   after: [1]
-  feedback: A toleration without a time limit lasts forever.
   do:
   - kubectl: cordon n1
   - kubectl: taint nodes n1 $(key)=disk:NoExecute --overwrite

@@ -86,7 +86,6 @@ goals:
       equals: 4
 - goal: If both are closed, replacements wait.
   after: [2]
-  feedback: A preference gives way when no preferred node is available.
   do:
   - kubectl: cordon secure-1 secure-2
   - kubectl: delete pods -l app=$(name)

@@ -59,7 +59,6 @@ goals:
       includes: {key: $(key)}
 - goal: Any other taint would still keep the Pod off the node.
   after: [1]
-  feedback: A toleration without a key matches every taint.
   do:
   - kubectl: taint nodes gpu-1 another=taint:NoSchedule --overwrite
   - kubectl: delete pods -l app=upscaler

@@ -64,7 +64,6 @@ goals:
       equals: 0
 - goal: A node of a team that does not exist yet would also get one.
   after: [1]
-  feedback: A list of today's teams is not enough.
   do:
   - kubectl: taint nodes n2 team=video:NoSchedule --overwrite
   - kubectl: delete pods -l app=$(name)

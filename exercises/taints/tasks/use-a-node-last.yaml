@@ -47,7 +47,6 @@ goals:
       equals: 2
 - goal: With four replicas, all four run.
   after: [1]
-  feedback: Your taint is a filter. Remove it by repeating it with a hyphen at the end.
   do:
   - kubectl: scale deployment render --replicas=4
   - run: 20s

@@ -18,7 +18,7 @@ goals:
   expect: [{output: {contains: ["name: $(name)", "persistentVolumeReclaimPolicy: Retain"]}}]
 - goal: The volume itself is unchanged.
   after: [2]
-  feedback: Select Undo, and add the flag for a dry run.
+  feedback: "`kubectl get pv` shows the reclaim policy. Undo takes back a change."
   expect: [{field: {kind: PersistentVolume, name: $(name), path: spec.persistentVolumeReclaimPolicy, equals: Delete}}]
 hints:
 - Save the object with `kubectl get pv $(name) -o yaml`. It shows you the name of the field.
