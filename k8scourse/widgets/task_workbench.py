@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from dataclasses import asdict
 from functools import partial
 
 from k8scourse.course.checking.checker import Steps
@@ -12,7 +13,8 @@ from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
-from k8scourse.course.learner.worked_solution import worked_solution
+from k8scourse.course.learner.walkthrough import INTRODUCTION
+from k8scourse.course.tasks.project import EARLIER
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
@@ -69,6 +71,7 @@ class TaskWorkbench(BaseWorkbench):
         self._check_seconds = 0.0
         self._next_idle_check = 0.0
         self._problems: list[Message] = []
+        self._solution: Message | None = None
         self._answer: Message | None = None
         self._answer_signature: object = None
         if attempt.setting("solved", bool) and not self._is_timed:
@@ -110,7 +113,7 @@ class TaskWorkbench(BaseWorkbench):
             **shared,
             "check": self._check,
             "hint": self._hint,
-            "solution": lambda _: attempt.remember("solution", self._can_show_solution),
+            "solution": self._reveal_solution,
         }
 
     def _is_paused_by_default(self) -> bool:
@@ -195,6 +198,11 @@ class TaskWorkbench(BaseWorkbench):
 
     def _hint(self, _message: Message) -> None:
         self.attempt.next_hint()
+        self._show_result()
+
+    def _reveal_solution(self, _message: Message) -> None:
+        if steps := self.attempt.reveal_solution():
+            self._solution = {"introduction": INTRODUCTION, "steps": [asdict(step) for step in steps]}
 
     def _remove(self, message: Message) -> None:
         for violation in self.attempt.session.violations:
@@ -224,11 +232,13 @@ class TaskWorkbench(BaseWorkbench):
 
     # What the task pane shows
 
-    @property
-    def _can_show_solution(self) -> bool:
-        attempt = self.attempt
-        has_tried = len(attempt.hints) == len(attempt.instance.hints) or attempt.setting("solved", bool)
-        return has_tried and attempt.task.solution is not None
+    def _hints(self) -> list[Message]:
+        hints = []
+        latest = self.attempt.setting("revealed", list)[-1:]
+        for hint in self.attempt.hints.shown:
+            goal = EARLIER if hint.goal.id.startswith(EARLIER) else hint.goal.id
+            hints.append({"goal": goal, "title": hint.title, "text": hint.text, "is_latest": hint.key in latest})
+        return hints
 
     def _warnings(self) -> list[Message]:
         return [
@@ -260,10 +270,10 @@ class TaskWorkbench(BaseWorkbench):
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
             "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],
             "warnings": self._warnings(),
-            "hints": attempt.hints,
-            "hint_count": len(instance.hints),
-            "can_show_solution": self._can_show_solution,
-            "solution": worked_solution(task, attempt.variant) if attempt.setting("solution", bool) else "",
+            "hints": self._hints(),
+            "has_hint": bool(attempt.hints.left),
+            "can_show_solution": attempt.offers_solution,
+            "solution": self._solution,
         }
 
     def _exam(self) -> Message:

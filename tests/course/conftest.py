@@ -48,7 +48,6 @@ goals:
   do:
   - kubectl: taint nodes n1 late:NoExecute
   expect: [{absent: {kind: Pod, name: p}}]
-hints: [Look at the taint., Write a toleration., "Write {key: $(key), operator: Exists}."]
 """
 
 SOLUTION = """\

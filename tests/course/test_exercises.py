@@ -83,10 +83,11 @@ def test_the_task_passes_the_quick_validation(name: str) -> None:
     assert raw_material_in_feedback(task) == []
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_the_exercise_has_hints_in_three_steps(name: str) -> None:
+@pytest.mark.parametrize("name", [*task_ids(), *NAMES])
+def test_every_goal_has_a_hint_for_every_fault(name: str) -> None:
     task = find_task(name)
-    assert len(task.instance(task.variant("1")).hints) == 3
+    for variant in variants_of(task, 1):
+        assert [goal.id for goal in task.instance(variant).goals if not goal.hints] == []
 
 
 def test_the_taints_chapter_has_every_kind_of_exercise() -> None:

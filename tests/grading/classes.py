@@ -46,7 +46,6 @@ goals:
   after: [runs]
   expect:
   - scheduled: {pod: $(app), node: n2}
-hints: [Look at the labels of n2.]
 """
 
 PREDICT = """\
@@ -73,7 +72,6 @@ goals:
   options:
     n1: {text: On n1, misconception: Cordon keeps pods off., expect: [{scheduled: {pod: web, node: n1}}]}
     n2: {text: On n2, expect: [{scheduled: {pod: web, node: n2}}]}
-hints: [Think of cordon.]
 """
 
 

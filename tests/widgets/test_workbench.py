@@ -119,9 +119,9 @@ def test_goals_are_checked_between_commands_and_never_during_one(tmp_path: Path)
 def test_the_solution_is_offered_after_the_last_hint(tmp_path: Path) -> None:
     view = open_task("concepts/first-pod", tmp_path)
     assert not view.send("solution")["task"]["solution"]
-    for _ in range(view.state["task"]["hint_count"]):
-        view.send("hint")
-    assert "kubectl run hello" in view.send("solution")["task"]["solution"]
+    assert view.send("hint")["task"]["hints"][0]["goal"] == "goal-1"
+    assert not view.send("hint")["task"]["has_hint"]
+    assert "kubectl run hello" in str(view.send("solution")["task"]["solution"]["steps"])
 
 
 def test_answer_cells_follow_the_work_without_a_request_for_them(tmp_path: Path) -> None:

@@ -1,5 +1,6 @@
 import { button, element } from "../dom.js";
 import { ExamView, primary } from "./exam.js";
+import { WalkthroughView } from "./walkthrough.js";
 
 const VERDICTS = {
   passed: ["✓", "done"],
@@ -27,6 +28,10 @@ export class TaskPane {
     this.markdown = new libraries.MarkdownIt().disable("image"); // escapes raw HTML, and loads nothing
     const redraw = () => this.#draw();
     this.exam = new ExamView({ send, storage, redraw, prose: (text) => this.#prose(text) });
+    this.walkthrough = new WalkthroughView({
+      redraw: () => this.#drawAndScroll(".k8s-wb-solution"),
+      prose: (text) => this.#prose(text),
+    });
     this.title = element("b");
     this.controls = element("span", { className: "k8s-wb-group" });
     this.body = element("div", { className: "k8s-wb-body", tabIndex: 0, role: "group", "aria-label": "Task" });
@@ -86,18 +91,23 @@ export class TaskPane {
     const mainLabel = this.#isChecking ? "Checking…" : "Check";
     const main = task.solved ? primary("Next", () => this.#next()) : primary(mainLabel, () => this.#check());
     main.dataset.key = "main";
-    const help = this.#helpButton();
-    if (!help) return [main, score];
-    help.dataset.key = "help";
-    return [main, help, score];
+    return [main, ...this.#helpButtons(), score];
   }
 
-  #helpButton() {
-    const { solved, hints, hint_count, can_show_solution, solution } = this.#task;
-    if (solved) return undefined;
-    if (hints.length < hint_count) return button("Hint", () => this.#request("hint", ".k8s-wb-hint:last-of-type"));
-    if (!can_show_solution || solution) return undefined;
-    return button("Show solution", () => this.#request("solution", ".k8s-wb-solution"));
+  #helpButtons() {
+    const { solved, has_hint, can_show_solution } = this.#task;
+    const buttons = [];
+    if (has_hint && !solved) buttons.push(button("Hint", () => this.#hint()));
+    if (can_show_solution) {
+      const label = this.#showsSolution ? "Hide solution" : "Show solution";
+      buttons.push(button(label, () => this.#toggleSolution()));
+    }
+    for (const [index, control] of buttons.entries()) control.dataset.key = `help-${index}`;
+    return buttons;
+  }
+
+  get #showsSolution() {
+    return this.walkthrough.isOpen && Boolean(this.#task.solution);
   }
 
   #content() {
@@ -111,14 +121,7 @@ export class TaskPane {
     const goals = task.goals.map((goal) => this.#goal(goal));
     parts.push(element("ul", { className: "k8s-wb-goals", "aria-label": "Goals" }, ...goals));
     if (task.subject) parts.push(element("p", { className: "k8s-hint" }, this.#inline(task.subject)));
-    const hint = (content, index) =>
-      element("aside", { className: "k8s-wb-hint", role: "note" }, this.#inline(`**Hint ${index + 1}.** ${content}`));
-    if (!task.solved) parts.push(...task.hints.map(hint));
-    if (task.solution) parts.push(element("div", { className: "k8s-wb-solution" }, this.#prose(task.solution)));
-    else if (task.solved && task.can_show_solution) {
-      const show = () => this.#request("solution", ".k8s-wb-solution");
-      parts.push(element("button", { className: "k8s-wb-link", onclick: show }, "Compare with our solution"));
-    }
+    if (this.#showsSolution) parts.push(this.walkthrough.render(task.solution));
     // The notebook beside a docked workbench shows the rest of the text.
     if (this.isDocked && task.rules && !task.solved)
       parts.push(element("details", {}, element("summary", {}, "Rules"), this.#prose(task.rules)));
@@ -132,6 +135,12 @@ export class TaskPane {
     if (goal.feedback.length) {
       const lines = goal.feedback.map((line) => element("p", {}, this.#inline(line)));
       content.append(element("div", { className: "k8s-wb-feedback" }, ...lines));
+    }
+    // The solution says what the hints say, and needs their room.
+    const hints = this.#showsSolution ? [] : this.#task.hints.filter((hint) => hint.goal === goal.id);
+    for (const { title, text, is_latest } of hints) {
+      const className = is_latest ? "k8s-wb-hint k8s-wb-latest" : "k8s-wb-hint";
+      content.append(element("aside", { className, role: "note" }, this.#inline(`**${title}.** ${text}`)));
     }
     return element("li", { className: `k8s-wb-goal k8s-wb-${goal.verdict}` }, mark, content);
   }
@@ -175,8 +184,19 @@ export class TaskPane {
     this.#draw();
   }
 
-  async #request(kind, selector) {
-    await this.send(kind);
+  async #hint() {
+    await this.send("hint");
+    this.walkthrough.isOpen = false;
+    this.#drawAndScroll(".k8s-wb-latest");
+  }
+
+  async #toggleSolution() {
+    this.walkthrough.isOpen = !this.#showsSolution;
+    if (!this.#task.solution) await this.send("solution");
+    this.#drawAndScroll(this.#showsSolution ? ".k8s-wb-solution" : ".k8s-wb-goals");
+  }
+
+  #drawAndScroll(selector) {
     this.#scrollTarget = selector;
     this.#draw();
   }

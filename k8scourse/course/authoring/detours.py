@@ -30,7 +30,13 @@ _MAX_OBJECTS = 3
 """The number of objects on which each detour is tried."""
 
 
-class Walkthrough(Recording):
+def check_now(session: TaskSession) -> TaskResult:
+    """Return what Check would show for a session."""
+    answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
+    return finish(check_session(session, answers, {}))
+
+
+class Rehearsal(Recording):
     """An unsaved attempt at a task."""
 
     session: TaskSession
@@ -51,9 +57,7 @@ class Walkthrough(Recording):
 
     def check(self) -> TaskResult:
         """Return what Check would show."""
-        session = self.session
-        answers = all_answers(session.task, session.actions, file_answers(session.task, session.instance, session))
-        return finish(check_session(session, answers, {}))
+        return check_now(self.session)
 
     def objects(self, *kinds: str) -> list[Object]:
         """Return a few objects of these kinds, other than those of the system and the addons."""
@@ -76,51 +80,51 @@ class Walkthrough(Recording):
         return namespace in str((instance.given, instance.do)) and namespace not in instance.config["addons"]
 
 
-Detour = Callable[[Walkthrough], None]
+Detour = Callable[[Rehearsal], None]
 
 
 def _target(obj: Object) -> str:
     return f"{obj['kind'].lower()}/{obj['metadata']['name']} -n {obj['metadata'].get('namespace', 'default')}"
 
 
-def _cordon(walk: Walkthrough) -> None:
+def _cordon(walk: Rehearsal) -> None:
     for node in walk.objects("Node"):
         if not node.get("spec", {}).get("unschedulable"):
             walk.run(f"kubectl cordon {node['metadata']['name']}\nkubectl uncordon {node['metadata']['name']}")
 
 
-def _restart(walk: Walkthrough) -> None:
+def _restart(walk: Rehearsal) -> None:
     for workload in walk.objects(*WORKLOADS):
         walk.run(f"kubectl rollout restart {_target(workload)}")
 
 
-def _scale_and_back(walk: Walkthrough) -> None:
+def _scale_and_back(walk: Rehearsal) -> None:
     for workload in walk.objects("Deployment", "StatefulSet"):
         for replicas in (workload["spec"]["replicas"] + 1, workload["spec"]["replicas"]):
             walk.run(f"kubectl scale {_target(workload)} --replicas={replicas}")
 
 
-def _delete_a_pod(walk: Walkthrough) -> None:
+def _delete_a_pod(walk: Rehearsal) -> None:
     for pod in walk.objects("Pod"):
         if controller_of(pod) and walk.may_delete(pod):
             walk.run(f"kubectl delete {_target(pod)}")
             return
 
 
-def _recreate(walk: Walkthrough) -> None:
+def _recreate(walk: Rehearsal) -> None:
     for kind in ("ConfigMap", "Service", "Deployment", "NetworkPolicy", "RoleBinding"):
         for obj in walk.objects(kind):
             if walk.may_delete(obj) and not obj["metadata"].get("finalizers"):
                 walk.run(f"kubectl get {_target(obj)} -o yaml | kubectl replace --force -f -")
 
 
-def _leave_extras(walk: Walkthrough) -> None:
+def _leave_extras(walk: Rehearsal) -> None:
     walk.run("kubectl create configmap scratch --from-literal=a=b")
     for obj in walk.objects("Deployment", "Service", "Pod"):
         walk.run(f"kubectl label {_target(obj)} looked-at=yes")
 
 
-def _debug(walk: Walkthrough) -> None:
+def _debug(walk: Rehearsal) -> None:
     walk.run("kubectl run scratch --rm -i --restart=Never --image=busybox -- true")
     for pod in walk.objects("Pod")[:1]:
         walk.run(f"kubectl debug {_target(pod)} --image=busybox -- true")
@@ -137,7 +141,7 @@ DETOURS: dict[str, Detour] = {
 }
 
 
-def _try_and_correct(wrong: Mapping[str, str], walk: Walkthrough) -> None:
+def _try_and_correct(wrong: Mapping[str, str], walk: Rehearsal) -> None:
     """Give a wrong answer, and put back each object and file by hand, as on a real cluster that has no Undo."""
     objects = stored_objects(walk.cluster)
     files = walk.session.files.texts()
@@ -168,7 +172,7 @@ def _try_and_correct(wrong: Mapping[str, str], walk: Walkthrough) -> None:
             walk.write(path, files[path])
 
 
-def _free_released_volumes(walk: Walkthrough, before: Mapping[str, Object]) -> None:
+def _free_released_volumes(walk: Rehearsal, before: Mapping[str, Object]) -> None:
     """Make the volumes available again that still refer to the deleted claim of a wrong answer."""
     for key, obj in stored_objects(walk.cluster).items():
         if get_path(obj, "status.phase") == "Released" and get_path(before.get(key), "status.phase") == "Available":
@@ -182,7 +186,7 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
     """
     if not any(part.is_about_cluster for part in task.parts):
         return
-    untouched = Walkthrough(task, variant)
+    untouched = Rehearsal(task, variant)
     untouched.pause()
     if (result := untouched.check()).earned or result.has_violation:
         yield f"the opening state earns points or breaks a rule, at once or after waiting\n{result}"
@@ -191,7 +195,7 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
         yield f"exploring and waiting cost the solution points\n{failure}"
 
     def failure_after(*detours: Detour) -> str:
-        walk = Walkthrough(task, variant)
+        walk = Rehearsal(task, variant)
         for detour in detours:
             detour(walk)
             walk.pause(60)
@@ -209,9 +213,9 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
             yield f'the solution loses points after the detour "{name}"; {remedy}\n{failure}'
 
 
-def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) -> Walkthrough:
+def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) -> Rehearsal:
     """Enter all parts between pauses, reading, failed commands and test Pods that are left behind."""
-    walk = Walkthrough(task, variant)
+    walk = Rehearsal(task, variant)
     script = "\n".join(answers.values())
 
     def explore(test_pod: str) -> None:
@@ -230,7 +234,7 @@ def _amid_exploration(task: Task, variant: Variant, answers: Mapping[str, str]) 
     return walk
 
 
-def _failure(walk: Walkthrough) -> str:
+def _failure(walk: Rehearsal) -> str:
     result = walk.check()
     commands = "".join(f"\n  {step.title}" for step in walk.session.changes)
     return "" if result.complete else f"{result}\n\nThe changes were:{commands}"

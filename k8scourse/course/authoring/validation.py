@@ -9,6 +9,7 @@ from typing import Any
 
 from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
+from k8scourse.course.authoring.help_validation import fault_variants, fixed_answer_errors, walkthrough_errors
 from k8scourse.course.authoring.mutants import Mutant, mutants_of
 from k8scourse.course.authoring.rewrites import rewrites_of
 from k8scourse.course.checking.checker import check_answer
@@ -70,14 +71,17 @@ class ValidationReport:
 
 
 def variants_of(task: Task, count: int = VARIANTS) -> list[Variant]:
-    """Return up to *count* variants with distinct values. For a lesson's task, the first is that of the lesson."""
-    found: list[Variant] = []
+    """Return up to *count* variants with distinct values, but at least one for each fault.
+
+    For a lesson's task, the first is that of the lesson.
+    """
+    found = fault_variants(task)
     for number in range(_SEEDS):
+        if len(found) >= count:
+            break
         variant = task.variant(SELF_STUDY if not task.has_notebook and not found else f"proof-{number}")
         if all(variant.values != other.values for other in found):
             found.append(variant)
-        if len(found) == count:
-            break
     return found
 
 
@@ -127,6 +131,8 @@ class _Validator:
                 if self.report.errors:
                     self.report.errors = [f"variant {variant.seed}: {error}" for error in self.report.errors]
                     break  # The other variants would repeat them.
+            else:
+                self.report.errors += fixed_answer_errors(self.task, self.variants, self.solution)
         except BrokenTaskError as error:
             self._add_error(f"{error}; correct this step in the task's file")
         # A change may be equivalent in some variants only.
@@ -183,6 +189,7 @@ class _Validator:
             return  # The other answers are mostly made from it, and would fail for the same reason.
         if not (self.is_thorough or self._includes_mutants):
             return
+        self.report.errors += walkthrough_errors(self.task, variant, self.solution)
         if self.report.variants == 1 and not self.report.errors:
             is_thorough = self._includes_mutants and self.is_thorough
             self.report.errors += detour_errors(self.task, variant, self.solution, is_thorough=is_thorough)

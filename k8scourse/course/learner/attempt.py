@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from os import PathLike
@@ -20,6 +20,8 @@ from k8scourse.course.checking.result import Evaluation, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
+from k8scourse.course.learner.hints import Hint, Hints, current_hints
+from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.learner.practice_exam import find_practice_exam
 from k8scourse.course.learner.progress import Progress, progress_key
 from k8scourse.course.learner.project_files import FILES_SUFFIX, carried_files, project_files, read_files, valid_files
@@ -175,21 +177,58 @@ class Attempt(Recording):
         if not any(map(is_log, answers.values())) and answers_digest(answers) not in known:
             self.remember("cells", [*known[-19:], answers_digest(answers)])
 
-    def next_hint(self) -> list[str]:
-        """Reveal one more hint, if there is one, and return all that have been revealed."""
-        self.remember("hints", min(len(self.hints) + 1, len(self.instance.hints)))
-        self._report()
-        return self.hints
-
-    @property
-    def hints(self) -> list[str]:
-        """The hints that have been revealed."""
-        return list(self.instance.hints[: max(0, self.setting("hints", int))])
-
     def setting(self, name: str, kind: type) -> Any:
         """Return a value that `remember` saved, or `kind()` if there is none of that type."""
         value = self.journal.settings.get(name)
         return value if isinstance(value, kind) else kind()
+
+    # Hints and the solution
+
+    @property
+    def hints(self) -> Hints:
+        """The hints of the goals that were open at the latest check."""
+        return current_hints(self.instance, self.result, self.setting("revealed", list), self.session.choices)
+
+    def next_hint(self) -> Hint | None:
+        """Reveal a hint for the first goal that is not met now and has one left.
+
+        Returns:
+            The hint, or None if there is none.
+        """
+        self._check_for_help()
+        if not (left := self.hints.left):
+            return None
+        self.remember("revealed", [*self.setting("revealed", list), left[0].key])
+        self._report()
+        return left[0]
+
+    @property
+    def offers_solution(self) -> bool:
+        """Whether the learner has solved the task, or is stuck: a goal is still open after its last hint."""
+        if self.task.solution is None or self.task.is_timed:
+            return False
+        shown, left = self.hints
+        is_stuck = not left or any(hint.number == len(hint.goal.hints) for hint in shown)
+        return is_stuck or self.setting("solved", bool) or self.setting("solution", bool)
+
+    def reveal_solution(self) -> Sequence[WalkthroughStep]:
+        """Replay the solution on a copy of the starting state.
+
+        Returns:
+            Its steps, or none unless `offers_solution` is true.
+        """
+        if not self.offers_solution:
+            self._check_for_help()
+        if not self.offers_solution:
+            return []
+        self.remember("solution", True)
+        return walkthrough_of(self.task, self.variant.seed)
+
+    def _check_for_help(self) -> None:
+        self.sync()
+        # A check would tell whether the chosen options are right, which the learner has not asked for.
+        if not (self.is_result_current or self.task.has_only_questions):
+            self.check()
 
     # Checking
 
@@ -273,12 +312,14 @@ class Attempt(Recording):
     def _schedule_review(self) -> None:
         task = self.task
         if not (task.project or task.is_timed or isinstance(task, Handout)):
+            had_help = bool(self.setting("revealed", list)) or self.setting("solution", bool)
             with suppress(OSError):  # As in `_report`.
-                record_solution(self.progress, task.id, self.variant.seed, had_help=bool(self.hints))
+                record_solution(self.progress, task.id, self.variant.seed, had_help=had_help)
 
     def _report(self, **more: object) -> None:
         """Copy the scores from the log, which is the original, to the summary."""
-        entry = {name: self.setting(name, kind) for name, kind in (("best", int), ("solved", bool), ("hints", int))}
+        hints = len(self.setting("revealed", list))
+        entry = {"best": self.setting("best", int), "solved": self.setting("solved", bool), "hints": hints}
         with suppress(OSError):  # The log is in the same folder, and a failure to save it is reported.
             self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
 

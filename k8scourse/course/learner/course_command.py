@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
+from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.kube.machinery.status import ApiError
 
 if TYPE_CHECKING:
@@ -13,7 +14,8 @@ if TYPE_CHECKING:
 
 USAGE = """Usage:
   course check                           Check the goals of this task
-  course hint                            Show the next hint
+  course hint                            Show a hint for the first goal that is not met
+  course solution [STEP]                 Show a step of the solution, after the hints
   course explain OBJECT [-n NAMESPACE]   Explain the state of an object, such as pod/web
                  [--verbose]             Also list every decision that led to it
 In a milestone of the project:
@@ -29,12 +31,14 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
         return _export(attempt)
     if attempt.task.project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
-    if words[:1] not in (["check"], ["hint"], ["explain"]):
+    if words[:1] not in (["check"], ["hint"], ["solution"], ["explain"]):
         return USAGE
     if attempt.task.is_timed:
         return f"`course {words[0]}` is not available in an exam."
     if words[0] == "check":
         return _check(attempt)
+    if words[0] == "solution":
+        return _solution(attempt, words[1:])
     return _hint(attempt) if words[0] == "hint" else _explain(attempt, words[1:])
 
 
@@ -52,8 +56,34 @@ def _check(attempt: Attempt) -> str:
 
 
 def _hint(attempt: Attempt) -> str:
-    hints = attempt.next_hint()
-    return f"Hint {len(hints)} of {len(attempt.instance.hints)}: {hints[-1]}" if hints else "This task has no hints."
+    hint = attempt.next_hint()
+    if hint is not None:
+        lines = [f"Goal: {hint.goal.text}", f"{hint.title}: {hint.text}"]
+    elif attempt.result is not None and attempt.is_result_current and attempt.result.complete:
+        lines = ["The task is solved."]
+    else:
+        lines = [f"{shown.title}: {shown.text}" for shown in attempt.hints.shown]
+        lines.append("There is no further hint. `course check` shows what is missing.")
+    if attempt.offers_solution:
+        lines.append("`course solution` shows the solution step by step.")
+    return "\n".join(lines)
+
+
+def _solution(attempt: Attempt, words: list[str]) -> str:
+    if attempt.task.solution is None:
+        return "This task comes without its solution."
+    steps = attempt.reveal_solution()
+    if not steps:
+        return "The solution is offered after the last hint of a goal. Try `course hint` first."
+    numbers = {str(number): number for number in range(1, len(steps) + 1)}
+    number = numbers.get(" ".join(words) or "1")
+    if number is None:
+        return f"STEP must be a number from 1 to {len(steps)}."
+    lines = [INTRODUCTION] if number == 1 else []
+    lines.append(f"Step {number} of {len(steps)}. {steps[number - 1]}")
+    if number < len(steps):
+        lines.append(f"Continue on your own, or with `course solution {number + 1}`.")
+    return "\n".join(lines)
 
 
 def _export(attempt: Attempt) -> str:

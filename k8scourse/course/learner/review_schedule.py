@@ -8,12 +8,12 @@ from __future__ import annotations
 from datetime import date, datetime, timedelta
 
 from k8scourse.course.learner.progress import Entry, Progress
+from k8scourse.course.tasks.variants import REVIEW_PREFIX
 
 INTERVALS = (3, 7, 21)
 """The days until the next review after the first, second and third success. After the fourth, there is none."""
 
 _NEVER = date.max.isoformat()
-_SEED_PREFIX = "review-"
 
 
 def due_items(progress: Progress, today: date | None = None) -> dict[str, Entry]:
@@ -24,7 +24,8 @@ def due_items(progress: Progress, today: date | None = None) -> dict[str, Entry]
 
 def review_seed(entry: Entry) -> str:
     """Return the variant in which a due task is reviewed. Each review has a new one, and so a new attempt."""
-    return _SEED_PREFIX + "".join(filter(str.isdigit, entry["due"]))
+    day = "".join(filter(str.isdigit, entry["due"]))
+    return f"{REVIEW_PREFIX}{day}-{entry.get('passes', 0)}"
 
 
 def record_answer(progress: Progress, key: str, *, is_right: bool, today: date | None = None) -> None:

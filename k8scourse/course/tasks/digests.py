@@ -13,13 +13,12 @@ _PRESENTATION_KEYS = (
     "minutes",
     "objectives",
     "task",
-    "hints",
     "takeaway",
     "clock",
     "panels",
     "image_tag",
 )
-_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "explanation", "field")
+_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "explanation", "field", "hints")
 _START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening", "starter")
 
 

@@ -16,7 +16,7 @@ TOLERATED = "tolerated"
 """The key for digests of what the reference solutions do, so that the workbench can judge as the grader does."""
 
 _PUBLIC_KEYS = (
-    *("title", "kind", "minutes", "objectives", "task", "hints"),
+    *("title", "kind", "minutes", "objectives", "task"),
     *("cluster", "addons", "given", "setup", "files", "opening", "parts", "starter", "wait"),
     *("clock", "panels", "image_tag", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
 )
@@ -62,6 +62,9 @@ def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | N
 
 def _placeholder(goal: Mapping[str, Any]) -> dict[str, Any]:
     shown = {key: goal[key] for key in ("points", "goal", "title") if key in goal}
+    # The hints of a requirement that is not stated would reveal it.
+    if goal.get("hints") and ("goal" in goal or "question" in goal):
+        shown["hints"] = goal["hints"]
     if "question" in goal:
         shown |= {key: goal[key] for key in ("id", "question") if key in goal}
         shown["options"] = {name: {"text": option["text"], "expect": []} for name, option in goal["options"].items()}

@@ -11,9 +11,10 @@ from pathlib import Path as FilePath
 from typing import Any, Literal
 
 from k8scourse.course.tasks.digests import requirements_digest
+from k8scourse.course.tasks.faults import faults_for, for_variant
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
-from k8scourse.course.tasks.variants import SELF_STUDY, AssignedVariant, Variant, choose_variant, substitute_variables
+from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, AssignedVariant, Variant, choose_variant, substitute_variables
 from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
@@ -101,6 +102,8 @@ class Goal:
     """The heading in a timed task."""
     is_hidden: bool = False
     """Whether handouts omit the goal's test."""
+    hints: tuple[str, ...] = ()
+    """From where to look to what to change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +117,6 @@ class TaskInstance:
     do: tuple[LocatedValue, ...]
     """The setup, an `answer` action for each part followed by its `then`, and the final wait."""
     goals: tuple[Goal, ...]
-    hints: tuple[str, ...]
     starter: Mapping[str, str]
     restrictions: Mapping[str, Restrictions]
     """The restrictions of each part."""
@@ -285,11 +287,19 @@ class Task:
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
         """Return the content of the task's file for one variant, without the variables."""
-        return substitute_variables({key: item for key, item in self.raw.items() if key != "variables"}, variant.values)
+        content = {key: item for key, item in self.raw.items() if key != "variables"}
+        content["goals"] = [_with_own_hints(goal, variant) for goal in content["goals"]]
+        return substitute_variables(content, variant.values)
 
     def instance(self, variant: Variant) -> TaskInstance:
         """Return the task with the variant's values substituted. Raises UnknownVariableError."""
         return _instance(self, variant.seed)
+
+
+def _with_own_hints(goal: Mapping[str, Any], variant: Variant) -> Mapping[str, Any]:
+    """Return a goal whose hints are plain texts, without those for other faults."""
+    hints = for_variant(goal.get("hints", ()), variant.values)
+    return {**goal, "hints": [hint if isinstance(hint, str) else hint["hint"] for hint in hints]}
 
 
 @lru_cache(maxsize=4096)  # called several times per submission during grading
@@ -298,6 +308,8 @@ def _variant(task: Task, seed: str) -> Variant:
     if not task.has_notebook:
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
+    if FAULT in variables:
+        variables = {**variables, FAULT: faults_for(task.raw["variables"][FAULT], seed)}
     drawn = choose_variant(variables, task.id, seed)
     if seed not in task.assigned:
         return drawn
@@ -321,7 +333,6 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         given=with_paths(raw.get("given", ()), ("given",)),
         do=tuple(_actions(raw)),
         goals=goals,
-        hints=tuple(raw.get("hints", ())),
         files=raw.get("files", {}),
         is_diagnosis=raw.get("diagnosis", False),
         image_tag=raw.get("image_tag", ""),
@@ -376,6 +387,7 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         text=item.get("goal") or item.get("question") or item.get("explanation", ""),
         is_hidden=item.get("hidden", False),
         title=item.get("title", ""),
+        hints=tuple(item.get("hints", ())),
     )
 
 

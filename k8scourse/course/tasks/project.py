@@ -22,6 +22,7 @@ _DEPLOY_GOAL = {
     "feedback": "The goals apply your files to an empty namespace, in alphabetical order.",
     "do": [{"shell": f"cat {_ERRORS_FILE}"}],
     "expect": [{"output": {"stdout": ""}}],
+    "hints": ["Apply the whole folder yourself, and read the first error. It names the file."],
 }
 
 

@@ -8,9 +8,10 @@ from functools import cache
 from importlib import resources
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.course.tasks.faults import fault_names
 from k8scourse.course.tasks.model import DEFAULT_PARTS
 from k8scourse.course.tasks.solution import as_text, goal_id, has_files
-from k8scourse.course.tasks.variants import UnknownVariableError, choose_variant, substitute_variables
+from k8scourse.course.tasks.variants import FAULT, UnknownVariableError, choose_variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import Violation, one_of, suggest
@@ -39,6 +40,8 @@ def is_private_exam(content: Content) -> bool:
 
 def task_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
     """Return the errors in a task. Its keys are compared with each other only if each is valid by itself."""
+    if "hints" in content:
+        return [Violation(("hints",), True, "belongs to a goal; expected `hints` in each goal that they help with")]
     if violations := _schema_violations(content):
         return violations
     if "topics" in content:
@@ -50,6 +53,7 @@ def task_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
             if not isinstance(values, list) or len(values) < 2 or values[0] in values[1:]:
                 text = "has no value for reviews; expected a list of the lesson's value and different ones"
                 violations.append(Violation(("variables", name), False, text))
+    violations += _unknown_faults(content)
     return [*violations, *_goal_violations(content), *_part_violations(content), *_solution_violations(content)]
 
 
@@ -69,8 +73,11 @@ def _schema_violations(content: Content) -> list[Violation]:
     variables = content.get("variables", {})
     if violations := grammar.violations({"variables": variables}, _variables_validator()):
         return violations
-    values = choose_variant(variables, "", "sample").values
+    if violations := list(_fault_violations(variables.get(FAULT, ()))):
+        return violations
+    values = choose_variant({name: rule for name, rule in variables.items() if name != FAULT}, "", "sample").values
     try:
+        values = choose_variant(variables, "", "sample").values
         filled = substitute_variables(content, values)
     except UnknownVariableError as error:
         remedy = "expected one of these, or $$(name) for a literal $(name)"
@@ -78,6 +85,28 @@ def _schema_violations(content: Content) -> list[Violation]:
             remedy = "YAML reads the names y, n, yes, no, on and off as booleans, so rename such a variable"
         return [Violation(_unknown_variable_path(content, values), False, f"{error}; {remedy}")]
     return grammar.violations(filled, _validator())
+
+
+def _fault_violations(faults: Sequence[Content]) -> Iterator[Violation]:
+    for index, fault in enumerate(faults):
+        path = ("variables", FAULT, index)
+        if fault.keys() != faults[0].keys():
+            yield Violation(path, False, f"has other keys than the first fault; expected {', '.join(faults[0])}")
+        if any(fault["name"] == earlier["name"] for earlier in faults[:index]):
+            yield Violation((*path, "name"), False, "is the name of another fault; expected a unique name")
+
+
+def _unknown_faults(content: Content) -> Iterator[Violation]:
+    known = [fault["name"] for fault in content.get("variables", {}).get(FAULT, ())]
+    lists: dict[Path, Sequence[Any]] = {("walkthrough",): content.get("walkthrough", ())}
+    for index, goal in enumerate(content["goals"]):
+        lists["goals", index, "hints"] = goal.get("hints", ())
+    for path, entries in lists.items():
+        for index, entry in enumerate(entries):
+            for name in fault_names(entry):
+                if name not in known:
+                    remedy = suggest(name, known) if known else "expected a variable `fault` that lists it"
+                    yield Violation((*path, index, "when"), False, f"{name} is not a fault; {remedy}")
 
 
 def _unknown_variable_path(content: Content, values: Content) -> Path:

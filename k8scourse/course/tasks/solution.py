@@ -9,6 +9,7 @@ from typing import Any
 
 SOLUTION_KEYS = (
     "solution",
+    "walkthrough",
     "alternatives",
     "no_alternatives_reason",
     "wrong_answers",
@@ -44,6 +45,8 @@ class Solution:
     """The solution before its `files` and `run` are joined into one script."""
     unsafe_detours: tuple[str, ...] = ()
     """The detours after which the solution cannot be expected to work."""
+    walkthrough: Sequence[Mapping[str, Any]] = ()
+    """The steps that a learner is shown, if the file has any."""
 
 
 def parse_solution(content: Mapping[str, Any]) -> Solution:
@@ -61,9 +64,16 @@ def parse_solution(content: Mapping[str, Any]) -> Solution:
     equivalent = []
     for entry in content.get("equivalent_mutants", ()):
         equivalent.append(f"{entry['part']}: {entry['mutation']}" if "part" in entry else entry["mutation"])
-    reason = content.get("no_alternatives_reason", "")
-    unsafe = tuple(content.get("unsafe_detours", ()))
-    return Solution(solution, tuple(alternatives), reason, tuple(wrong), tuple(equivalent), content["solution"], unsafe)
+    return Solution(
+        solution=solution,
+        alternatives=tuple(alternatives),
+        no_alternatives_reason=content.get("no_alternatives_reason", ""),
+        wrong=tuple(wrong),
+        equivalent=tuple(equivalent),
+        as_written=content["solution"],
+        unsafe_detours=tuple(content.get("unsafe_detours", ())),
+        walkthrough=tuple(content.get("walkthrough", ())),
+    )
 
 
 def goal_id(goals: Sequence[Mapping[str, Any]], number: int) -> str:

@@ -17,6 +17,12 @@ from k8scourse.errors import K8sCourseError
 SELF_STUDY = "self-study"
 """The public seed used by the bundled notebooks."""
 
+REVIEW_PREFIX = "review-"
+"""The seed of a review continues with its date and the number of earlier reviews that succeeded."""
+
+FAULT = "fault"
+"""The variable whose values are the causes of a task's symptom. They may refer to the other variables."""
+
 _REFERENCE = re.compile(r"(\$?)\$\(([a-z][a-z0-9_]*(?:\.[A-Za-z0-9_]+)*)\)")
 
 _SHELL_COMMANDS = frozenset({"cat", "date", "hostname", "ls", "mktemp", "pwd", "uname", "whoami"})
@@ -66,6 +72,8 @@ def choose_variant(variables: Mapping[str, Any], task: str, seed: str) -> Varian
     inclusive range, and ``shuffle: [...]`` permutes the list.
     """
     values = {name: _value(rule, f"{seed}\n{task}\n{name}") for name, rule in variables.items()}
+    if FAULT in values:
+        values[FAULT] = substitute_variables(values[FAULT], values)
     return Variant(seed, values)
 
 

@@ -145,7 +145,6 @@ goals:
   options:
     a: {{text: A, expect: [{{{second}: {{kind: Pod, name: p}}}}]}}
     b: {{text: B, expect: [{{{second}: {{kind: Pod, name: q}}}}]}}
-hints: [Think of $(key).]
 """
     )
     solution = (

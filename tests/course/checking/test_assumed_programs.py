@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.authoring.detours import Walkthrough
+from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.tasks.model import Task
 from k8scourse.session.actions import Action, format_log
 from tests.course.conftest import grade, make_exercise
@@ -35,9 +35,9 @@ def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
     ],
 )
 def test_a_goal_that_needs_an_assumed_container_is_pending(task: Task, answer: str, is_pending: bool) -> None:
-    walkthrough = Walkthrough(task, task.variant("1"))
-    walkthrough.enter({"": answer})
-    for result in (grade(task, answer), walkthrough.check()):
+    rehearsal = Rehearsal(task, task.variant("1"))
+    rehearsal.enter({"": answer})
+    for result in (grade(task, answer), rehearsal.check()):
         assert (result.problem and result.problem.kind) == ("not simulated" if is_pending else None)
         assert result.goals[0].verdict == ("pending" if is_pending else "passed")
 

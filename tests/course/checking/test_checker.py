@@ -40,7 +40,6 @@ goals:
   options:
     gone: {text: It is gone., expect: [{absent: {kind: Pod, name: p}}]}
     stays: {text: It stays., misconception: A taint is for newcomers., expect: [{exists: {kind: Pod, name: p}}]}
-hints: [Think.]
 """
 
 COMMANDS = """\
@@ -68,7 +67,6 @@ goals:
   feedback: w
   expect: [{field: {kind: Node, name: n1, path: metadata.labels.a, equals: b}}]
 - {id: runs, points: 2, goal: r, feedback: w, field: spec, expect: [{scheduled: {pod: p}}]}
-hints: [Do.]
 """
 
 
@@ -149,7 +147,6 @@ goals:
   do: [{kubectl: "taint nodes n1 x:NoExecute"}]
   expect: [{absent: {kind: Pod, name: p}}]
 - {id: there, points: 2, goal: r, feedback: w, expect: [{scheduled: {pod: p}}]}
-hints: [Look.]
 """
     task = load_task(write_exercise(tmp_path, head + checks), strict=True)
     assert verdicts(judge(task, POD)) == {"chased": "passed", "there": "passed"}
@@ -168,7 +165,6 @@ goals:
   - check: [{absent: {kind: Pod, name: p}}]
   - answer: {}
   expect: [{scheduled: {pod: p}}]
-hints: [Look.]
 """
     task = load_task(write_exercise(tmp_path, head + checks), strict=True)
     assert judge(task, POD).complete
@@ -204,7 +200,6 @@ goals:
   do: [{run: 1m}, {kubectl: delete pod p}]
   expect: [{count: {kind: Pod, equals: 0}}]
 - {id: there, points: 2, goal: r, feedback: w, do: [{run: 1m}], expect: [{scheduled: {pod: p}}]}
-hints: [Look.]
 """
     task = load_task(write_exercise(tmp_path, head + checks), strict=True)
     assert judge(task, POD).complete

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from k8scourse.course.authoring.detours import Walkthrough
+from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.authoring.exercise_notebook import handout_text
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
@@ -185,12 +185,12 @@ def test_grader_workbench_and_handout_allow_what_a_correct_answer_does(
 ) -> None:
     task, answer = service_exercise(tmp_path, *types), CREATE.format("nodeport")
     variant = task.variant("1")
-    walkthrough = Walkthrough(task, variant)
-    walkthrough.enter({"": answer})
+    rehearsal = Rehearsal(task, variant)
+    rehearsal.enter({"": answer})
     cell = json.loads(handout_text(task, variant))["cells"][1]["source"][-1]
     assert "nodeport" not in cell.lower()
     handout = parse_handout(cell.removeprefix("%handout "))
-    results = grade(task, answer), walkthrough.check(), check_answer(handout, variant, {"": answer})
+    results = grade(task, answer), rehearsal.check(), check_answer(handout, variant, {"": answer})
     assert [result.earned for result in results] == [earned] * 3
 
 
@@ -262,7 +262,7 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> Task:
 )
 def test_what_the_solution_keeps_must_not_be_lost(shop: Task, command: str, is_loss: bool) -> None:
     answer = f"{command}\n{CREATE.format('clusterip')}"
-    walkthrough = Walkthrough(shop, shop.variant("1"))
-    walkthrough.enter({"": answer})
-    for result in (grade(shop, answer), walkthrough.check()):
+    rehearsal = Rehearsal(shop, shop.variant("1"))
+    rehearsal.enter({"": answer})
+    for result in (grade(shop, answer), rehearsal.check()):
         assert (result.problem, result.first_failure, bool(result.penalty)) == (None, None, is_loss), result

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.course.authoring.detours import Walkthrough
+from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
 from k8scourse.scenario.comparisons import is_same_value
@@ -60,10 +60,10 @@ def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
 
 
 def earned_by_script_and_at_workbench(task: Task, script: str) -> tuple[int, int]:
-    walkthrough = Walkthrough(task, task.variant("1"))
-    walkthrough.enter({"": script})
+    rehearsal = Rehearsal(task, task.variant("1"))
+    rehearsal.enter({"": script})
     assert "rejected" not in [note.kind for note in grade(task, script).notes]
-    return grade(task, script).earned, walkthrough.check().earned
+    return grade(task, script).earned, rehearsal.check().earned
 
 
 @pytest.mark.parametrize(

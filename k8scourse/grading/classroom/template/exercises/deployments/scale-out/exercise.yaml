@@ -29,6 +29,9 @@ goals:
     feedback: The number of running Pods is not $(replicas).
     expect:
       - count: {kind: Pod, where: {status.phase: Running}, equals: $(replicas)}
+    hints:
+      - A Deployment has a desired number of replicas.
+      - Read `kubectl scale --help`.
   - id: replaced
     hidden: true   # not included in handouts
     points: 4
@@ -40,9 +43,6 @@ goals:
       - run: 1m
     expect:
       - count: {kind: Pod, selector: app=$(app)-$(release), equals: $(replicas)}
-hints:
-  - A Deployment has a desired number of replicas.
-  - Read `kubectl scale --help`.
 
 solution: kubectl scale deployment $(app)-$(release) --replicas=$(replicas)
 alternatives:

@@ -1,0 +1,53 @@
+import { button, element } from "../dom.js";
+
+const LINE_TAGS = { decisive: "mark", added: "ins", removed: "del" };
+
+/** The solution, one step at a time, so that a learner can stop reading as soon as they know how to go on. */
+export class WalkthroughView {
+  #index = 0;
+  isOpen = false;
+
+  /** @param {Record<string, any>} options `redraw()` draws the task again, and `prose(text)` renders Markdown. */
+  constructor({ redraw, prose }) {
+    this.redraw = redraw;
+    this.prose = prose;
+  }
+
+  render({ introduction, steps }) {
+    const step = steps[this.#index];
+    const content = element("div", { className: "k8s-wb-step" }, this.prose(step.text));
+    if (step.delay) content.append(element("p", { className: "k8s-wb-aside" }, `${step.delay}:`));
+    content.append(...step.listings.map(listing));
+    if (this.#index === 0 && step.listings.length) {
+      content.append(element("p", { className: "k8s-wb-aside" }, introduction));
+    }
+    return element("section", { className: "k8s-wb-solution", "aria-label": "Solution" }, this.#bar(steps), content);
+  }
+
+  #bar(steps) {
+    const position = element("span", { className: "k8s-wb-aside" }, `Step ${this.#index + 1} of ${steps.length}`);
+    const bar = element("div", { className: "k8s-wb-step-bar" }, element("b", {}, steps[this.#index].title), position);
+    if (steps.length > 1) bar.append(this.#turn("Back", -1, steps), this.#turn("Next step", 1, steps));
+    return bar;
+  }
+
+  #turn(label, distance, steps) {
+    const target = this.#index + distance;
+    const control = button(label, () => {
+      if (!steps[target]) return;
+      this.#index = target;
+      this.redraw();
+    });
+    control.dataset.key = label;
+    // A button with the attribute `disabled` would lose the keyboard focus at the last step.
+    control.setAttribute("aria-disabled", String(!steps[target]));
+    return control;
+  }
+}
+
+function listing([kind, title, lines]) {
+  const rows = lines.map(([role, text]) => element(LINE_TAGS[role] ?? "span", { "data-role": role }, text));
+  const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind }, element("figcaption", {}, title));
+  if (rows.length) figure.append(element("div", {}, ...rows));
+  return figure;
+}

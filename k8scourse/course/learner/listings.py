@@ -1,0 +1,94 @@
+"""The listings of a walkthrough: a command with the lines of its output that matter, or an edit as a diff."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from difflib import SequenceMatcher
+from typing import Literal, NamedTuple
+
+_MAX_WHOLE_OUTPUT = 10
+"""The number of lines up to which an output is shown completely."""
+_DIFF_CONTEXT = 3
+_TABLE_HEADER = re.compile(r"[A-Z][A-Z() -]+$")
+_PREFIXES = {"decisive": "> ", "added": "+ ", "removed": "- "}
+
+
+class Line(NamedTuple):
+    """A line of a listing. A `gap` stands for lines that are left out."""
+
+    role: Literal["plain", "decisive", "added", "removed", "gap"]
+    text: str
+
+
+_GAP = Line("gap", "...")
+
+
+class Listing(NamedTuple):
+    """The `title` is a command line, or the name of what is edited."""
+
+    kind: Literal["command", "edit"]
+    title: str
+    lines: Sequence[Line]
+
+    def __str__(self) -> str:
+        heading = f"$ {self.title}" if self.kind == "command" else f"{self.title}:"
+        return "\n".join([heading, *(_PREFIXES.get(line.role, "  ") + line.text for line in self.lines)])
+
+
+def line_shows(line: str, pattern: str) -> bool:
+    """Return whether a line contains *pattern*, in which `*` matches any text and a space any number of spaces."""
+    expression = ".*".join(map(re.escape, pattern.split("*")))
+    return re.search(expression, " ".join(line.split())) is not None
+
+
+def command_listing(command: str, output: str, patterns: Sequence[str] = ()) -> Listing:
+    """Return a command with its output, in which the lines that match are decisive. A long output is shortened."""
+    texts = output.rstrip().expandtabs().splitlines()
+    decisive = {index for index, text in enumerate(texts) if any(line_shows(text, pattern) for pattern in patterns)}
+    if len(texts) <= _MAX_WHOLE_OUTPUT:
+        kept = set(range(len(texts)))
+    elif decisive:
+        kept = decisive.union(*(_headings(texts, index) for index in decisive))
+    else:
+        half = _MAX_WHOLE_OUTPUT // 2
+        kept = {*range(half), *range(len(texts) - half, len(texts))}
+    lines: list[Line] = []
+    for index, text in enumerate(texts):
+        if index in kept:
+            lines.append(Line("decisive" if index in decisive else "plain", text))
+        elif lines[-1:] != [_GAP]:
+            lines.append(_GAP)
+    return Listing("command", command, lines)
+
+
+def _headings(texts: Sequence[str], index: int) -> set[int]:
+    """Return the lines by which a reader finds a line in the whole output: its sections, or its table's header."""
+    headings = {0} if _TABLE_HEADER.match(texts[0]) else set()
+    depth = _indentation(texts[index])
+    for above in reversed(range(index)):
+        if texts[above].strip() and _indentation(texts[above]) < depth:
+            headings.add(above)
+            depth = _indentation(texts[above])
+    return headings
+
+
+def _indentation(text: str) -> int:
+    return len(text) - len(text.lstrip())
+
+
+def edit_listing(title: str, before: str, after: str) -> Listing:
+    """Return the changed lines of a text, with a few lines around them."""
+    old = before.rstrip().splitlines()
+    new = after.rstrip().splitlines()
+    lines: list[Line] = []
+    for group in SequenceMatcher(None, old, new, autojunk=False).get_grouped_opcodes(_DIFF_CONTEXT):
+        if lines:
+            lines.append(_GAP)
+        for operation, old_start, old_end, new_start, new_end in group:
+            if operation == "equal":
+                lines += [Line("plain", text) for text in old[old_start:old_end]]
+            else:
+                lines += [Line("removed", text) for text in old[old_start:old_end]]
+                lines += [Line("added", text) for text in new[new_start:new_end]]
+    return Listing("edit", title, lines)
