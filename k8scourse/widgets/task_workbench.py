@@ -14,8 +14,8 @@ from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
-from k8scourse.course.tasks.project import EARLIER
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
+from k8scourse.course.tasks.project import EARLIER
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.widgets.base import Message

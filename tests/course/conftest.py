@@ -45,6 +45,7 @@ goals:
   after: [lands]
   goal: It stays.
   feedback: It leaves.
+  hints: [Look at the taint.]
   do:
   - kubectl: taint nodes n1 late:NoExecute
   expect: [{absent: {kind: Pod, name: p}}]

@@ -76,6 +76,9 @@ goals:
       text: They are replaced.
       do: *first-change
       expect: [{count: {kind: ReplicaSet, equals: 2}}]
+  hints:
+  - &hint-1 For each annotation, ask which program reads this key, on which object, and which value it expects.
+  - &hint-2 A Deployment starts a rollout when its Pod template changes, and creates Pods only from that template.
 - id: second-change
   points: 2
   question: What happens to the Pods after `kubectl $(changes.1.command)`?
@@ -90,6 +93,9 @@ goals:
       text: They are replaced.
       do: *second-change
       expect: [{count: {kind: ReplicaSet, equals: 2}}]
+  hints:
+  - *hint-1
+  - *hint-2
 - id: default-class
   points: 2
   question: 'The IngressClass `blue` has the annotation `ingressclass.kubernetes.io/is-default-class: "$(default.value)"`. Which class does a new Ingress get if it names none?'
@@ -114,6 +120,9 @@ goals:
       text: No class.
       do: *ingress
       expect: [{field: {kind: Ingress, name: shop, path: spec.ingressClassName, absent: true}}]
+  hints:
+  - *hint-1
+  - &hint-3 The API server checks the syntax of a key, but not whether the key is known. A default class needs exactly the value `true`.
 - id: key
   points: 2
   question: What is the result of `kubectl annotate deployment web $(key.name)=2`?
@@ -128,6 +137,9 @@ goals:
       text: The key is rejected.
       do: *annotate
       expect: [{output: {exit: 1}}]
+  hints:
+  - *hint-1
+  - *hint-3
 - id: new-pods
   points: 2
   question: You add an annotation to $(place.text), and later delete all Pods. How many of the new Pods have it?
@@ -144,10 +156,9 @@ goals:
       do: *replace
       expect:
       - count: {kind: Pod, where: {"metadata.annotations['example.com/checked']": today}, equals: 2}
-hints:
-- For each annotation, ask which program reads this key, on which object, and which value it expects.
-- A Deployment starts a rollout when its Pod template changes, and creates Pods only from that template.
-- The API server checks the syntax of a key, but not whether the key is known. A default class needs exactly the value `true`.
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   first-change: $(changes.0.answer)

@@ -48,6 +48,12 @@ goals:
         | .[-2:] | map(.spec.template.spec.containers[0].image) | join(", then ")'
   expect:
   - output: {stdout: "registry.example/$(app):$(bad), then registry.example/$(app):1.0"}
+  hints:
+  - &hint-1 Run `kubectl rollout history deployment/$(app)` after each command to see its effect.
+  - &hint-2 >-
+    The annotation `kubernetes.io/change-cause` is copied from the Deployment to its current ReplicaSet. Set the second cause only
+    after you change the image.
+  - Use `kubectl annotate`, `kubectl set image`, `kubectl annotate` and `kubectl rollout undo`, in this order.
 - id: second-cause
   points: 4
   goal: "`kubectl rollout history` shows the cause `new layout` for the first of the two, and for no other."
@@ -62,6 +68,9 @@ goals:
   expect:
   - output: {stdout: new layout}
   - count: {kind: ReplicaSet, where: {"metadata.annotations['kubernetes.io/change-cause']": new layout}, equals: 1}
+  hints:
+  - *hint-1
+  - *hint-2
 - id: first-cause
   points: 4
   goal: It shows the cause `initial release` for the newest revision.
@@ -75,10 +84,9 @@ goals:
         | .[-1].metadata.annotations["kubernetes.io/change-cause"] // "no cause"'
   expect:
   - output: {stdout: initial release}
-hints:
-- Run `kubectl rollout history deployment/$(app)` after each command to see its effect.
-- The annotation `kubernetes.io/change-cause` is copied from the Deployment to its current ReplicaSet. Set the second cause only after you change the image.
-- Use `kubectl annotate`, `kubectl set image`, `kubectl annotate` and `kubectl rollout undo`, in this order.
+  hints:
+  - *hint-1
+  - A rollback brings back the cause of the old revision. Set `initial release` before you change the image.
 
 solution: |
   kubectl annotate deployment/$(app) kubernetes.io/change-cause='initial release'

@@ -50,6 +50,9 @@ goals:
   - names: {kind: Pod, selector: app.kubernetes.io/component=$(component), equals: [$(app)]}
   - count: {kind: EndpointSlice, where: {"endpoints[0].targetRef.name": $(app)}, equals: 1}
   - condition: {kind: Pod, name: $(app), type: Ready}
+  hints:
+  - &hint-1 Selectors look at only one section of the metadata.
+  - Move `app.kubernetes.io/component` to `metadata.labels`.
 - id: version
   points: 3
   goal: "`kubectl get pods -l app.kubernetes.io/version=$(version)` lists the Pod."
@@ -58,6 +61,9 @@ goals:
   feedback: The Pod cannot be selected by its version.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/version=$(version), equals: [$(app)]}
+  hints:
+  - *hint-1
+  - Move `app.kubernetes.io/version` to `metadata.labels`.
 - id: description
   points: 3
   goal: The Pod's `example.com/description` keeps its exact value.
@@ -71,10 +77,9 @@ goals:
       name: $(app)
       path: metadata.annotations['example.com/description']
       equals: Serves the public $(app) pages. Contact the storefront team before changing it.
-hints:
-- Selectors look at only one section of the metadata.
-- A label value has at most 63 characters and no spaces, so one of the three entries cannot be a label.
-- Move the two `app.kubernetes.io` keys to `metadata.labels`, and leave the description in `metadata.annotations`.
+  hints:
+  - A label value has at most 63 characters and no spaces, so one of the three entries cannot be a label.
+  - Leave the description in `metadata.annotations`.
 
 solution: |
   apiVersion: v1

@@ -54,6 +54,10 @@ goals:
   expect:
   - replicas: {kind: ReplicaSet, name: $(app), equals: 1}
   - count: {kind: Pod, selector: app=$(app), equals: 1}
+  hints: &hints
+  - The ReplicaSet controller reads an annotation on each Pod when it chooses which Pods to remove.
+  - The key is `controller.kubernetes.io/pod-deletion-cost`. The default cost is 0, and Pods with a lower cost are removed first.
+  - Run `kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100` before `kubectl scale replicaset`.
 - id: kept
   points: 6
   goal: The remaining Pod is `$(app)-$(pod)`, and it has kept running.
@@ -66,10 +70,7 @@ goals:
       selector: app=$(app)
       where: {metadata.name: $(app)-$(pod), status.phase: Running, metadata.creationTimestamp: "2026-01-01T00:00:00Z"}
       equals: 1
-hints:
-- The ReplicaSet controller reads an annotation on each Pod when it chooses which Pods to remove.
-- The key is `controller.kubernetes.io/pod-deletion-cost`. The default cost is 0, and Pods with a lower cost are removed first.
-- Run `kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100` before `kubectl scale replicaset`.
+  hints: *hints
 
 solution: |
   kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100

@@ -44,6 +44,10 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/scrape']", equals: "true"}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/enabled']", equals: "y"}
+  hints:
+  - The error reports only one value at a time. Correct it, and check again.
+  - kubectl reads `y`, `yes`, `no`, `on` and `off` as Booleans, like `true` and `false`.
+  - Write `"true"`, `"$(port)"`, `"$(version)"`, `"y"` and `"a,b"`, each with its quotes.
 - id: numbers
   points: 3
   goal: "`example.com/port` is `$(port)`, and `example.com/version` is exactly `$(version)`."
@@ -53,6 +57,9 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/port']", matches: ^$(port)$}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/version']", equals: $(version)}
+  hints:
+  - Without quotes, YAML reads both values as numbers.
+  - Write `"$(port)"` and `"$(version)"`.
 - id: list-and-timestamp
   points: 3
   goal: "`example.com/hosts` is `a,b`, and `example.com/checked-at` is `2026-01-01T12:30:00Z`."
@@ -66,10 +73,9 @@ goals:
       name: $(name)
       path: metadata.annotations['example.com/checked-at']
       equals: "2026-01-01T12:30:00Z"
-hints:
-- The error reports only one value at a time. Correct it, and check again.
-- kubectl reads `y`, `yes`, `no`, `on` and `off` as Booleans, like `true` and `false`.
-- Write `"true"`, `"$(port)"`, `"$(version)"`, `"y"` and `"a,b"`, each with its quotes.
+  hints:
+  - An annotation cannot hold a list.
+  - Write the hosts as the one string `"a,b"`.
 
 solution: |
   apiVersion: v1

@@ -41,6 +41,10 @@ goals:
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}
   - field: {kind: Deployment, name: $(app), path: status.readyReplicas, equals: 3}
   - count: {kind: Pod, where: {metadata.creationTimestamp: "2026-01-01T00:00:00Z"}, equals: 0}
+  hints:
+  - A Deployment replaces its Pods only when its Pod template changes.
+  - One subcommand of `kubectl rollout` writes an annotation into the template.
+  - Run `kubectl rollout restart deployment/$(app)` once.
 - id: same-image
   points: 2
   goal: The Deployment still runs the same image.
@@ -53,6 +57,8 @@ goals:
       name: $(app)
       path: spec.template.spec.containers[0].image
       equals: registry.example/$(app):8.2
+  hints:
+  - A rollout does not need another image. Select Undo, and change only an annotation of the template.
 - id: owner
   points: 3
   goal: The Deployment itself has the annotation `example.com/owner=$(owner)`.
@@ -60,10 +66,9 @@ goals:
   feedback: The Deployment's own metadata does not have the owner annotation.
   expect:
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['example.com/owner']", equals: $(owner)}
-hints:
-- A Deployment replaces its Pods only when its Pod template changes.
-- One subcommand of `kubectl rollout` writes an annotation into the template. `kubectl annotate` changes the Deployment's own metadata.
-- Run `kubectl rollout restart deployment/$(app)` and `kubectl annotate deployment $(app) example.com/owner=$(owner)`.
+  hints:
+  - "`kubectl annotate` changes the Deployment's own metadata."
+  - Run `kubectl annotate deployment $(app) example.com/owner=$(owner)`.
 
 solution: |
   kubectl rollout restart deployment/$(app)

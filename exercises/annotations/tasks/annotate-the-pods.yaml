@@ -40,6 +40,9 @@ goals:
       selector: app=$(name)
       where: {"metadata.annotations['prometheus.io/scrape']": "true"}
       equals: 2
+  hints:
+  - The file has two `metadata` sections. Only one of them is copied to the Pods.
+  - &hint-1 Move the annotation to `spec.template.metadata`.
 - goal: Their replacements will have it too.
   after: [1]
   expect:
@@ -48,8 +51,9 @@ goals:
       name: $(name)
       path: spec.template.metadata.annotations['prometheus.io/scrape']
       equals: "true"
-hints:
-- The file has two `metadata` sections. Only one of them is copied to the Pods.
+  hints:
+  - New Pods are made from the template, and not from the running Pods.
+  - *hint-1
 solution:
   files:
     $(name).yaml: |

@@ -38,6 +38,6 @@ goals:
   - kubectl: {command: logs shop, may_fail: true}
   expect:
   - output: {contains: orders received}
-hints:
-- The first line of the output lists the containers. Annotate the Pod with the name of the second.
+  hints:
+  - The first line of the output lists the containers. Annotate the Pod with the name of the second.
 solution: kubectl annotate pod shop kubectl.kubernetes.io/default-container=$(name)

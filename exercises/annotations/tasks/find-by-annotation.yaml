@@ -60,8 +60,8 @@ goals:
       [ "$(kubectl get pods -l $(label)=true -o jsonpath='{.items[*].metadata.name}')" = "resize-b resize-e" ] && echo the right Pods || echo other Pods or none
   expect:
   - output: {stdout: the right Pods}
-hints:
-- Adapt the `custom-columns` command of the lesson. Remember the backslash before the dot in the key.
+  hints:
+  - Adapt the `custom-columns` command of the lesson. Remember the backslash before the dot in the key.
 solution: |-
   kubectl get pods -o custom-columns='POD:.metadata.name,BUILD:.metadata.annotations.example\.com/build'
   kubectl label pods resize-b resize-e $(label)=true

@@ -86,15 +86,18 @@ goals:
       name: $(name)
       path: metadata.annotations['nginx.ingress.kubernetes.io/auth-type']
       equals: basic
+  hints:
+  - &hint-1 "`kubectl describe ingresses | grep -e ^Name: -e auth` prints the annotations of all three."
+  - The controller ignores a key whose prefix is not exactly `nginx.ingress.kubernetes.io`.
 - goal: The page that nobody can open answers `401 Unauthorized` too.
   feedback: Check what its values refer to.
   do:
   - kubectl: {command: "exec client -- wget -qO- http://reports.shop.example", may_fail: true}
   expect:
   - output: {contains: "401"}
-hints:
-- "`kubectl describe ingresses | grep -e ^Name: -e auth` prints the annotations of all three."
-- One prefix is wrong, and one value names a Secret that does not exist.
+  hints:
+  - *hint-1
+  - Compare each `auth-secret` with `kubectl get secrets`.
 solution: |-
   kubectl annotate ingress $(name) nginx.ingress.kubernetes.com/auth-type- nginx.ingress.kubernetes.io/auth-type=basic
   kubectl annotate ingress reports nginx.ingress.kubernetes.io/auth-secret=staff-users --overwrite

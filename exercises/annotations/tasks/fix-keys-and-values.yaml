@@ -19,15 +19,18 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: release, path: "metadata.annotations['example.com/version']", equals: "$(version)"}
   - field: {kind: ConfigMap, name: release, path: "metadata.annotations['example.com/country']", equals: "NO"}
+  hints:
+  - YAML reads one value as a number and another as a Boolean.
+  - Put both values in quotes. The API server also rejects a key with more than one slash.
 - goal: The text `Faster uploads` is stored under a valid key with the shop's prefix.
   after: [1]
   do:
   - shell: kubectl get configmap release -o yaml | grep '^    example.com/'
   expect:
   - output: {contains: Faster uploads}
-hints:
-- YAML reads one value as a number and another as a Boolean.
-- A key has at most one slash.
+  hints:
+  - A key has at most one slash.
+  - Use a key such as `example.com/release-notes`.
 solution: |
   sed -i 's/$(version)/"$(version)"/; s/NO/"NO"/; s/release\/notes/release-notes/' release.yaml
   kubectl apply -f release.yaml

@@ -41,6 +41,9 @@ goals:
       [ "$(kubectl get deployment $(name) -o jsonpath='{.spec.replicas}')" = 5 ] && echo step done || echo step not done
   expect:
   - output: {stdout: step done}
+  hints:
+  - &hint-1 Run `kubectl describe deployment $(name) | head -n 15`.
+  - The first step takes one `kubectl scale` command.
 - goal: You have updated the annotations as it says, and kept the others.
   after: [1]
   feedback: kubectl protects an existing value, and a hyphen after a key removes it.
@@ -57,9 +60,9 @@ goals:
       name: $(name)
       path: metadata.annotations['example.com/owner']
       equals: Payments team
-hints:
-- Run `kubectl describe deployment $(name) | head -n 15`.
-- You need `kubectl scale`, and `kubectl annotate` with `--overwrite`.
+  hints:
+  - *hint-1
+  - Use `kubectl annotate`. Changing an existing value needs `--overwrite`.
 solution: |-
   kubectl scale deployment $(name) --replicas=5
   kubectl annotate deployment $(name) example.com/status=degraded --overwrite

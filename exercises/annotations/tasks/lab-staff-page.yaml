@@ -66,6 +66,9 @@ goals:
   feedback: Apply the file, and read the error.
   expect:
   - field: {kind: Deployment, name: staff, path: "metadata.annotations['example.com/build']", equals: "1187"}
+  hints:
+  - Apply the file, and read the error.
+  - An annotation must be a string, so put the number in quotes.
 - goal: The Service `staff` leads to the Pod.
   after: [1]
   feedback: Compare its selector with `kubectl get pods --show-labels`.
@@ -73,6 +76,9 @@ goals:
   - kubectl: {command: "exec client -- wget -qO- -T 2 http://staff", may_fail: true}
   expect:
   - output: {contains: Welcome to nginx}
+  hints:
+  - Compare the selector of the Service with `kubectl get pods --show-labels`.
+  - In the Pod template, turn the annotation into a label.
 - goal: "`kubectl exec client -- wget -qO- http://staff.shop.example` reports `401 Unauthorized`."
   after: [2]
   feedback: On which kind of object does ingress-nginx look for its annotations?
@@ -80,8 +86,9 @@ goals:
   - kubectl: {command: "exec client -- wget -qO- http://staff.shop.example", may_fail: true}
   expect:
   - output: {contains: "401"}
-hints:
-- One value has the wrong type, one annotation should be a label, and two annotations are on the wrong object.
+  hints:
+  - From which kind of object does the ingress controller read its annotations?
+  - Move both `auth` annotations to the Ingress.
 solution:
   files:
     staff.yaml: |

@@ -112,6 +112,9 @@ goals:
   expect:
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].env[0].value", equals: "1184"}
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}
+  hints:
+  - "`kubectl rollout history deployment/web` lists the cause of each revision."
+  - Pass the revision before that change to `kubectl rollout undo` with `--to-revision`.
 - goal: The cause of the newest revision mentions the ticket `$(ticket)`.
   after: [1]
   feedback: A rollback restores the old cause, so write yours afterward.
@@ -121,8 +124,9 @@ goals:
       name: web
       path: metadata.annotations['kubernetes.io/change-cause']
       contains: $(ticket)
-hints:
-- Use `kubectl rollout undo` with `--to-revision`, and then overwrite `kubernetes.io/change-cause`.
+  hints:
+  - The cause is an annotation of the Deployment.
+  - After the rollback, set `kubernetes.io/change-cause` with `kubectl annotate --overwrite`.
 solution: |-
   kubectl rollout undo deployment/web --to-revision=2
   kubectl annotate deployment web kubernetes.io/change-cause="Roll back for $(ticket)" --overwrite

@@ -36,6 +36,9 @@ goals:
   - shell: kubectl exec deploy/$(name) -- printenv BUILD 2>&1 || true
   expect:
   - output: {contains: "1191"}
+  hints:
+  - The downward API can copy an annotation of the Pod into a variable.
+  - &hint-1 Replace `value` with `valueFrom`, as in `about.yaml`. The path is that of the Pod, so it begins with `metadata`.
 - goal: When the pipeline changes the annotation in the template, the variable follows.
   after: [1]
   feedback: The variable must refer to the annotation instead of repeating its value.
@@ -52,8 +55,9 @@ goals:
   - shell: kubectl exec deploy/$(name) -- printenv BUILD 2>&1 || true
   expect:
   - output: {contains: "1192"}
-hints:
-- Replace `value` with `valueFrom`, as in `about.yaml`. The path is that of the Pod, so it begins with `metadata`.
+  hints:
+  - A `value` is a copy, which does not follow the annotation.
+  - *hint-1
 solution:
   files:
     $(name).yaml: |

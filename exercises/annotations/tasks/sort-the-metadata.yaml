@@ -45,6 +45,9 @@ goals:
       kind: Deployment
       selector: example.com/team=$(team)
       equals: [$(name)]
+  hints:
+  - Can a selector match an annotation?
+  - Store the team with `kubectl label`.
 - goal: The dashboard and the contact are stored unchanged.
   feedback: Which characters can a label value contain?
   expect:
@@ -58,8 +61,9 @@ goals:
       name: $(name)
       path: metadata.annotations['example.com/contact']
       equals: $(team)@example.com
-hints:
-- Use `kubectl label` for what is selected, and `kubectl annotate` for the rest.
+  hints:
+  - A label value cannot contain characters such as `/` and `@`.
+  - Store both with `kubectl annotate`, and put each value in quotes.
 solution: |-
   kubectl label deployment $(name) example.com/team=$(team)
   kubectl annotate deployment $(name) example.com/dashboard=https://grafana.example.com/d/$(name) example.com/contact=$(team)@example.com

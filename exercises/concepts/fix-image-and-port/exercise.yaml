@@ -65,6 +65,9 @@ goals:
       name: $(app)
       path: spec.template.spec.containers[0].image
       matches: (docker.io/)?(library/)?nginx([:@].*)?
+  hints:
+  - Read the events at the end of `kubectl describe pods`.
+  - "The image from the tutorial does not exist. Use `image: nginx:1.27`."
 - id: reachable
   points: 4
   goal: "`http://$(app)` returns the nginx welcome page."
@@ -77,6 +80,9 @@ goals:
   - kubectl: {command: "exec client -- wget -qO- -T 2 http://$(app)", may_fail: true}
   expect:
   - output: {contains: Welcome to nginx}
+  hints:
+  - Compare the endpoints in `kubectl describe service $(app)` with the port of nginx.
+  - "A Service's `targetPort` is the port on which the container listens. Use `targetPort: 80`."
 - id: fixed-tag
   points: 4
   goal: The image's tag is a version number, so that a rollback can return to this version.
@@ -90,10 +96,9 @@ goals:
       name: $(app)
       path: spec.template.spec.containers[0].image
       matches: .*nginx(:[0-9].*|.*@sha256:.*)
-hints:
-- There are two errors. Apply the manifest, and run `kubectl get pods` and `kubectl describe service $(app)`.
-- An image without a tag means `latest`. A Service's `targetPort` is the port on which the container listens.
-- "Use `image: nginx:1.27` and `targetPort: 80`."
+  hints:
+  - An image without a tag means `latest`.
+  - Add a version, as in `nginx:1.27`.
 
 solution: |
   apiVersion: apps/v1

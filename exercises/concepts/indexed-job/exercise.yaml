@@ -44,6 +44,9 @@ goals:
   - run: 10s
   expect:
   - count: {kind: Pod, selector: job-name=$(job), where: {status.phase: Running}, equals: 2}
+  hints:
+  - One field sets how many Pods must succeed, and another sets how many run at the same time.
+  - "Set `parallelism: 2` and `completions: 6` in the Job's spec, and `restartPolicy: Never` in the Pod template."
 - id: completions
   points: 3
   goal: It is complete after six successful runs of the image's own program.
@@ -58,6 +61,9 @@ goals:
   - count: {kind: Pod, selector: job-name=$(job), where: {status.phase: Succeeded}, equals: 6}
   - field: {kind: Job, name: $(job), path: "spec.template.spec.containers[0].command", absent: true}
   - field: {kind: Job, name: $(job), path: "spec.template.spec.containers[0].args", absent: true}
+  hints:
+  - Read `Completions` in `kubectl describe job $(job)`.
+  - "Set `completions: 6`, and give the container no `command`."
 - id: indexes
   points: 3
   goal: Each batch is processed once.
@@ -72,6 +78,9 @@ goals:
   expect:
   - field: {kind: Job, name: $(job), path: status.completedIndexes, equals: 0-5}
   - output: {matches: "(.*fieldRef.*batch.kubernetes.io/job-completion-index.*)?"}
+  hints:
+  - "`completionMode` gives each Pod a number."
+  - "Set `completionMode: Indexed`."
 - id: cleanup
   points: 3
   goal: The Job and its Pods are deleted $(wait.ttl) seconds after the Job finishes.
@@ -87,10 +96,9 @@ goals:
   expect:
   - absent: {kind: Job, name: $(job)}
   - count: {kind: Pod, selector: job-name=$(job), equals: 0}
-hints:
-- One field sets how many Pods must succeed, and another sets how many run at the same time.
-- A Job's Pods need a restart policy that lets them end. `completionMode` gives each Pod a number.
-- "Set `completions: 6`, `parallelism: 2`, `completionMode: Indexed` and `ttlSecondsAfterFinished: $(wait.ttl)` in the Job's spec, and `restartPolicy: Never` in the Pod template."
+  hints:
+  - Look for a time to live in `kubectl explain job.spec`.
+  - "Set `ttlSecondsAfterFinished: $(wait.ttl)` in the Job's spec."
 
 solution: |
   apiVersion: batch/v1

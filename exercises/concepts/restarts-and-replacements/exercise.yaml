@@ -103,6 +103,9 @@ goals:
       misconception: A Pod is replaced when its container ends.
       do: [{run: 35s}]
       expect: [{absent: {kind: Pod, name: import}}]
+  hints:
+  - &hint-1 "First decide what was lost: a container, a Pod or a node."
+  - &hint-2 The kubelet restarts containers according to the restart policy. `OnFailure` restarts only after an exit code other than 0.
 - id: export
   points: 2
   question: What is the state of `export` a few seconds after its container first ends?
@@ -126,6 +129,9 @@ goals:
       misconception: A Pod is replaced when its container ends.
       do: [{run: 35s}]
       expect: [{absent: {kind: Pod, name: export}}]
+  hints:
+  - *hint-1
+  - *hint-2
 - id: deleted
   points: 3
   question: You delete the Pod with the label `app=$(lost.0.label)`. What exists a minute later?
@@ -156,6 +162,9 @@ goals:
       text: No Pod with that label.
       do: *delete
       expect: [{count: {kind: Pod, selector: app=$(lost.0.label), equals: 0}}]
+  hints:
+  - *hint-1
+  - &hint-3 Only a controller, such as a ReplicaSet, creates a replacement Pod. A Pod never moves to another node.
 - id: node-failure
   points: 3
   question: "`n1` fails permanently. What runs on `n2` with the label `app=$(lost.1.label)` an hour later?"
@@ -193,10 +202,9 @@ goals:
       do: *failure
       expect:
       - count: {kind: Pod, selector: app=$(lost.1.label), where: {spec.nodeName: n2}, equals: 0}
-hints:
-- "First decide what was lost: a container, a Pod or a node."
-- The kubelet restarts containers according to the restart policy. `OnFailure` restarts only after an exit code other than 0.
-- Only a controller, such as a ReplicaSet, creates a replacement Pod. A Pod never moves to another node.
+  hints:
+  - *hint-1
+  - *hint-3
 
 solution: |
   import: $(exits.0.answer)

@@ -6,7 +6,10 @@ objectives:
 - Select exactly the Pods of one application.
 variables:
   app: [cart, search, mail]
-  fault: [{selector: run, target: http}, {selector: app, target: htpp}, {selector: app, target: 9376}]
+  fault:
+  - {name: selector, selector: run, target: http}
+  - {name: port-name, selector: app, target: htpp}
+  - {name: port-number, selector: app, target: 9376}
 task: |
   The three Pods of the Deployment `$(app)` are ready, and their container listens on port 8080. However, requests to port 80 of the
   Service `$(app)` fail. The Deployments are correct, so change only the Service.
@@ -77,6 +80,10 @@ goals:
       where: {"endpoints[2].conditions.ready": true}
       equals: 1
   - output: {exit: 0}
+  hints:
+  - "`kubectl describe service $(app)` shows the selector, the target port and the endpoints. Compare them with `kubectl describe pods`."
+  - The selector must match the labels of the Pods. A `targetPort` that is not a number must be the name of a container port.
+  - "Use the selector `app: $(app)` and `targetPort: 8080`."
 - id: right-pods
   points: 5
   goal: The Service also selects the new Pods after a rollout, and never those of `$(app)-preview`.
@@ -100,10 +107,9 @@ goals:
       selector: kubernetes.io/service-name=$(app)
       where: {"endpoints[2].conditions.ready": true}
       equals: 1
-hints:
-- "`kubectl describe service $(app)` shows the selector, the target port and the endpoints. Compare them with `kubectl describe pods`."
-- The selector must match the labels of the Pods. A `targetPort` that is not a number must be the name of a container port.
-- "Use the selector `app: $(app)` and `targetPort: 8080`."
+  hints:
+  - In `kubectl get pods --show-labels`, which label stays the same in a rollout, and differs for the preview?
+  - "Select only `app: $(app)`."
 
 solution: |
   apiVersion: v1

@@ -74,6 +74,10 @@ goals:
       text: "9"
       expect:
       - count: {kind: Pod, where: {"spec.containers[0].image": "registry.example/$(app):1.0"}, equals: 9}
+  hints: &hints
+  - "`maxUnavailable` determines how many old Pods may be removed. `maxSurge` determines how many Pods may exist in total."
+  - A percentage is rounded up for `maxSurge` and down for `maxUnavailable`.
+  - The new Pods fill the gap between the remaining old Pods and the permitted total. The progress deadline is 600 seconds.
 - id: new-pods
   points: 3
   question: How many Pods of the new version exist, ready or not?
@@ -104,6 +108,7 @@ goals:
       text: "6"
       expect:
       - count: {kind: Pod, where: {"spec.containers[0].image": "registry.example/$(app):typo"}, equals: 6}
+  hints: *hints
 - id: status
   points: 3
   question: What does the Deployment report?
@@ -126,10 +131,7 @@ goals:
           name: $(app)
           path: spec.template.spec.containers[0].image
           equals: registry.example/$(app):1.0
-hints:
-- "`maxUnavailable` determines how many old Pods may be removed. `maxSurge` determines how many Pods may exist in total."
-- A percentage is rounded up for `maxSurge` and down for `maxUnavailable`.
-- The new Pods fill the gap between the remaining old Pods and the permitted total. The progress deadline is 600 seconds.
+  hints: *hints
 
 solution: |
   old-pods: $(size.old)

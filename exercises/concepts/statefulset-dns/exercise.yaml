@@ -57,6 +57,9 @@ goals:
   - condition: {kind: Pod, name: $(app)-1, type: Ready}
   - condition: {kind: Pod, name: $(app)-2, type: Ready}
   - count: {kind: Pod, selector: app=$(app), equals: 3}
+  hints:
+  - Which kind of workload gives its Pods stable names?
+  - "Write a StatefulSet with `replicas: 3`, and the label `app: $(app)` in its selector and its template."
 - id: order
   points: 2
   goal: Each Pod starts only after the previous one has passed its readiness probe.
@@ -68,6 +71,8 @@ goals:
   - run: 5s
   expect:
   - count: {kind: Pod, selector: app=$(app), equals: 1}
+  hints:
+  - By default, a StatefulSet waits for each Pod to be ready. Keep that `podManagementPolicy`, and the readiness probe.
 - id: pod-names
   points: 4
   goal: The Pods have the DNS names `$(app)-0.$(app)`, `$(app)-1.$(app)` and `$(app)-2.$(app)`.
@@ -81,6 +86,12 @@ goals:
   - dns: {namespace: default, host: $(app)-0.$(app), resolves: {pod_ips_of: [$(app)-0]}}
   - dns: {namespace: default, host: $(app)-1.$(app), resolves: {pod_ips_of: [$(app)-1]}}
   - dns: {namespace: default, host: $(app)-2.$(app), resolves: {pod_ips_of: [$(app)-2]}}
+  hints:
+  - A StatefulSet numbers its Pods, but the DNS names come from a Service that you must create.
+  - The StatefulSet's `serviceName` must be the name of a headless Service that selects its Pods.
+  - >-
+    Add a Service named `$(app)` with `clusterIP: None` and the selector `app: $(app)`. In the StatefulSet, set `serviceName: $(app)`
+    and `replicas: 3`.
 - id: headless
   points: 1
   goal: The name `$(app)` resolves to the addresses of all three Pods.
@@ -92,6 +103,9 @@ goals:
   - run: 1m
   expect:
   - dns: {namespace: default, host: $(app), resolves: {pod_ips_of: [$(app)-0, $(app)-1, $(app)-2]}}
+  hints:
+  - An ordinary Service resolves to one virtual address.
+  - "Make the Service headless with `clusterIP: None`."
 - id: replacement
   points: 2
   goal: A Pod that replaces a deleted one gets the same DNS name.
@@ -105,10 +119,8 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(app)-1, type: Ready}
   - dns: {namespace: default, host: $(app)-1.$(app), resolves: {pod_ips_of: [$(app)-1]}}
-hints:
-- A StatefulSet numbers its Pods, but the DNS names come from a Service that you must create.
-- The StatefulSet's `serviceName` must be the name of a headless Service that selects its Pods.
-- "Add a Service named `$(app)` with `clusterIP: None` and the selector `app: $(app)`. In the StatefulSet, set `serviceName: $(app)` and `replicas: 3`."
+  hints:
+  - Only a StatefulSet gives a replacement the name of the old Pod.
 
 solution: |
   apiVersion: apps/v1

@@ -28,6 +28,9 @@ goals:
   feedback: Which of the three probes decides about readiness, and which kind of check sends an HTTP request?
   do: [{kubectl: "get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].readinessProbe}'"}]
   expect: [{output: {matches: '.*httpGet.*'}}]
+  hints:
+  - Which of the probes in the lesson decides whether a Pod is ready?
+  - Add `readinessProbe` below `image`. It needs `httpGet` with a `path` and a `port`.
 - goal: Both replicas pass the probe.
   after: [1]
   feedback: Has the rollout finished? If not, the events of the new Pod show the result of the probe.
@@ -35,8 +38,9 @@ goals:
   - count: {kind: Pod, selector: app=$(name), equals: 2}
   - field: {kind: Deployment, name: $(name), path: status.updatedReplicas, equals: 2}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}
-hints:
-- Add `readinessProbe` below `image`. It needs `httpGet` with a `path` and a `port`.
+  hints:
+  - "`kubectl events --types=Warning` shows the result of the probe."
+  - The probe needs a path that exists, such as `/`, and the port on which the container listens.
 solution:
   files:
     $(name).yaml: |

@@ -30,6 +30,8 @@ opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: The Pod has an init container.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.initContainers[0].image", contains: busybox}}]
+  hints:
+  - Add `initContainers` next to `containers`, and adapt the container `write-page` from the lesson.
 - goal: Every new Pod serves a page that contains `Gallery`.
   after: [1]
   feedback: The init container must mount the same volume, and write into the directory where it is mounted.
@@ -38,8 +40,9 @@ goals:
   - run: 30s
   - kubectl: {command: exec deploy/$(name) -c nginx -- curl -s localhost, may_fail: true}
   expect: [{output: {contains: Gallery}}]
-hints:
-- Add `initContainers` next to `containers`, and adapt the container `write-page` from the lesson.
+  hints:
+  - The two containers share only the files of a volume that both mount.
+  - Let the init container write `Gallery` to `index.html` in that volume.
 solution:
   files:
     $(name).yaml: |

@@ -26,12 +26,15 @@ opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: A workload named `$(name)` keeps one ready Pod on every node.
   expect: [{field: {kind: DaemonSet, name: $(name), path: status.numberReady, equals: 3}}]
+  hints:
+  - Which kind of workload follows the number of nodes?
+  - Change `kind`, and remove the field that this kind does not have.
 - goal: The old Deployment is gone.
   after: [1]
   expect: [{absent: {kind: Deployment, name: $(name)}}]
-hints:
-- Change `kind`, and remove the field that this kind does not have.
-- Delete the Deployment with `kubectl delete deployment $(name)`.
+  hints:
+  - Applying a file does not delete what it described earlier. Look at `kubectl get deployments`.
+  - Delete the Deployment with `kubectl delete deployment $(name)`.
 solution: |
   kubectl delete deployment $(name)
   sed -i 's/Deployment/DaemonSet/; /replicas/d' $(name).yaml

@@ -21,11 +21,15 @@ goals:
 - goal: The Deployment `$(name)` has two ready replicas.
   feedback: Select Apply, and read what the API server requires.
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}}]
+  hints:
+  - Apply the file, and read which fields the error names.
+  - The same label appears twice, under `selector.matchLabels` and under `template.metadata.labels`.
 - goal: Its Pods have the label `app=$(name)`.
   after: [1]
   expect: [{count: {kind: Pod, selector: app=$(name), equals: 2}}]
-hints:
-- The same label appears twice, under `selector.matchLabels` and under `template.metadata.labels`.
+  hints:
+  - Look at `kubectl get pods --show-labels`.
+  - "Use `app: $(name)` in both places. The selector is immutable, so delete the Deployment before you apply the file."
 solution:
   files:
     $(name).yaml: |

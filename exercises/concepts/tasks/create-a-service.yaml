@@ -15,14 +15,17 @@ goals:
   feedback: Compare the selector in `kubectl describe service $(name)` with the labels of the Pods.
   expect:
   - count: {kind: EndpointSlice, selector: kubernetes.io/service-name=$(name), where: {"endpoints[1].conditions.ready": true}, equals: 1}
+  hints:
+  - Write a manifest like `service.yaml` in the lesson, or use `kubectl expose deployment`.
+  - The selector must match the labels in `kubectl get pods --show-labels`.
 - goal: A request from `client` to `http://$(name)`, on the default port 80, succeeds.
   after: [1]
   feedback: "`port` is what clients connect to, and `targetPort` is where the container listens."
   do: [{kubectl: {command: "exec client -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
   expect: [{output: {exit: 0}}]
-hints:
-- Write a manifest like `service.yaml` in the lesson, or use `kubectl expose deployment`.
-- The Service needs `port` 80 and `targetPort` $(port). Test it with `kubectl exec client -- wget -qO- http://$(name)`.
+  hints:
+  - Compare `Port` and `TargetPort` in `kubectl describe service $(name)` with the task.
+  - The Service needs `port` 80 and `targetPort` $(port). Test it with `kubectl exec client -- wget -qO- http://$(name)`.
 solution: kubectl expose deployment $(name) --port=80 --target-port=$(port)
 wrong_answers:
 - answer: kubectl expose deployment $(name) --port=80

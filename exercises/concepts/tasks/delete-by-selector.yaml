@@ -17,13 +17,16 @@ goals:
 - goal: The Pods that have both `app=web` and `env=$(env)` are deleted.
   feedback: List the labels with `--show-labels`.
   expect: [{absent: {kind: Pod, name: amber}}, {absent: {kind: Pod, name: delta}}]
+  hints:
+  - Try a selector with `kubectl get pods -l ...` until it lists the right Pods. Then replace `get` with `delete`.
+  - &hint-1 A comma between two conditions means that both must hold.
 - goal: All other Pods still exist.
   after: [1]
   feedback: Try a selector with `kubectl get pods` before you delete with it. Undo brings deleted Pods back.
   expect: [{exists: {kind: Pod, name: birch}}, {exists: {kind: Pod, name: cedar}}, {exists: {kind: Pod, name: ember}}]
-hints:
-- Try a selector with `kubectl get pods -l ...` until it lists the right Pods. Then replace `get` with `delete`.
-- A comma between two conditions means that both must hold.
+  hints:
+  - Select Undo, and try the selector with `kubectl get pods` first.
+  - *hint-1
 solution: kubectl delete pods -l app=web,env=$(env)
 wrong_answers:
 - answer: kubectl delete pods -l 'app=web,env!=prod'

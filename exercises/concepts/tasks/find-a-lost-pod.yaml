@@ -18,16 +18,21 @@ rules:
 goals:
 - goal: A namespace `$(target)` exists.
   expect: [{exists: {kind: Namespace, name: $(target)}}]
+  hints:
+  - Use `kubectl create namespace`.
 - goal: The Pod `$(name)` runs in `$(target)`.
   after: [1]
   feedback: Without `-n`, kubectl uses the namespace `default`.
   expect: [{condition: {kind: Pod, name: $(name), namespace: $(target), type: Ready}}]
+  hints:
+  - "`kubectl get pods -n $(target)` shows what runs there."
+  - Start the Pod with `kubectl run`, and add `-n $(target)`.
 - goal: The misplaced Pod is deleted.
   feedback: List the Pods of all namespaces to find it.
   expect: [{absent: {kind: Pod, name: $(name), namespace: $(source)}}]
-hints:
-- "`kubectl get pods -A` shows the namespace of each Pod."
-- You need `kubectl create namespace`, `kubectl run` and `kubectl delete pod`. The last two need `-n`.
+  hints:
+  - "`kubectl get pods -A` shows the namespace of each Pod."
+  - Pass that namespace to `kubectl delete pod $(name)` with `-n`.
 solution: |
   kubectl create namespace $(target)
   kubectl run $(name) --image=nginx:1.27 -n $(target)

@@ -14,7 +14,7 @@ goals:
       address=$(cat address.txt 2>/dev/null)
       [ "$address" = "$(kubectl get pod $(name) -o jsonpath='{.status.podIP}')" ] && echo the right address || echo "${address:-no address}"
   expect: [{output: {stdout: the right address}}]
-hints:
-- "`kubectl get pods -o wide` has a column `IP`. You can save a text with `echo TEXT > FILE`."
-- To do it in one command, print the field `.status.podIP` with `-o jsonpath`.
+  hints:
+  - "`kubectl get pods -o wide` has a column `IP`. You can save a text with `echo TEXT > FILE`."
+  - To do it in one command, print the field `.status.podIP` with `-o jsonpath`.
 solution: kubectl get pod $(name) -o jsonpath='{.status.podIP}' > address.txt

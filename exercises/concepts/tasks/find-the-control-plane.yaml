@@ -13,8 +13,8 @@ goals:
       answer=$(cat node.txt 2>/dev/null)
       [ "$answer" = $(node) ] && echo the right node || echo "${answer:-no node}"
   expect: [{output: {stdout: the right node}}]
-hints:
-- Run `kubectl get pods -n kube-system -o wide`, and save the name with `echo NAME > node.txt`.
+  hints:
+  - Run `kubectl get pods -n kube-system -o wide`, and save the name with `echo NAME > node.txt`.
 solution: echo $(node) > node.txt
 wrong_answers:
 - answer: kubectl get nodes -o name | cut -d / -f 2 > node.txt

@@ -10,15 +10,18 @@ goals:
 - goal: A Pod named `$(name)` exists.
   feedback: Type the command in the terminal, and press Enter.
   expect: [{exists: {kind: Pod, name: $(name)}}]
+  hints:
+  - The command begins with `kubectl run`, followed by a name for the Pod.
+  - "`--image=nginx:1.27` begins with two hyphens and has no spaces."
 - goal: It runs the image `nginx:1.27`.
   after: [1]
   feedback: Compare the image with the task, character by character.
   expect:
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "nginx:1.27"}
   - condition: {kind: Pod, name: $(name), type: Ready}
-hints:
-- The command begins with `kubectl run`, followed by a name for the Pod.
-- "`--image=nginx:1.27` begins with two hyphens and has no spaces."
+  hints:
+  - "`kubectl describe pod $(name)` shows the image that the Pod has."
+  - Select Undo, and create the Pod again with `--image=nginx:1.27`.
 takeaway: "**Solved.** The cluster chose a node and started a web server there. The picture shows which one."
 solution: kubectl run $(name) --image=nginx:1.27
 wrong_answers:

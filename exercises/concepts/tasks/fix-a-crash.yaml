@@ -20,6 +20,9 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - container: {pod: $(name), container: postgres, state: running, restarts: 0}
+  hints:
+  - "`kubectl logs $(name)` names the variable that is missing."
+  - Add `env` below `image`, with one item that has a `name` and a `value`. Then run `kubectl replace --force -f $(name).yaml`.
 - goal: It still runs the database of `postgres:17`.
   after: [1]
   do:
@@ -28,9 +31,8 @@ goals:
   expect:
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "postgres:17"}
   - output: {stdout: a database}
-hints:
-- "`kubectl logs $(name)` names the variable that is missing."
-- Add `env` below `image`, with one item that has a `name` and a `value`. Then run `kubectl replace --force -f $(name).yaml`.
+  hints:
+  - Keep the image, and do not replace its command. The log says what the database needs.
 solution:
   files:
     $(name).yaml: |

@@ -18,14 +18,17 @@ goals:
 - goal: The Pod `$(name)` exists.
   feedback: The editor underlines what it cannot read, and the line below it says why.
   expect: [{exists: {kind: Pod, name: $(name)}}]
+  hints:
+  - Compare the file with `pod.yaml` in the lesson. Look at indentation, and at what follows each colon.
+  - "`name` belongs to `metadata`, so indent it by two spaces. `image:` needs a space before its value."
 - goal: It runs `redis:8.0` and is ready.
   after: [1]
   expect:
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "redis:8.0"}
   - condition: {kind: Pod, name: $(name), type: Ready}
-hints:
-- Compare the file with `pod.yaml` in the lesson. Look at indentation, and at what follows each colon.
-- "`name` belongs to `metadata`, so indent it by two spaces. `image:` needs a space before its value."
+  hints:
+  - Compare the image in `kubectl describe pod $(name)` with the goal.
+  - "Write `image: redis:8.0`, and apply the file."
 solution:
   files:
     $(name).yaml: |

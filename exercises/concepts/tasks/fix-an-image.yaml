@@ -21,9 +21,9 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", contains: "httpd:2.4"}
-hints:
-- "`kubectl events --for pod/$(name)` says which image was not found."
-- Correct the tag in the editor, and select **Apply**. The image is one of the few fields of a Pod that can be changed.
+  hints:
+  - "`kubectl events --for pod/$(name)` says which image was not found."
+  - Correct the tag in the editor, and select **Apply**. The image is one of the few fields of a Pod that can be changed.
 solution:
   files:
     $(name).yaml: |

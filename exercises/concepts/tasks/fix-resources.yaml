@@ -33,15 +33,16 @@ goals:
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 1}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", equals: 500m}
+  hints: &hints
+  - There is no file this time. `kubectl edit deployment NAME` opens a live object in the editor, and saving applies it.
+  - "`kubectl set resources deployment NAME --requests=cpu=... --limits=memory=...` does the same with one command."
 - goal: "`$(second)` is ready and still uses 250 MiB, with a memory limit of at most 512 MiB."
   feedback: Look at the `Last State` of its container.
   expect:
   - count: {kind: Pod, selector: app=$(second), where: {"status.containerStatuses[0].restartCount": 0, "status.containerStatuses[0].ready": true}, equals: 1}
   - field: {kind: Deployment, name: $(second), path: "spec.template.spec.containers[0].resources.limits.memory", matches: "([1-4][0-9][0-9]|50[0-9]|51[0-2])Mi?"}
   - field: {kind: Deployment, name: $(second), path: "spec.template.spec.containers[0].command", includes: 250M}
-hints:
-- There is no file this time. `kubectl edit deployment NAME` opens a live object in the editor, and saving applies it.
-- "`kubectl set resources deployment NAME --requests=cpu=... --limits=memory=...` does the same with one command."
+  hints: *hints
 solution: |
   kubectl set resources deployment $(name) --requests=cpu=500m
   kubectl set resources deployment $(second) --limits=memory=384Mi

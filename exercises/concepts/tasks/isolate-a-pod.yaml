@@ -15,11 +15,14 @@ goals:
   feedback: A ReplicaSet counts the Pods that match its selector.
   expect:
   - count: {kind: Pod, selector: suspect=true, where: {status.phase: Running, metadata.ownerReferences: null}, equals: 1}
+  hints:
+  - A Deployment finds its Pods by their labels. Look at `kubectl get pods --show-labels`.
+  - Remove the label `app` from that one Pod. `kubectl label pods` accepts a name or `-l`.
 - goal: The Deployment `$(name)` has $(replicas.word) ready replicas.
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: $(replicas.number)}}]
-hints:
-- Remove the label `app` from that one Pod. `kubectl label pods` accepts a name or `-l`.
-- Change the number of replicas with `kubectl scale`.
+  hints:
+  - Read the column `READY` of `kubectl get deployments`.
+  - Change the number of replicas with `kubectl scale`.
 solution: |
   kubectl label pods -l suspect=true app-
   kubectl scale deployment $(name) --replicas=$(replicas.number)

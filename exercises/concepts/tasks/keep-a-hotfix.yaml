@@ -38,10 +38,15 @@ rules:
 goals:
 - goal: The Deployment runs `nginx:1.28`.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}}]
+  hints:
+  - &hint-1 In the output of `kubectl diff -f $(name).yaml`, lines with `-` are in the cluster, and lines with `+` would replace them.
+  - Copy last night's change into the file, change the tag, and apply it.
 - goal: Last night's change is still in effect.
   after: [1]
   feedback: Select Undo until the change is back, and run `kubectl diff -f $(name).yaml`.
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
+  hints:
+  - Applying the file has overwritten the change. Select Undo, and run `kubectl diff -f $(name).yaml`.
 - goal: Applying `$(name).yaml` again would keep both.
   after: [2]
   feedback: The file must describe the cluster.
@@ -49,8 +54,9 @@ goals:
   expect:
   - replicas: {kind: Deployment, name: $(name), equals: 6}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}
-hints:
-- In the output of `kubectl diff -f $(name).yaml`, lines with `-` are in the cluster, and lines with `+` would replace them.
+  hints:
+  - *hint-1
+  - Put both the number of replicas and the new tag into the file.
 solution: |
   sed -i 's/replicas: 2/replicas: 6/; s/1.27/1.28/' $(name).yaml
   kubectl apply -f $(name).yaml

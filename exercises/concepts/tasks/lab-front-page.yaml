@@ -56,21 +56,25 @@ goals:
   - run: 30s
   - shell: for pod in $(kubectl get pods -l app=$(name) -o name); do kubectl exec $pod -- printenv GREETING 2>/dev/null; done; true
   expect: [{output: {contains: Hello from the ConfigMap}}]
+  hints:
+  - &hint-1 "`kubectl events --types=Warning` shows the newest problem at the end. Each error hides the next one."
+  - &hint-2 The first three errors are in the image, the name of the ConfigMap and the port of the probe.
 - goal: Both replicas pass their readiness probe.
   after: [1]
   feedback: The events show the result of the probe.
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].readinessProbe.periodSeconds", greater_than: 0}
+  hints:
+  - *hint-1
+  - *hint-2
 - goal: "`kubectl exec client -- wget -qO- http://$(name)` prints the nginx welcome page."
   after: [2]
   feedback: Does the Service have endpoints?
   do: [{kubectl: {command: "exec client -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
   expect: [{output: {contains: Welcome to nginx}}]
-hints:
-- "`kubectl events --types=Warning` shows the newest problem at the end. Each error hides the next one."
-- The first three errors are in the image, the name of the ConfigMap and the port of the probe.
-- Compare the selector of the Service with `kubectl get pods --show-labels`.
+  hints:
+  - Compare the selector of the Service with `kubectl get pods --show-labels`.
 solution: |
   sed -i 's/1.277/1.27/; s/setings/settings/; s/8080/80/; s/app: shop/app: $(name)/' shop.yaml
   kubectl apply -f shop.yaml

@@ -37,6 +37,9 @@ goals:
 - goal: The Pod `web` is ready.
   feedback: Read its events.
   expect: [{condition: {kind: Pod, name: web, namespace: $(name), type: Ready}}]
+  hints:
+  - Read the events in `kubectl describe pod web -n $(name)`.
+  - Correct the tag of its image, and apply the file.
 - goal: The Pod `db` is ready and runs the database of `postgres:17`.
   feedback: Read its log.
   do:
@@ -46,17 +49,22 @@ goals:
   - condition: {kind: Pod, name: db, namespace: $(name), type: Ready}
   - field: {kind: Pod, name: db, namespace: $(name), path: "spec.containers[0].image", equals: "postgres:17"}
   - output: {stdout: a database}
+  hints:
+  - Read `kubectl logs db -n $(name)`.
+  - Add the variable under `env`, and run `kubectl replace --force -f $(name).yaml`.
 - goal: The selector `app=shop` matches `web` and `db`, and no other Pod.
   expect: [{names: {kind: Pod, namespace: $(name), selector: app=shop, equals: [db, web]}}]
+  hints:
+  - Look at `kubectl get pods -n $(name) --show-labels`.
+  - "Add `app: shop` to `metadata.labels` of both Pods."
 - goal: The Pods with the label `temporary=true` are deleted, and no others.
   expect:
   - absent: {kind: Pod, name: scratch-1, namespace: $(name)}
   - absent: {kind: Pod, name: scratch-2, namespace: $(name)}
   - exists: {kind: Pod, name: scratch-notes, namespace: $(name)}
-hints:
-- Every command needs `-n $(name)`. Start with `kubectl get pods -n $(name) --show-labels`.
-- "`web` has a wrong tag, and `db` lacks a variable. Labels go into `metadata.labels`."
-- After you have edited the file, `kubectl replace --force -f $(name).yaml` recreates both Pods.
+  hints:
+  - Try the selector with `kubectl get pods -n $(name) -l temporary=true`.
+  - Replace `get` with `delete`.
 solution:
   files:
     $(name).yaml: |

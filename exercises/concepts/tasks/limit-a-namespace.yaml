@@ -13,9 +13,12 @@ goals:
   - kubectl: create deployment experiment --image=nginx:1.27 --replicas=5 -n $(name)
   - run: 30s
   expect: [{count: {kind: Pod, namespace: $(name), equals: $(pods.number)}}]
+  hints:
+  - Adapt the command that created the quota `small`. You can choose any name.
+  - "`kubectl create quota` needs `--hard=pods=NUMBER` and `-n $(name)`."
 - goal: The namespace `default` has no such limit.
   after: [1]
   expect: [{count: {kind: ResourceQuota, equals: 0}}]
-hints:
-- Adapt the command that created the quota `small`. You can choose any name.
+  hints:
+  - "`kubectl get quota -A` shows the namespace of each quota. Delete the one in `default`."
 solution: kubectl create quota small --hard=pods=$(pods.number) -n $(name)

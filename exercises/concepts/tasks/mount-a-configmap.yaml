@@ -28,6 +28,11 @@ goals:
   feedback: List the directory with `kubectl exec deploy/web -- ls /usr/share/nginx/html`.
   do: [{kubectl: {command: exec deploy/web -- curl -s localhost, may_fail: true}}]
   expect: [{output: {contains: Welcome to the photo shop}}]
+  hints:
+  - Each key of a ConfigMap can appear as a file. Compare with the volume in the lesson.
+  - >-
+    You need two blocks with the same `name`. `volumes` belongs to the Pod, next to `containers`, and `volumeMounts` belongs to the
+    container.
 - goal: A change to the ConfigMap reaches the page without a restart.
   after: [1]
   feedback: Mount the whole ConfigMap as a directory.
@@ -36,8 +41,8 @@ goals:
   - run: 2m
   - kubectl: exec deploy/web -- curl -s localhost
   expect: [{output: {contains: Summer sale}}]
-hints:
-- You need two blocks with the same `name`. `volumes` belongs to the Pod, next to `containers`, and `volumeMounts` belongs to the container.
+  hints:
+  - A file that is mounted with `subPath`, or copied, is never updated. Mount the whole directory.
 solution:
   files:
     web.yaml: |

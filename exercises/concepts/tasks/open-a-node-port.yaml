@@ -23,8 +23,8 @@ goals:
   feedback: Look at the columns `TYPE` and `PORT(S)` of `kubectl get service $(name)`.
   do: [{shell: "curl -sS -m 2 http://172.18.0.2:$(port) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
-hints:
-- Add `type` to `spec`, and `nodePort` to the item in `ports`.
+  hints:
+  - Add `type` to `spec`, and `nodePort` to the item in `ports`.
 solution:
   files:
     service.yaml: |

@@ -37,6 +37,9 @@ goals:
   - count: {kind: Pod, selector: app=$(name), equals: 1}
   - count: {kind: Pod, selector: app=$(name), where: {"status.containerStatuses[0].restartCount": 0, "status.containerStatuses[0].ready": true}, equals: 1}
   - output: {contains: "sleep $(seconds); touch"}
+  hints:
+  - Keep the liveness probe. Add a `startupProbe` with the same `exec`.
+  - "With the default period of 10 seconds, `failureThreshold: 12` allows two minutes."
 - goal: If `/tmp/ready` disappears later, the liveness probe still restarts the container.
   after: [1]
   do:
@@ -44,9 +47,8 @@ goals:
   - run: 80s
   expect:
   - count: {kind: Pod, selector: app=$(name), where: {"status.containerStatuses[0].restartCount": 1}, equals: 1}
-hints:
-- Keep the liveness probe. Add a `startupProbe` with the same `exec`.
-- "With the default period of 10 seconds, `failureThreshold: 12` allows two minutes."
+  hints:
+  - A startup probe ends after its first success. Keep the original `livenessProbe` beside it.
 solution:
   files:
     $(name).yaml: |

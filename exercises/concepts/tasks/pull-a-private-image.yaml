@@ -38,15 +38,18 @@ goals:
       done | grep -qx 'shop:$(password)' && echo your login || echo no registry Secret with your user name and password
   expect:
   - output: {stdout: your login}
+  hints:
+  - "`kubectl create secret docker-registry --help` has an example."
+  - It needs a name, `--docker-server`, `--docker-username` and `--docker-password`.
 - goal: "`$(name)` has a ready Pod with the private image."
   after: [1]
   feedback: Read the events of the Pod.
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "registry.example/$(name):1"}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 1}
-hints:
-- "`kubectl create secret docker-registry --help` has an example."
-- "`imagePullSecrets` belongs in the `spec` of the Pod template, next to `containers`. It is a list of items with a `name`."
+  hints:
+  - The kubelet uses a login only if the Pod refers to its Secret.
+  - "`imagePullSecrets` belongs in the `spec` of the Pod template, next to `containers`. It is a list of items with a `name`."
 solution: |
   kubectl create secret docker-registry registry --docker-server=registry.example --docker-username=shop --docker-password=$(password)
   kubectl patch deployment $(name) -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"registry"}]}}}}'

@@ -18,8 +18,8 @@ goals:
 - goal: In `cache-0`, `getent hosts cache-1.$(name)` finds the other Pod.
   feedback: The names come from a headless Service with the name that the StatefulSet gives as `serviceName`.
   expect: [{dns: {namespace: default, host: cache-1.$(name), resolves: {pod_ips_of: [cache-1]}}}]
-hints:
-- "Write a Service named `$(name)` with `clusterIP: None`, like the first object of `cache.yaml` in the lesson."
+  hints:
+  - "Write a Service named `$(name)` with `clusterIP: None`, like the first object of `cache.yaml` in the lesson."
 solution:
   files:
     service.yaml: |

@@ -19,9 +19,9 @@ goals:
   feedback: The report is a file inside the container, so `cat` must run there.
   do: [{shell: cat report.txt 2>&1 || true}]
   expect: [{output: {contains: Imported 426 photos}}]
-hints:
-- Run `kubectl logs $(name)` to find the path.
-- "`kubectl exec $(name) -- cat PATH` prints a file of the container. Save that output with `>`."
+  hints:
+  - Run `kubectl logs $(name)` to find the path.
+  - "`kubectl exec $(name) -- cat PATH` prints a file of the container. Save that output with `>`."
 solution: kubectl exec $(name) -- cat /tmp/import-$(number).txt > report.txt
 wrong_answers:
 - answer: kubectl logs $(name) > report.txt

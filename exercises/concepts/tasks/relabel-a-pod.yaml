@@ -13,9 +13,12 @@ goals:
 - goal: The selector `app=web,env=prod` matches `$(name)`.
   feedback: kubectl replaces the value of an existing label only if you allow it.
   expect: [{names: {kind: Pod, selector: "app=web,env=prod", equals: [$(name)]}}]
+  hints:
+  - Compare the selector with `kubectl get pods --show-labels`.
+  - Use `kubectl label pod $(name)`. To replace a value, add `--overwrite`.
 - goal: The Pod no longer has the label `$(label)`.
   expect: [{field: {kind: Pod, name: $(name), path: metadata.labels.$(label), absent: true}}]
-hints:
-- Use `kubectl label pod $(name)`. To replace a value, add `--overwrite`.
-- A key followed by a hyphen, such as `$(label)-`, removes that label.
+  hints:
+  - The examples in `kubectl label --help` show how to remove a label.
+  - A key followed by a hyphen, such as `$(label)-`, removes that label.
 solution: kubectl label pod $(name) env=prod $(label)- --overwrite

@@ -51,13 +51,16 @@ goals:
 - goal: All four replicas run `nginx:1.28`.
   expect:
   - count: {kind: Pod, selector: app=$(name), where: {"spec.containers[0].image": "nginx:1.28", "status.containerStatuses[0].ready": true}, equals: 4}
+  hints:
+  - &hint-1 If no replica may be unavailable, the rollout needs room for an additional Pod.
+  - "Set `maxUnavailable: 0` and `maxSurge: 1`, change the tag, and apply the file. Watch with `kubectl get pods -w`, and stop with Ctrl+C."
 - goal: At least four Pods are ready at every moment.
   after: [1]
   feedback: This goal reads the history of the Pods. Undo goes back in time.
   expect: [{ready_pods: {selector: app=$(name), at_least: 4}}]
-hints:
-- If no replica may be unavailable, the rollout needs room for an additional Pod.
-- "Set `maxUnavailable: 0` and `maxSurge: 1`, change the tag, and apply the file. Watch with `kubectl get pods -w`, and stop with Ctrl+C."
+  hints:
+  - *hint-1
+  - "The strategy must be right before the image changes. Select Undo, and set `maxUnavailable: 0` and `maxSurge: 1` too."
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}}}}'
   kubectl set image deployment/$(name) nginx=nginx:1.28

@@ -13,12 +13,14 @@ goals:
 - goal: No `$(name)` Pod runs, and none comes back.
   feedback: Which object holds the desired state? Try `kubectl get deployments`.
   expect: [{count: {kind: Pod, selector: app=$(name), equals: 0}}]
+  hints:
+  - As long as a Deployment asks for Pods, Kubernetes replaces them.
+  - "`kubectl delete TYPE NAME` works for every type, including `deployment`."
 - goal: The front page, `web`, keeps running.
   after: [1]
   expect: [{field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 1}}]
-hints:
-- As long as a Deployment asks for Pods, Kubernetes replaces them.
-- "`kubectl delete TYPE NAME` works for every type, including `deployment`."
+  hints:
+  - Select Undo until `kubectl get deployments` lists `web` again. Then delete only `$(name)`.
 takeaway: "**Solved.** To change what runs, change the desired state, not the Pods."
 solution: kubectl delete deployment $(name)
 wrong_answers:

@@ -17,7 +17,7 @@ goals:
   feedback: Does the Service have endpoints?
   do: [{kubectl: {command: "exec client -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
   expect: [{output: {contains: Welcome to nginx}}]
-hints:
-- Compare `kubectl describe service $(name)` with `kubectl get pods --show-labels`.
-- Correct the selector with `kubectl edit service $(name)`.
+  hints:
+  - Compare `kubectl describe service $(name)` with `kubectl get pods --show-labels`.
+  - Correct the selector with `kubectl edit service $(name)`.
 solution: kubectl set selector service $(name) app=$(name)

@@ -19,14 +19,16 @@ goals:
 - goal: The Deployment `$(name)` has the template of the last revision that worked.
   feedback: Without a flag, `undo` goes back by only one revision.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}}]
+  hints:
+  - "`kubectl get replicasets -o wide` shows which image still has ready Pods."
+  - Find the revision with that image, and pass its number to `kubectl rollout undo` with `--to-revision`.
 - goal: Exactly three Pods exist, and all are ready.
   after: [1]
   expect:
   - count: {kind: Pod, selector: app=$(name), equals: 3}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 3}
-hints:
-- "`kubectl get replicasets -o wide` shows which image still has ready Pods."
-- Find the revision with that image, and pass its number to `kubectl rollout undo` with `--to-revision`.
+  hints:
+  - Follow the rollout with `kubectl rollout status deployment/$(name)`, and keep three replicas.
 solution: kubectl rollout undo deployment/$(name) --to-revision=2
 wrong_answers:
 - answer: kubectl rollout undo deployment/$(name)

@@ -19,13 +19,15 @@ opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` has ended in the phase `Succeeded`.
   expect: [{field: {kind: Pod, name: $(name), path: status.phase, equals: Succeeded}}]
+  hints:
+  - Add `restartPolicy` to `spec`, with the same indentation as `containers`.
+  - "Use `restartPolicy: Never`, and then run `kubectl replace --force -f $(name).yaml`."
 - goal: Its log still contains the report.
   after: [1]
   do: [{kubectl: logs $(name)}]
   expect: [{output: {contains: 12 orders today}}]
-hints:
-- Add `restartPolicy` to `spec`, with the same indentation as `containers`.
-- "Use `restartPolicy: Never`, and then run `kubectl replace --force -f $(name).yaml`."
+  hints:
+  - Read `kubectl logs $(name)`. The container must keep its original command.
 takeaway: "**Solved.** `kubectl get pods` shows such a Pod as `Completed`."
 solution:
   files:

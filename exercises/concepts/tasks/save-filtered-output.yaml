@@ -15,14 +15,17 @@ goals:
   feedback: Print the file with `cat $(file)`.
   do: [{shell: cat $(file) 2>&1 || true}]
   expect: [{output: {contains: $(name)}}, {output: {contains: photos}}]
+  hints:
+  - First get the right lines on the screen with `kubectl get pods` and `grep`. Then press Up and add the redirection.
+  - The command has the form `kubectl get pods | grep TEXT > FILE`.
 - goal: It does not name the healthy Pods.
   after: [1]
   feedback: Filter the list before you save it.
   do: [{shell: cat $(file)}]
   expect: [{output: {not_contains: web}}, {output: {not_contains: cache}}]
-hints:
-- First get the right lines on the screen with `kubectl get pods` and `grep`. Then press Up and add the redirection.
-- The command has the form `kubectl get pods | grep TEXT > FILE`.
+  hints:
+  - Read the file with `cat $(file)`.
+  - Give `grep` a text that only the lines of the failing Pods contain.
 solution: kubectl get pods | grep CrashLoopBackOff > $(file)
 wrong_answers:
 - answer: kubectl get pods > $(file)

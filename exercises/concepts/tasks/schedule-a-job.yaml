@@ -8,8 +8,8 @@ goals:
   expect:
   - field: {kind: CronJob, name: $(name), path: spec.schedule, matches: '(?i)15 +0?6 +[*?] +\* +(1|mon)'}
   - field: {kind: CronJob, name: $(name), path: spec.suspend, equals: false}
-hints:
-- Adapt the command that created `report`. Put the schedule in quotes.
+  hints:
+  - Adapt the command that created `report`. Put the schedule in quotes.
 solution: kubectl create cronjob $(name) --image=busybox:1.37 --schedule="15 6 * * 1" -- echo done
 wrong_answers:
 - answer: kubectl create cronjob $(name) --image=busybox:1.37 --schedule="6 15 * * 1" -- echo done

@@ -30,14 +30,20 @@ goals:
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", equals: 250m}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.memory", equals: $(request)Mi}
+  hints:
+  - Add `resources` below `image`, with the same indentation. It has the two blocks `requests` and `limits`.
+  - "Under `requests`, write `cpu: 250m` and `memory: $(request)Mi`."
 - goal: A replica is killed if it uses more than $(limit) MiB.
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)Mi}
+  hints:
+  - A request reserves memory, and a limit restricts it.
+  - "Under `resources.limits`, write `memory: $(limit)Mi`."
 - goal: Both replicas are ready.
   after: [1, 2]
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}}]
-hints:
-- Add `resources` below `image`, with the same indentation. It has the two blocks `requests` and `limits`.
+  hints:
+  - "`kubectl describe pods` says why a Pod is not ready. Check the unit of each number."
 solution:
   files:
     $(name).yaml: |

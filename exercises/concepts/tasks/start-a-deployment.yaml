@@ -8,14 +8,17 @@ goals:
   feedback: "`kubectl get deployments -o wide` shows each Deployment with its image. Undo takes back a wrong command."
   expect:
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "httpd:2.4"}
+  hints:
+  - Adapt the command that created `web`. Three values differ.
+  - Begin with `kubectl create deployment $(name)`, and add the flags `--image` and `--replicas`.
 - goal: It has $(replicas.word) ready replicas.
   after: [1]
   feedback: Count the Pods with `kubectl get pods`.
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: $(replicas.number)}
-hints:
-- Adapt the command that created `web`. Three values differ.
-- Begin with `kubectl create deployment $(name)`, and add the flags `--image` and `--replicas`.
+  hints:
+  - Read the column `READY` of `kubectl get deployments`.
+  - "`kubectl scale deployment $(name)` with the flag `--replicas` changes the number."
 solution: kubectl create deployment $(name) --image=httpd:2.4 --replicas=$(replicas.number)
 wrong_answers:
 - answer: kubectl create deployment $(name) --image=httpd:2.4

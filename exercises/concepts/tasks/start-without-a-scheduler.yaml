@@ -22,9 +22,9 @@ goals:
 - goal: The Pod `$(name)` is ready.
   feedback: Look at the column `NODE` of `kubectl get pods -o wide`. Which component fills it in?
   expect: [{condition: {kind: Pod, name: $(name), type: Ready}}]
-hints:
-- The scheduler is missing, so nobody chooses a node. `kubectl get nodes` lists the candidates.
-- "Add `nodeName: n1` to `spec`, and recreate the Pod with `kubectl replace --force -f $(name).yaml`."
+  hints:
+  - The scheduler is missing, so nobody chooses a node. `kubectl get nodes` lists the candidates.
+  - "Add `nodeName: n1` to `spec`, and recreate the Pod with `kubectl replace --force -f $(name).yaml`."
 takeaway: "**Solved.** The scheduler only writes `nodeName`. The kubelet starts any Pod that names its node."
 solution:
   files:

@@ -24,12 +24,14 @@ wait: 2m
 goals:
 - goal: The Job `export` completes.
   expect: [{condition: {kind: Job, name: export, type: Complete}}]
+  hints:
+  - A sidecar stops when the main containers have ended.
+  - "Move `$(name)` to `initContainers`, give it `restartPolicy: Always`, and run `kubectl replace --force -f export.yaml`."
 - goal: The container `$(name)` runs while the export does.
   after: [1]
   expect: [{field: {kind: Job, name: export, path: spec.template.spec.initContainers, includes: {name: $(name), restartPolicy: Always}}}]
-hints:
-- A sidecar stops when the main containers have ended.
-- "Move `$(name)` to `initContainers`, give it `restartPolicy: Always`, and run `kubectl replace --force -f export.yaml`."
+  hints:
+  - "Keep the helper, as an init container with `restartPolicy: Always`."
 solution:
   files:
     export.yaml: |

@@ -28,19 +28,25 @@ opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: A Secret named `$(name)` exists.
   expect: [{exists: {kind: Secret, name: $(name)}}]
+  hints:
+  - Read `kubectl create secret generic --help`.
+  - Create the Secret with `kubectl create secret generic $(name) --from-literal=password=$(password)`.
 - goal: In the container, `POSTGRES_PASSWORD` is `$(password)`.
   after: [1]
   feedback: If the new Pod does not start, its events name the Secret or key that is missing.
   do: [{kubectl: {command: exec deploy/$(name) -- printenv POSTGRES_PASSWORD, may_fail: true}}]
   expect: [{output: {stdout: $(password)}}]
+  hints:
+  - "`kubectl describe secret $(name)` lists the keys to which a variable can refer."
+  - &hint-1 Replace `value` with `valueFrom.secretKeyRef`, which has the `name` of the Secret and the `key`.
 - goal: The Deployment refers to the Secret, and does not contain the password.
   after: [2]
   feedback: Refer to the Secret instead of writing a `value`.
   do: [{kubectl: "get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].env}{.spec.template.spec.containers[0].envFrom}'"}]
   expect: [{output: {not_contains: $(password)}}, {output: {matches: '.*secret(Key)?Ref.*'}}]
-hints:
-- Create the Secret with `kubectl create secret generic $(name) --from-literal=password=$(password)`.
-- Replace `value` with `valueFrom.secretKeyRef`, which has the `name` of the Secret and the `key`.
+  hints:
+  - Look for the password in `kubectl get deployments -o yaml`.
+  - *hint-1
 solution:
   files:
     $(name).yaml: |

@@ -9,12 +9,15 @@ goals:
   expect:
   - condition: {kind: Job, name: $(name), type: Complete}
   - field: {kind: Job, name: $(name), path: status.succeeded, equals: 6}
+  hints:
+  - "`kubectl create job $(name) --image=busybox:1.37 --dry-run=client -o yaml -- sleep 20 > $(name).yaml` writes a first version."
+  - Add `completions` and `parallelism` to the `spec` of the Job, next to `template`.
 - goal: Three of its Pods run at the same time.
   after: [1]
   expect: [{field: {kind: Job, name: $(name), path: spec.parallelism, equals: 3}}]
-hints:
-- "`kubectl create job $(name) --image=busybox:1.37 --dry-run=client -o yaml -- sleep 20 > $(name).yaml` writes a first version."
-- Add `completions` and `parallelism` to the `spec` of the Job, next to `template`.
+  hints:
+  - Read `Parallelism` in `kubectl describe job $(name)`.
+  - "Set `parallelism: 3` next to `template`, and create the Job again."
 solution:
   files:
     $(name).yaml: |

@@ -17,6 +17,9 @@ wait: 2m
 goals:
 - goal: An Ingress named `shop` is handled by the controller `nginx`.
   expect: [{field: {kind: Ingress, name: shop, path: spec.ingressClassName, equals: nginx}}]
+  hints:
+  - Begin with `ingress.yaml` from the lesson.
+  - Set `metadata.name` to `shop`, and `spec.ingressClassName` to `nginx`.
 - goal: "`http://shop.example/$(path)`, and everything below it, goes to port 80 of `$(name)`."
   after: [1]
   feedback: "`kubectl describe ingress shop` lists the rules with their endpoints."
@@ -25,15 +28,18 @@ goals:
   - route: {url: "http://shop.example/$(path)/2026", service: $(name)}
   - route: {url: "http://shop.example/$(path)", service: $(name)}
   - output: {matches: "80( 80)*"}
+  hints:
+  - "`kubectl describe ingress shop` lists each path with its backend."
+  - "Add an item to `paths` with `path: /$(path)`, `pathType: Prefix` and the Service `$(name)`."
 - goal: All other paths of `shop.example` go to `web`.
   after: [1]
   expect:
   - route: {url: "http://shop.example/", service: web}
   - route: {url: "http://shop.example/cart", service: web}
   - traffic: {url: "http://shop.example/", pods: app=web}
-hints:
-- Begin with `ingress.yaml` from the lesson. `paths` is a list, so add a second item.
-- "Use `pathType: Prefix` for both paths. The longest matching path wins, whatever the order."
+  hints:
+  - The longest matching path wins, whatever the order.
+  - "Send `path: /` with `pathType: Prefix` to `web`."
 solution:
   files:
     ingress.yaml: |

@@ -123,6 +123,10 @@ goals:
     one: {text: "1", expect: [{replicas: {kind: Deployment, name: web, equals: 1}}]}
     three: {text: "3", expect: [{replicas: {kind: Deployment, name: web, equals: 3}}]}
     five: {text: "5", expect: [{replicas: {kind: Deployment, name: web, equals: 5}}]}
+  hints: &hints
+  - "`kubectl apply` compares the file, the previously applied file and the live object."
+  - A field in the file is set. A field that was only in the previous file is removed. Other fields are kept.
+  - A removed field returns to its default, if it has one.
 - id: team
   points: 2
   question: What happens to the label `team`?
@@ -135,6 +139,7 @@ goals:
     kept:
       text: It is kept.
       expect: [{field: {kind: Deployment, name: web, path: metadata.labels.team, equals: shop}}]
+  hints: *hints
 - id: owner
   points: 2
   question: What happens to the label `owner`?
@@ -147,6 +152,7 @@ goals:
     kept:
       text: It is kept.
       expect: [{field: {kind: Deployment, name: web, path: metadata.labels.owner, equals: shop}}]
+  hints: *hints
 - id: image
   points: 3
   question: Which image does the Pod template have?
@@ -161,10 +167,7 @@ goals:
       text: "`nginx:1.28`"
       expect:
       - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}
-hints:
-- "`kubectl apply` compares the file, the previously applied file and the live object."
-- A field in the file is set. A field that was only in the previous file is removed. Other fields are kept.
-- A removed field returns to its default, if it has one.
+  hints: *hints
 
 solution: |
   replicas: $(replicas.answer)

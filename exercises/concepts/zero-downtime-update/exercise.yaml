@@ -65,6 +65,9 @@ goals:
       where: {"spec.containers[0].image": "registry.example/$(app):2.0", "status.containerStatuses[0].ready": true}
       equals: 4
   - count: {kind: Pod, selector: app=$(app), equals: 4}
+  hints:
+  - The strategy limits the number of Pods, and the readiness probe determines when a Pod is ready.
+  - Use version 2.0 of the image and four replicas. A readiness probe must use port $(port).
 - id: readiness
   points: 4
   goal: No new Pod is ready during its first 20 seconds.
@@ -79,6 +82,9 @@ goals:
       selector: app=$(app)
       where: {"spec.containers[0].image": "registry.example/$(app):2.0", "status.containerStatuses[0].ready": true}
       equals: 0
+  hints:
+  - Without a readiness probe, a Pod is ready as soon as it starts.
+  - "Add a `readinessProbe` on port $(port) with `initialDelaySeconds: 20`."
 - id: availability
   points: 4
   goal: At least four Pods are ready at every moment.
@@ -90,6 +96,9 @@ goals:
   - run: 2m
   expect:
   - ready_pods: {selector: app=$(app), at_least: 4}
+  hints:
+  - If no replica may be unavailable, the rollout needs room for one additional Pod.
+  - "Set `maxUnavailable: 0` under `strategy.rollingUpdate`."
 - id: surge
   points: 3
   goal: There are never more than five Pods, not counting terminating ones.
@@ -101,10 +110,9 @@ goals:
   - run: 10s
   expect:
   - count: {kind: Pod, selector: app=$(app), equals: 5}
-hints:
-- The strategy limits the number of Pods, and the readiness probe determines when a Pod is ready.
-- If no replica may be unavailable, the rollout needs room for one additional Pod.
-- "Set `maxSurge: 1` and `maxUnavailable: 0` under `strategy.rollingUpdate`. Add a `readinessProbe` on port $(port) with `initialDelaySeconds: 20`."
+  hints:
+  - One field of the strategy limits the additional Pods.
+  - "Set `maxSurge: 1` under `strategy.rollingUpdate`."
 
 solution: |
   apiVersion: apps/v1

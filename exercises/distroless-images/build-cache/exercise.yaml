@@ -93,6 +93,10 @@ goals:
       - build_cache:
           reused: [3]
           rebuilt: [4, 5, 6]
+  hints: &hints
+  - A step is reused only if its inputs and all earlier steps are unchanged.
+  - The inputs of `COPY` are the contents of its files. The inputs of `RUN` are its command and the build variables.
+  - Files that `.dockerignore` excludes are not inputs of any step.
 - id: documentation
   points: 2
   question: The content of `$(text.file)` changes. Which steps run again?
@@ -129,6 +133,7 @@ goals:
       - build_cache:
           reused: [3]
           rebuilt: [4, 5, 6]
+  hints: *hints
 - id: build-argument
   points: 2
   question: The build gets `--build-arg RELEASE=$(release.value)`. Which steps run again?
@@ -165,10 +170,7 @@ goals:
       - build_cache:
           reused: [3]
           rebuilt: [4, 5, 6]
-hints:
-- A step is reused only if its inputs and all earlier steps are unchanged.
-- The inputs of `COPY` are the contents of its files. The inputs of `RUN` are its command and the build variables.
-- Files that `.dockerignore` excludes are not inputs of any step.
+  hints: *hints
 
 solution: |
   source-file: $(source.right)

@@ -121,6 +121,10 @@ goals:
       do: *steps-1
       expect:
       - container: {pod: web, container: app, reason: StartError}
+  hints: &hints
+  - "`command` replaces ENTRYPOINT and also discards CMD. `args` replaces only CMD."
+  - A program name without a slash is searched for in the directories of `PATH`.
+  - "`StartError` means that the program was not found. A missing script is an error of Node.js."
 - id: command-only
   points: 2
   question: The container sets $(second.text). What happens?
@@ -150,6 +154,7 @@ goals:
       do: *steps-2
       expect:
       - container: {pod: web, container: app, reason: StartError}
+  hints: *hints
 - id: command-and-args
   points: 2
   question: The container sets $(third.text). What happens?
@@ -179,10 +184,7 @@ goals:
       do: *steps-3
       expect:
       - container: {pod: web, container: app, reason: StartError}
-hints:
-- '`command` replaces ENTRYPOINT and also discards CMD. `args` replaces only CMD.'
-- A program name without a slash is searched for in the directories of `PATH`.
-- '`StartError` means that the program was not found. A missing script is an error of Node.js.'
+  hints: *hints
 
 solution: |
   args-only: $(first.right)

@@ -72,6 +72,10 @@ goals:
       text: It is excluded.
       expect:
       - image_file: {file: /$(modules.file), exists: false}
+  hints: &hints
+  - Every pattern starts at the top of the build context.
+  - "`*` does not match a slash, but `**/` matches any number of directories."
+  - The last matching line decides.
 - id: double-asterisk
   points: 2
   question: Is `$(keys.file)` in the image?
@@ -86,6 +90,7 @@ goals:
       text: It is excluded.
       expect:
       - image_file: {file: /$(keys.file), exists: false}
+  hints: *hints
 - id: exception
   points: 2
   question: Is `$(docs.file)` in the image?
@@ -100,6 +105,7 @@ goals:
       text: It is excluded.
       expect:
       - image_file: {file: /$(docs.file), exists: false}
+  hints: *hints
 - id: single-asterisk
   points: 2
   question: Is `$(logs.file)` in the image?
@@ -114,10 +120,7 @@ goals:
       text: It is excluded.
       expect:
       - image_file: {file: /$(logs.file), exists: false}
-hints:
-- Every pattern starts at the top of the build context.
-- '`*` does not match a slash, but `**/` matches any number of directories.'
-- The last matching line decides.
+  hints: *hints
 
 solution: |
   directory: $(modules.right)

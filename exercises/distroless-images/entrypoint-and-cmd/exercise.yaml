@@ -55,6 +55,9 @@ goals:
       state: running
       argv: [/$(app), --port=$(port)]
   - image_file: {file: /$(app), content: ELF}
+  hints:
+  - The shell form needs `/bin/sh`, which this base image does not have.
+  - &hint-1 Write `ENTRYPOINT ["/$(app)"]`, and put the port into CMD.
 - id: other-port
   points: 5
   goal: "A Pod that sets `args: [\"--port=$(other)\"]` runs `/$(app) --port=$(other)`."
@@ -67,10 +70,9 @@ goals:
       state: running
       argv: [/$(app), --port=$(other)]
   - image_file: {file: /$(app), content: ELF}
-hints:
-- The shell form needs `/bin/sh`, which this base image does not have.
-- A Pod's `args` replaces CMD and keeps ENTRYPOINT.
-- Write `ENTRYPOINT ["/$(app)"]`, and put the port into CMD.
+  hints:
+  - A Pod's `args` replaces CMD and keeps ENTRYPOINT.
+  - *hint-1
 
 solution: |
   FROM gcr.io/distroless/static-debian13:nonroot

@@ -52,6 +52,10 @@ goals:
       name: $(app)
       path: spec.ephemeralContainers
       includes: {name: look, targetContainerName: app}
+  hints:
+  - "`kubectl debug` adds a container to a running Pod, and `-c` names it."
+  - With `--target=app`, the new container sees the processes of `app`. The application is process 1.
+  - The files of process 1 are under `/proc/1/root`.
 - id: not-restarted
   points: 3
   goal: The application is not restarted.
@@ -60,10 +64,8 @@ goals:
   feedback: The application was restarted.
   expect:
   - container: {pod: $(app), container: app, state: running, restarts: 0}
-hints:
-- '`kubectl debug` adds a container to a running Pod, and `-c` names it.'
-- With `--target=app`, the new container sees the processes of `app`. The application is process 1.
-- The files of process 1 are under `/proc/1/root`.
+  hints:
+  - An ephemeral container joins the running Pod. Select Undo if you have replaced the Pod or its image.
 
 solution: |
   kubectl debug $(app) --image=busybox:1.37 --target=app -c look -- cat /proc/1/root/etc/$(app).conf

@@ -40,6 +40,10 @@ goals:
   feedback: The layers contain more than one copy of the program.
   expect:
   - layer_bytes: {at_most: $(size.most)}
+  hints:
+  - Every instruction that changes a file stores the whole file again.
+  - &hint-1 One `COPY` instruction can set both the destination and the mode.
+  - &hint-2 Use `COPY --chmod=755 $(tool) /usr/local/bin/$(tool)`.
 - id: program
   points: 4
   goal: The image starts `/usr/local/bin/$(tool)` without arguments. The file belongs to root and has the mode 0755, and no copy remains in `/tmp`.
@@ -53,10 +57,9 @@ goals:
   - image_file: {file: /tmp/$(tool), exists: false}
   - image_run: {starts: true}
   - layer_bytes: {at_least: $(size.bytes)}
-hints:
-- Every instruction that changes a file stores the whole file again.
-- One `COPY` instruction can set both the destination and the mode.
-- Use `COPY --chmod=755 $(tool) /usr/local/bin/$(tool)`.
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   FROM debian:bookworm-slim

@@ -40,6 +40,8 @@ goals:
       text: From the registry that the first part names
       expect:
       - image_reference: {image: $(name.image), repository: $(name.other), tag: $(name.tag), digest: '', pull_policy: $(name.policy)}
+  hints:
+  - &hint-1 The name of a registry contains a dot or a colon, or is `localhost`.
 - id: pull-policy
   points: 2
   question: What is the default pull policy for `$(plain.image)`?
@@ -54,6 +56,9 @@ goals:
       text: '`IfNotPresent`'
       expect:
       - image_reference: {image: $(plain.image), repository: $(plain.repository), tag: $(plain.tag), digest: '', pull_policy: IfNotPresent}
+  hints:
+  - &hint-2 A name without a tag or digest has the tag `latest`.
+  - &hint-3 Only the tag `latest` leads to the policy `Always`.
 - id: registry-port
   points: 2
   question: What is the default pull policy for `$(port.image)`?
@@ -68,10 +73,10 @@ goals:
       text: '`IfNotPresent`'
       expect:
       - image_reference: {image: $(port.image), repository: $(port.repository), tag: $(port.tag), digest: '', pull_policy: IfNotPresent}
-hints:
-- The name of a registry contains a dot or a colon, or is `localhost`.
-- A name without a tag or digest has the tag `latest`.
-- Only the tag `latest` leads to the policy `Always`.
+  hints:
+  - *hint-1
+  - *hint-2
+  - *hint-3
 
 solution: |
   registry: $(name.right)

@@ -53,6 +53,10 @@ goals:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].readinessProbe.exec.command[0]', matches: .*/$(tool)}
   - field: {kind: Pod, name: $(app), path: 'spec.volumes[0].image.reference', equals: 'tools:1'}
+  hints:
+  - An image volume mounts the files of another image into a container.
+  - "The volume has the field `image`, with `reference: tools:1`."
+  - If the volume is mounted at `/tools`, the program is `/tools/bin/$(tool)`. That directory is not in `PATH`.
 - id: application-unchanged
   points: 2
   goal: The Pod still has the single container `app`, which runs the same command.
@@ -67,10 +71,8 @@ goals:
       state: running
       argv: [/$(app)]
   - field: {kind: Pod, name: $(app), path: 'spec.containers[1]', absent: true}
-hints:
-- An image volume mounts the files of another image into a container.
-- 'The volume has the field `image`, with `reference: tools:1`.'
-- If the volume is mounted at `/tools`, the program is `/tools/bin/$(tool)`. That directory is not in `PATH`.
+  hints:
+  - The volume needs no container of its own. Change only the volumes, the mounts and the probe.
 
 solution: |
   apiVersion: v1

@@ -78,6 +78,9 @@ goals:
       workdir: $(dir)
       entrypoint: [/nodejs/bin/node]
   - image_file: {file: $(dir)/$(start), content: require("express")().listen(8080)}
+  hints:
+  - The user of an image comes from the base of its final stage.
+  - Use `gcr.io/distroless/nodejs24-debian13:nonroot` there.
 - id: base-images
   points: 2
   goal: The build stage uses Node.js 20 or later, and the final stage uses `gcr.io/distroless/nodejs24-debian13:nonroot`.
@@ -87,6 +90,8 @@ goals:
   expect:
   - image: {base: 'gcr.io/distroless/nodejs24-debian13:nonroot', has_shell: false}
   - not_pulled: docker.io/library/node:1[0-9]*
+  hints:
+  - Look at every `FROM`. Use `node:24-slim` for the build stage.
 - id: no-private-files
   points: 3
   goal: "`.env` and `.git` are not in the image."
@@ -97,6 +102,9 @@ goals:
   - image_file: {file: $(dir)/.env, exists: false}
   - image_file: {file: $(dir)/.git, exists: false}
   - layer_bytes: {at_most: 20000000}
+  hints:
+  - Only the final stage becomes the image. Look at what each of its `COPY` instructions adds.
+  - Replace `COPY . .` with `COPY package.json $(start) ./`.
 - id: dependencies
   points: 3
   goal: "`$(dir)/node_modules` contains only the production dependencies that the build installs."
@@ -107,10 +115,9 @@ goals:
   - image_file: {file: $(dir)/node_modules/express/package.json, exists: true}
   - image_file: {file: $(dir)/node_modules/express/local-change.js, exists: false}
   - image_file: {file: $(dir)/node_modules/eslint, exists: false}
-hints:
-- Only the final stage becomes the image. Look at what each of its `COPY` instructions adds.
-- '`COPY . .` also copies the developer''s `node_modules` over the installed one. Name the files that you need.'
-- Use `node:24-slim` with `npm ci --omit=dev`, and `COPY package.json $(start) ./` in the final stage.
+  hints:
+  - "`COPY . .` also copies the developer's `node_modules` over the installed one. Name the files that you need."
+  - Use `node:24-slim` with `npm ci --omit=dev`, and `COPY package.json $(start) ./` in the final stage.
 
 solution: |
   FROM node:24-slim AS modules

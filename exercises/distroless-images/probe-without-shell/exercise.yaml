@@ -55,6 +55,10 @@ goals:
   feedback: The Pod is not ready. `kubectl describe pod` shows the result of the probe.
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
+  hints:
+  - An exec probe runs a program from the image. Which programs does this one need?
+  - The kubelet performs `httpGet`, `tcpSocket` and `grpc` probes itself.
+  - &hint-1 "Use `httpGet` with `port: $(port)`."
 - id: detects-failure
   points: 5
   goal: If the image is replaced by a faulty version that does not listen on the port, the Pod is not ready.
@@ -68,10 +72,9 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'False'}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].readinessProbe.periodSeconds', greater_than: 0}
-hints:
-- An exec probe runs a program from the image. Which programs does this one need?
-- The kubelet performs `httpGet`, `tcpSocket` and `grpc` probes itself.
-- 'Use `httpGet` with `port: $(port)`.'
+  hints:
+  - The Pod still needs a readiness probe that contacts the server.
+  - *hint-1
 
 solution: |
   apiVersion: v1

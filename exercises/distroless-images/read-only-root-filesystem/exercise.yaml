@@ -50,6 +50,10 @@ goals:
       restarts: 0
       argv: [sh, -c, while true; do echo 42 > $(folder)/$(app) || exit 1; sleep 5; done]
   - output: {stdout: '42'}
+  hints:
+  - "`readOnlyRootFilesystem` does not apply to mounted volumes."
+  - Declare the volume in `spec.volumes`, and mount it with `volumeMounts` in the container.
+  - &hint-1 "Mount a volume with `emptyDir: {}` at `$(folder)`."
 - id: read-only
   points: 4
   goal: The root filesystem is still read-only, and the Pod has only one additional volume, which is not a directory of the node.
@@ -65,10 +69,9 @@ goals:
   - field: {kind: Pod, name: $(app), path: 'spec.volumes[0].hostPath', absent: true}
   - field: {kind: Pod, name: $(app), path: 'spec.volumes[1].hostPath', absent: true}
   - field: {kind: Pod, name: $(app), path: 'spec.volumes[2]', absent: true}
-hints:
-- '`readOnlyRootFilesystem` does not apply to mounted volumes.'
-- Declare the volume in `spec.volumes`, and mount it with `volumeMounts` in the container.
-- 'Mount a volume with `emptyDir: {}` at `$(folder)`.'
+  hints:
+  - "Keep `readOnlyRootFilesystem: true`."
+  - *hint-1
 
 solution: |
   apiVersion: v1

@@ -65,10 +65,10 @@ goals:
       container: app
       state: running
       argv: [/app]
-hints:
-- '`kubectl describe pod` shows why the kubelet does not start the container.'
-- The kubelet can verify only a numeric user. A security context can set one.
-- 'Add `runAsUser: 65532`.'
+  hints:
+  - "`kubectl describe pod` shows why the kubelet does not start the container."
+  - The kubelet can verify only a numeric user. A security context can set one.
+  - "Add `runAsUser: 65532`."
 
 solution: |
   apiVersion: v1

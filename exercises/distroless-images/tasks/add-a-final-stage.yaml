@@ -39,14 +39,16 @@ goals:
   - check: [{output: {contains: $(name)}}]
   - shell: kubectl run check --image=$(name):1; sleep 30
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
+  hints:
+  - Add two `COPY` instructions. One copies from the first stage, whose name and directory differ from the lesson.
+  - The dependencies are in `/build/node_modules` of the stage `$(stage)`.
 - goal: The image has no shell.
   after: [1]
   do:
   - shell: kubectl run check --image=$(name):1; sleep 10; kubectl exec check -- sh -c true 2>&1 || true
   expect: [{output: {contains: executable file not found}}]
-hints:
-- Add two `COPY` instructions. One copies from the first stage, whose name and directory differ from the lesson.
-- The dependencies are in `/build/node_modules` of the stage `$(stage)`.
+  hints:
+  - The last `FROM` decides what the image contains. Use a distroless image without the tag `debug`.
 solution:
   files:
     Dockerfile: |

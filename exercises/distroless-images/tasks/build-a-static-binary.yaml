@@ -24,14 +24,17 @@ goals:
   feedback: The last line of `docker history $(name):2` names the base image.
   do: [{shell: "docker history $(name):2 2>&1 || true"}]
   expect: [{output: {matches: "(?s).*distroless/static(-debian1[23])?:nonro.*"}}]
+  hints:
+  - Name the first stage, and add a final stage that copies only the binary.
+  - Use `gcr.io/distroless/static-debian13:nonroot`, and put `CGO_ENABLED=0` before `go build`.
 - goal: A Pod with that image keeps running.
   after: [1]
   feedback: Try `kubectl run test --image=$(name):2`, and read its log. This base image has no C library.
   do: [{shell: "kubectl run check --image=$(name):2; sleep 30"}]
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
-hints:
-- Name the first stage, and add a final stage that copies only the binary.
-- Use `gcr.io/distroless/static-debian13:nonroot`, and put `CGO_ENABLED=0` before `go build`.
+  hints:
+  - The `static` image has no C library, so the binary must not need one.
+  - Put `CGO_ENABLED=0` before `go build`, and start the binary in the exec form.
 solution:
   files:
     Dockerfile: |

@@ -34,14 +34,15 @@ goals:
   - check: [{output: {contains: $(name)}}]
   - shell: kubectl run check --image=$(name):2; sleep 30
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
+  hints: &hints
+  - The program needs glibc, but no C++ library.
+  - Replace `static` with `base-nossl` in the last `FROM`.
 - goal: Its base is a distroless image with the tag `nonroot`. It has the listed libraries, but no C++ libraries or language runtime.
   after: [1]
   feedback: Compare `ldd.txt` with the table in the lesson.
   do: [{shell: "docker history $(name):2"}]
   expect: [{output: {matches: "(?s).*distroless/base(-nossl)?(-debian13)?:n.*"}}]
-hints:
-- The program needs glibc, but no C++ library.
-- Replace `static` with `base-nossl` in the last `FROM`.
+  hints: *hints
 solution:
   files:
     Dockerfile: |

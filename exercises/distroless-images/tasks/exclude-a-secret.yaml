@@ -28,6 +28,9 @@ goals:
   - output: {contains: server.js}
   - output: {not_contains: .env}
   - output: {not_contains: the password is in}
+  hints:
+  - Each line of `.dockerignore` is a pattern for files that the build does not see.
+  - &hint-1 Write `.env` into `.dockerignore`, and build.
 - goal: The file `.env` still exists on your computer, and no later build can copy it.
   after: [1]
   feedback: Exclude the file from the build context.
@@ -37,9 +40,9 @@ goals:
       cat .env
       docker build -q -f /tmp/check.Dockerfile . > /dev/null 2>&1 && echo a build can copy it || echo excluded
   expect: [{output: {contains: [tulip-42, excluded]}}]
-hints:
-- Each line of `.dockerignore` is a pattern for files that the build does not see.
-- Write `.env` into `.dockerignore`, and build.
+  hints:
+  - Keep the file, and exclude it from the build context.
+  - *hint-1
 solution:
   files:
     .dockerignore: |

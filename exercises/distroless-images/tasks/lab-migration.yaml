@@ -50,16 +50,26 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].securityContext.runAsNonRoot", equals: true}
+  hints:
+  - "`kubectl describe pod $(name)` says why the container does not run."
+  - &hint-1 The final stage starts from `gcr.io/distroless/nodejs24-debian13:nonroot`, and needs `node_modules` and `server.js`.
+  - That base image starts Node.js itself, so `CMD` names only the script, in the exec form.
 - goal: Its container has no shell.
   after: [1]
   feedback: Only the last stage becomes the image.
   do: [{shell: kubectl exec $(name) -- sh -c true 2>&1 || true}]
   expect: [{output: {contains: executable file not found}}]
+  hints:
+  - The last `FROM` decides whether the image has a shell.
+  - *hint-1
 - goal: The image has `express`, but not the development dependency `eslint`.
   after: [1]
   feedback: By default, `npm install` installs both kinds of dependencies.
   do: [{shell: "kubectl debug $(name) -i -q --image=busybox:1.37 --profile=general --target=$(name) -- sh -c 'ls /proc/1/root/*/node_modules /proc/1/root/*/*/node_modules /proc/1/root/usr/src/*/node_modules 2>/dev/null' 2>&1 || true"}]
   expect: [{output: {contains: express}}, {output: {not_contains: eslint}}]
+  hints:
+  - By default, npm also installs the development dependencies.
+  - &hint-2 Use a build stage that copies only `package.json` and runs `npm install --omit=dev`.
 - goal: An edit of `server.js` does not repeat `npm install`.
   feedback: What is copied before the installation?
   do:
@@ -68,10 +78,9 @@ goals:
       echo '// edited by the check' >> server.js
       docker build --progress=plain . 2>&1 | grep -A 2 'RUN npm' || true
   expect: [{output: {contains: CACHED}}]
-hints:
-- Use a build stage that copies only `package.json` and runs `npm install --omit=dev`.
-- The final stage starts from `gcr.io/distroless/nodejs24-debian13:nonroot`, and needs `node_modules` and `server.js`.
-- That base image starts Node.js itself, so `CMD` names only the script, in the exec form.
+  hints:
+  - A step runs again if any file that was copied before it has changed.
+  - *hint-2
 solution:
   files:
     Dockerfile: |

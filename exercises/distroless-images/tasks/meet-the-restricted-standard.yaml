@@ -28,13 +28,16 @@ goals:
       kubectl get pod prints -n $(namespace) -o json | jq 'del(.spec.ephemeralContainers)' | kubectl replace --force -f - 2>&1 || true
   expect:
   - output: {contains: replaced}
+  hints:
+  - Apply the file. The error lists every setting that is missing.
+  - Give the container a `securityContext` with the first four settings of `restricted.yaml`.
 - goal: Its container runs.
   after: [1]
   feedback: Read `kubectl events -n $(namespace)`. To change the security context, recreate the Pod with `kubectl replace --force -f prints.yaml`.
   expect: [{condition: {kind: Pod, namespace: $(namespace), name: prints, type: Ready}}]
-hints:
-- Give the container a `securityContext` with the first four settings of `restricted.yaml`.
-- "`runAsNonRoot` only checks the user. Select one with `runAsUser: 65532`."
+  hints:
+  - Read the events in `kubectl describe pod prints -n $(namespace)`.
+  - "`runAsNonRoot` only checks the user. Select one with `runAsUser: 65532`."
 solution:
   files:
     prints.yaml: |

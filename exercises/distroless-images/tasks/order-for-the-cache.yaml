@@ -33,15 +33,18 @@ goals:
       echo '// edited by the check' >> server.js
       docker build --progress=plain . 2>&1 | grep -A 2 'RUN npm' || true
   expect: [{output: {contains: CACHED}}]
+  hints:
+  - Split the `COPY` instruction in two.
+  - &hint-1 Copy `package.json` before `RUN`, and `server.js` after it.
 - goal: The image still contains the edited `server.js` and the dependencies.
   after: [1]
   feedback: Both files must still be copied, `package.json` before the installation.
   do:
   - shell: docker build -q -t check:1 . && kubectl run check --image=check:1 && sleep 10 && kubectl exec check -- ls /app 2>&1 || true
   expect: [{output: {contains: [server.js, node_modules]}}]
-hints:
-- Split the `COPY` instruction in two.
-- Copy `package.json` before `RUN`, and `server.js` after it.
+  hints:
+  - Both files must still be copied, and `npm install` must still run.
+  - *hint-1
 solution:
   files:
     Dockerfile: |

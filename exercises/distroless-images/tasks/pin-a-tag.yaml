@@ -10,12 +10,15 @@ rules:
 goals:
 - goal: "`$(name)` uses version 1.27 of nginx."
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", matches: "^(docker.io/)?(library/)?nginx:1\\.27(\\.\\d+)?$"}}]
+  hints:
+  - The tag follows the name of the image, after a colon.
+  - "Set `image: nginx:1.27` with `kubectl edit deployment $(name)`."
 - goal: The kubelet asks the registry only if the node lacks the image.
   feedback: The default policy was set when the Deployment was created. Look at it with `kubectl get deployment $(name) -o yaml`.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].imagePullPolicy", equals: IfNotPresent}}]
-hints:
-- Changing the image does not change `imagePullPolicy`.
-- Change both fields with `kubectl edit deployment $(name)`.
+  hints:
+  - Changing the image does not change `imagePullPolicy`.
+  - "Set `imagePullPolicy: IfNotPresent` with `kubectl edit deployment $(name)`."
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "image": "nginx:1.27", "imagePullPolicy": "IfNotPresent"}]}}}}'
 wrong_answers:

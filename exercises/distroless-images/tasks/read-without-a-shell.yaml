@@ -17,9 +17,9 @@ goals:
   feedback: An ephemeral container has its own files. Where does it see those of process 1?
   do: [{shell: cat $(name).conf 2>&1 || true}]
   expect: [{output: {contains: tax = 19}}]
-hints:
-- Use `kubectl debug` with `--target=app`, and run `cat` there.
-- The path begins with `/proc/1/root`. Save the output with `>`.
+  hints:
+  - Use `kubectl debug` with `--target=app`, and run `cat` there.
+  - The path begins with `/proc/1/root`. Save the output with `>`.
 solution: |
   kubectl debug $(name) -i -q --image=busybox:1.37 --profile=general --target=app \
     -- cat /proc/1/root/etc/$(name).conf > $(name).conf

@@ -27,13 +27,17 @@ goals:
   expect:
   - condition: {kind: Pod, name: prints, type: Ready}
   - field: {kind: Pod, name: prints, path: "spec.containers[0].image", equals: "registry.example/prints:2"}
+  hints:
+  - "`kubectl events --types=Warning` shows the result of the probe."
+  - &hint-1 The kubelet can send the request itself.
+  - &hint-2 Replace `exec` with `httpGet`, and take the port from the old command.
 - goal: A readiness probe still sends an HTTP request for `/` to the server.
   after: [1]
   feedback: Without a probe, a Pod counts as ready even if its server does not respond.
   expect: [{field: {kind: Pod, name: prints, path: "spec.containers[0].readinessProbe.httpGet.path", equals: /}}]
-hints:
-- The kubelet can send the request itself.
-- Replace `exec` with `httpGet`, and take the port from the old command.
+  hints:
+  - *hint-1
+  - *hint-2
 solution:
   files:
     prints.yaml: |

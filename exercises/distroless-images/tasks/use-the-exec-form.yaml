@@ -24,6 +24,10 @@ goals:
   - output: {contains: distroless}
   - field: {kind: Pod, name: $(name), path: "spec.containers[0].image", equals: "$(name):2"}
   - condition: {kind: Pod, name: $(name), type: Ready}
+  hints:
+  - "`kubectl logs $(name)` shows which script Node.js tried to run."
+  - "The last line has two problems: its form, and its first word."
+  - Use the exec form with only the script. After the build, run `kubectl set image pod/$(name) $(name)=$(name):2`.
 - goal: That image also starts in a Pod that sets no command or arguments.
   after: [1]
   feedback: Look at the `CMD` line of the Dockerfile.
@@ -32,9 +36,8 @@ goals:
   - run: 30s
   expect:
   - container: {pod: check, container: check, state: running, restarts: 0}
-hints:
-- "The last line has two problems: its form, and its first word."
-- Use the exec form with only the script. After the build, run `kubectl set image pod/$(name) $(name)=$(name):2`.
+  hints:
+  - Correct `CMD` in the Dockerfile, and not the command of the Pod.
 solution:
   files:
     Dockerfile: |

@@ -13,15 +13,18 @@ goals:
   feedback: "`docker images` lists what you have built. The flag `-t` names an image."
   do: [{shell: "docker images $(name):1"}]
   expect: [{output: {contains: $(name)}}]
+  hints:
+  - "Two instructions are enough: `FROM` and `COPY SOURCE DESTINATION`."
+  - Build with `docker build -t $(name):1 .`, including the dot.
 - goal: A container of that image keeps running, and has the page where nginx looks for it.
   after: [1]
   feedback: Check the base image and the destination of `COPY`. Build again after each edit.
   do:
   - shell: kubectl run check --image=$(name):1; sleep 10; kubectl exec check -- cat /usr/share/nginx/html/index.html 2>&1 || true
   expect: [{output: {contains: Back in five minutes}}]
-hints:
-- "Two instructions are enough: `FROM` and `COPY SOURCE DESTINATION`."
-- Build with `docker build -t $(name):1 .`, including the dot.
+  hints:
+  - Compare the destination of your `COPY` with the directory that nginx serves.
+  - Copy the page to `/usr/share/nginx/html/`, and build again.
 solution:
   files:
     Dockerfile: |

@@ -53,6 +53,10 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.tea, equals: '3'}
   - absent: {kind: ConfigMap, name: created-later}
+  hints:
+  - etcdctl needs `--cacert`, `--cert` and `--key`. `grep -- -file /etc/kubernetes/manifests/etcd.yaml` shows suitable files.
+  - &hint-1 "`etcdutl snapshot restore` only creates a directory. Add `--bump-revision=1000000000 --mark-compacted`."
+  - Move the manifests away, change the `path` of the hostPath volume `etcd-data`, and move them back.
 - id: old-watches-fail
   points: 4
   goal: Clients cannot continue their old watches, because the revision is at least 1000000 higher and the earlier ones count as compacted.
@@ -66,6 +70,8 @@ goals:
       of: w
       equals:
       - {type: ERROR, code: 410}
+  hints:
+  - *hint-1
 - id: paths
   points: 2
   goal: The snapshot is `/var/backups/etcd.db`, and etcd uses the directory `$(directory)` of the node.
@@ -77,10 +83,8 @@ goals:
       | grep -o $(directory) || echo missing
   expect:
   - output: {contains: $(directory)}
-hints:
-- etcdctl needs `--cacert`, `--cert` and `--key`. `grep -- -file /etc/kubernetes/manifests/etcd.yaml` shows suitable files.
-- '`etcdutl snapshot restore` only creates a directory. Add `--bump-revision=1000000000 --mark-compacted`.'
-- Move the manifests away, change the `path` of the hostPath volume `etcd-data` with `sed`, and move them back.
+  hints:
+  - Use `$(directory)` both for `--data-dir` of the restore and as the `path` of the hostPath volume.
 
 solution:
   backup: |

@@ -54,6 +54,8 @@ goals:
       do: *steps-1
       expect:
       - etcd.response: {of: read, count: 0}
+  hints:
+  - Compaction discards only values that were replaced or deleted.
 - id: past-value
   points: 2
   question: What does `etcdctl get busy --rev=$(history.revision)` return?
@@ -76,6 +78,8 @@ goals:
       do: *steps-2
       expect:
       - etcd.error: {of: read}
+  hints:
+  - You can read the compacted revision itself and all later ones.
 - id: database-size
   points: 2
   question: Later, the database reaches its quota. You delete the large keys, compact up to the current revision, and run `$(repair.command)` and `etcdctl
@@ -101,10 +105,8 @@ goals:
       expect:
       - etcd.error: {of: full}
       - etcd.error: {of: write}
-hints:
-- Compaction discards only values that were replaced or deleted.
-- You can read the compacted revision itself and all later ones.
-- Only `etcdctl defrag` makes the database file smaller.
+  hints:
+  - Only `etcdctl defrag` makes the database file smaller.
 
 solution: |
   current-value: value

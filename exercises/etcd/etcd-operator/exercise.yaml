@@ -48,6 +48,10 @@ goals:
       do: *steps-1
       expect:
       - field: {kind: EtcdCluster, name: orders, path: status.memberCount, equals: 4}
+  hints: &hints
+  - An operator performs the same steps as an administrator with `etcdctl member`.
+  - "The steps are: remove the failed member, add a learner, and promote it."
+  - Each step is a write, and a write needs a quorum.
 - id: new-member
   points: 2
   question: The Pod `$(pod)` is deleted. $(later.text). What is its role?
@@ -66,6 +70,7 @@ goals:
       do: *steps-2
       expect:
       - field: {kind: EtcdCluster, name: orders, path: 'status.members[2].isLearner', absent: true}
+  hints: *hints
 - id: recovery
   points: 2
   question: Somebody runs `kubectl delete pod $(loss.pods)`. What is the state of the etcd cluster an hour later?
@@ -84,10 +89,7 @@ goals:
       do: *steps-3
       expect:
       - condition: {kind: EtcdCluster, name: orders, type: Available, status: 'False'}
-hints:
-- An operator performs the same steps as an administrator with `etcdctl member`.
-- 'The steps are: remove the failed member, add a learner, and promote it.'
-- Each step is a write, and a write needs a quorum.
+  hints: *hints
 
 solution: |
   first-step: remove

@@ -80,6 +80,8 @@ goals:
       text: '`/registry/default/$(object.plural)/$(app)`'
       expect:
       - etcd.key: {key: /registry/default/$(object.plural)/$(app), exists: true}
+  hints:
+  - "`etcdctl get /registry --prefix --keys-only` lists all keys."
 - id: version
   points: 2
   question: What is the version of the ConfigMap's key?
@@ -98,6 +100,9 @@ goals:
       text: '4'
       expect:
       - etcd.key: {key: /registry/configmaps/default/$(app), version: 4}
+  hints:
+  - &hint-1 The version of a key counts its writes since it was created.
+  - The API server does not write an object if a request changes nothing.
 - id: recreated
   points: 2
   question: The ConfigMap is deleted and created again. What is the version of its key then?
@@ -121,6 +126,8 @@ goals:
       do: *steps-1
       expect:
       - etcd.key: {key: /registry/configmaps/default/$(app), version: 5}
+  hints:
+  - *hint-1
 - id: secret
   points: 2
   question: In which form does the Secret's value in etcd contain the password?
@@ -135,10 +142,8 @@ goals:
       text: Encrypted
       expect:
       - etcd.key: {key: /registry/secrets/default/$(app), value_contains: 'k8s:enc:'}
-hints:
-- '`etcdctl get /registry --prefix --keys-only` lists all keys.'
-- The version of a key counts its writes since it was created.
-- The API server does not write an object if a request changes nothing.
+  hints:
+  - Unless encryption at rest is configured, the API server stores a Secret like any other object.
 
 solution: |
   key: $(object.right)

@@ -99,6 +99,10 @@ goals:
       do: *steps-1
       expect:
       - raft.leader: none
+  hints: &hints
+  - A node votes only for a candidate whose log is at least as up to date as its own.
+  - Compare the terms of the last entries. If they are equal, the longer log is more up to date.
+  - The quorum is three of five, however many nodes are running.
 - id: one-down
   points: 2
   question: Node $(second.down.0) is down, and node $(second.node) starts an election. What happens?
@@ -118,6 +122,7 @@ goals:
       do: *steps-2
       expect:
       - raft.leader: none
+  hints: *hints
 - id: two-down
   points: 2
   question: Nodes $(third.down.0) and $(third.down.1) are down, and node $(third.node) starts an election. What happens?
@@ -137,10 +142,7 @@ goals:
       do: *steps-3
       expect:
       - raft.leader: none
-hints:
-- A node votes only for a candidate whose log is at least as up to date as its own.
-- Compare the terms of the last entries. If they are equal, the longer log is more up to date.
-- The quorum is three of five, however many nodes are running.
+  hints: *hints
 
 solution: |
   all-running: $(first.right)

@@ -93,6 +93,9 @@ goals:
       - etcd.put: {key: a, value: new, as: first}
       expect:
       - etcd.ok: {of: first}
+  hints:
+  - &hint-1 The quorum is half of all members, rounded down, plus one.
+  - &hint-2 Subtract the quorum from the number of members.
 - id: added-member
   points: 2
   question: You add one member and start it. How many failures does the cluster tolerate now?
@@ -115,6 +118,9 @@ goals:
       do: *steps-1
       expect:
       - etcd.error: {of: write}
+  hints:
+  - *hint-1
+  - *hint-2
 - id: last-member
   points: 2
   question: All members but one fail. You send `etcdctl get a --consistency=$(read.flag)` to that member (`l` is linearizable, and `s` is serializable).
@@ -134,10 +140,8 @@ goals:
       do: *steps-2
       expect:
       - etcd.error: {of: read}
-hints:
-- The quorum is half of all members, rounded down, plus one.
-- Subtract the quorum from the number of members.
-- A linearizable read must return the latest data, which one member cannot guarantee alone.
+  hints:
+  - A linearizable read must return the latest data, which one member cannot guarantee alone.
 
 solution: |
   tolerance: $(size.right)

@@ -41,6 +41,10 @@ goals:
   - etcd.members: {of: ml, count: 3, learners: 0}
   - output: {not_contains: $(dead.id)}
   - output: {contains: ['https://172.18.0.20:2380', 'https://172.18.0.11:2380']}
+  hints:
+  - "`etcdctl member list` shows the ID of each member."
+  - etcd refuses to add a member while another one is down. Remove the failed member first.
+  - Run `etcdctl member remove ID`, `etcdctl member add NAME --peer-urls=URL` and `etcd start 4`.
 - id: fault-tolerance
   points: 5
   goal: The cluster has all its data, and it still accepts writes if another member fails.
@@ -54,10 +58,9 @@ goals:
   expect:
   - etcd.ok: {of: to write after that}
   - etcd.response: {of: to read after that, count: 1}
-hints:
-- '`etcdctl member list` shows the ID of each member.'
-- etcd refuses to add a member while another one is down. Remove the failed member first.
-- Run `etcdctl member remove ID`, `etcdctl member add NAME --peer-urls=URL` and `etcd start 4`.
+  hints:
+  - "`etcdctl endpoint health --cluster` shows which members run."
+  - Start the new member with `etcd start 4`.
 
 solution: |
   etcdctl member remove $(dead.id)

@@ -53,6 +53,8 @@ goals:
       do: *steps-1
       expect:
       - etcd.response: {of: write, revision: 1005}
+  hints:
+  - &hint-1 A snapshot also contains the revision counter.
 - id: missed-events
   points: 2
   question: The snapshot is restored with no further flags, and `$(key)` is then written three times. How many of these writes does the client see?
@@ -98,6 +100,9 @@ goals:
           - {value: x}
           - {value: w}
           - {value: z}
+  hints:
+  - *hint-1
+  - A watch from a future revision is not an error. It waits for that revision.
 - id: bumped-watch
   points: 2
   question: The snapshot is restored with `--bump-revision=1000 --mark-compacted`, and `$(key)` is then written once. What happens to the watch?
@@ -120,10 +125,9 @@ goals:
           of: watch
           equals:
           - {value: x}
-hints:
-- A snapshot also contains the revision counter.
-- A watch from a future revision is not an error. It waits for that revision.
-- A watch from a compacted revision fails.
+  hints:
+  - *hint-1
+  - A watch from a compacted revision fails.
 
 solution: |
   next-revision: $(restore.right)

@@ -36,6 +36,10 @@ goals:
   - etcd.fill: {key: next, bytes: 1000000, max: 8, as: to write 8 MB more}
   expect:
   - etcd.ok: {of: to write 8 MB more}
+  hints:
+  - The old values of the key use the space. `etcdctl endpoint status -w json` shows the current revision.
+  - Compact up to the current revision, and then defragment.
+  - The alarm stays active until you run `etcdctl alarm disarm`.
 - id: data-kept
   points: 4
   goal: The keys `$(key)` and `settings` keep their current values.
@@ -48,10 +52,8 @@ goals:
   expect:
   - etcd.response: {of: for settings, count: 1}
   - etcd.response: {of: for $(key), count: 1}
-hints:
-- The old values of the key use the space. `etcdctl endpoint status -w json` shows the current revision.
-- Compact up to the current revision, and then defragment.
-- The alarm stays active until you run `etcdctl alarm disarm`.
+  hints:
+  - Only old revisions have to go. Select Undo if you have deleted or overwritten a key.
 
 solution: |
   etcdctl compaction 18

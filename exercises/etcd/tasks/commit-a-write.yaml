@@ -13,13 +13,15 @@ goals:
 - goal: Node 2 or node 3 is the leader.
   feedback: The followers start an election only after their election timeout, which takes up to 20 ticks.
   expect: [{raft.leader: [2, 3]}]
+  hints:
+  - Let 40 ticks pass, so that an election takes place.
 - goal: Both have committed the write `x`, and no other.
   after: [1]
   feedback: A write is committed only after the messages have been delivered.
   expect: [{raft.committed: {node: [2, 3], values: [x]}}]
-hints:
-- Let 40 ticks pass, so that an election takes place.
-- Then propose `x` to one of the two nodes, and deliver the messages with `raft settle`.
+  hints:
+  - "`raft status` shows the log of each node."
+  - Propose `x` to the leader, and deliver the messages with `raft settle`.
 solution: |
   raft run 40
   raft propose 2 x

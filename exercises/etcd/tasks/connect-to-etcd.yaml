@@ -8,9 +8,9 @@ goals:
 - goal: The file `$(file)` contains the member list.
   do: [{shell: cat $(file) 2>&1 || true}]
   expect: [{output: {contains: started}}, {output: {contains: ":2380"}}]
-hints:
-- "`grep file /etc/kubernetes/manifests/etcd.yaml` shows the paths of the certificates."
-- Give `etcdctl member list` the flags `--cacert`, `--cert` and `--key`, and save its output with `>`.
+  hints:
+  - "`grep file /etc/kubernetes/manifests/etcd.yaml` shows the paths of the certificates."
+  - Give `etcdctl member list` the flags `--cacert`, `--cert` and `--key`, and save its output with `>`.
 solution: |
   etcdctl member list \
     --cacert=/etc/kubernetes/pki/etcd/ca.crt \

@@ -18,7 +18,7 @@ goals:
   feedback: "`etcdctl get` prints nothing for a key that does not exist. List the keys with `--prefix --keys-only`."
   do: [{shell: cat proof.txt 2>&1 || true}]
   expect: [{output: {contains: /registry/secrets/$(namespace)/$(name)}}, {output: {contains: $(token)}}]
-hints:
-- Keys have the form `/registry/RESOURCE/NAMESPACE/NAME`.
-- "`etcdctl get KEY > proof.txt` saves both the key and its value."
+  hints:
+  - Keys have the form `/registry/RESOURCE/NAMESPACE/NAME`.
+  - "`etcdctl get KEY > proof.txt` saves both the key and its value."
 solution: etcdctl get /registry/secrets/$(namespace)/$(name) > proof.txt

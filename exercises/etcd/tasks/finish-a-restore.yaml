@@ -17,9 +17,9 @@ goals:
   do: [{shell: "kubectl get namespace shop -o name; kubectl get pods -n kube-system -o jsonpath='{..hostPath.path} {..name}' || true"}]
   expect:
   - output: {contains: [namespace/shop, /var/lib/etcd-restored, kube-scheduler, kube-controller-manager]}
-hints:
-- "`grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml` shows that a step was left out."
-- "Follow steps 2 to 4: move the manifests away, change the `path` of the hostPath volume, and move them back."
+  hints:
+  - "`grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml` shows that a step was left out."
+  - "Follow steps 2 to 4: move the manifests away, change the `path` of the hostPath volume, and move them back."
 solution: |
   mkdir /root/manifests
   mv /etc/kubernetes/manifests/*.yaml /root/manifests/

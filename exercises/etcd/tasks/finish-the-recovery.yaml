@@ -14,13 +14,15 @@ goals:
   feedback: If the file is still too large, the alarm returns.
   do: [{etcd.fill: {key: next, bytes: 14000, max: 3, as: to three large writes}}]
   expect: [{etcd.ok: {of: to three large writes}}]
+  hints:
+  - Compaction does not shrink the file, and the alarm does not end by itself.
+  - Defragment the database, and then disarm the alarm.
 - goal: The keys `settings` and `report` still exist.
   after: [1]
   do: [{etcd.get: {key: settings, as: for settings}}, {etcd.get: {key: report, as: for report}}]
   expect: [{etcd.response: {of: for settings, count: 1}}, {etcd.response: {of: for report, count: 1}}]
-hints:
-- Compaction does not shrink the file, and the alarm does not end by itself.
-- Defragment the database, and then disarm the alarm.
+  hints:
+  - No key has to be deleted. Select Undo to get them back.
 solution: |
   etcdctl defrag
   etcdctl alarm disarm

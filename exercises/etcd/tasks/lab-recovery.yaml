@@ -29,20 +29,26 @@ goals:
       [ $newer_by -gt 0 ] && [ $newer_by -lt 1000000 ] && echo the state before the restore || echo the state at another time
   expect:
   - output: {stdout: the state before the restore}
+  hints:
+  - Save the snapshot before you change anything else.
+  - "`etcdctl snapshot save FILE` needs `--cacert`, `--cert` and `--key`, as in the lesson."
 - goal: The cluster is back at the more recent of the two snapshots, in which `shop` has the Deployment `web`.
   feedback: The more recent snapshot has the higher revision. Check etcd's hostPath volume, and that all manifests are in place.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: status.readyReplicas, equals: 1}
   - absent: {kind: ConfigMap, name: created-later}
+  hints:
+  - "`etcdutl snapshot status FILE -w table` shows the revision of a snapshot."
+  - &hint-1 Restore into a new directory with `--bump-revision=1000000000 --mark-compacted`.
+  - Move the manifests away, change the `path` of etcd's hostPath volume, and move them back.
 - goal: Clients that watch from an old revision get an error, so that they list everything again.
   after: [2]
   feedback: Two flags of the restore command have this effect. Restore again, into another directory.
   do: [{watch: {url: "/api/v1/configmaps?watch=1&resourceVersion=5000", for: 2s, as: w}}]
   expect: [{watched: {of: w, equals: [{type: ERROR, code: 410}]}}]
-hints:
-- "`etcdutl snapshot status FILE -w table` shows the revision of a snapshot."
-- Restore into a new directory with `--bump-revision=1000000000 --mark-compacted`.
-- Move the manifests away, change the `path` of etcd's hostPath volume, and move them back.
+  hints:
+  - Two flags of `etcdutl snapshot restore` decide this.
+  - *hint-1
 solution: |
   etcdctl snapshot save /var/backups/before-restore.db \
     --cacert=/etc/kubernetes/pki/etcd/ca.crt \

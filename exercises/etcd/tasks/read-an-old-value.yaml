@@ -17,9 +17,9 @@ goals:
   - output: {contains: fifteen-percent}
   - output: {not_contains: ninety}
   - output: {not_contains: none}
-hints:
-- "`etcdctl get /shop/$(key) -w fields` shows the `CreateRevision`."
-- Read the key with `--rev` and that number, and save the output.
+  hints:
+  - "`etcdctl get /shop/$(key) -w fields` shows the `CreateRevision`."
+  - Read the key with `--rev` and that number, and save the output.
 solution: etcdctl get /shop/$(key) --rev=3 > first.txt
 wrong_answers:
 - append: etcdctl get /shop/$(key) >> first.txt

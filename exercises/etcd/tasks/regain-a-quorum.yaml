@@ -12,13 +12,15 @@ goals:
   feedback: What is the quorum of five members?
   do: [{etcd.put: {key: test, value: "1", as: to a write}}]
   expect: [{etcd.ok: {of: to a write}}]
+  hints:
+  - &hint-1 The quorum is half of the members, rounded down, plus one. Two members are running.
+  - Start one member, and test with `etcdctl put test 1`.
 - goal: No more members run than the quorum needs.
   after: [1]
   feedback: "`etcd stop NUMBER` stops a member again."
   do: [{shell: "etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy' || true"}]
   expect: [{output: {stdout: "3"}}]
-hints:
-- The quorum is half of the members, rounded down, plus one. Two members are running.
-- Start one member, and test with `etcdctl put test 1`.
+  hints:
+  - *hint-1
 takeaway: "**Solved.** Writes work, but one more failure would stop them again. Repair the other members soon."
 solution: etcd start 3

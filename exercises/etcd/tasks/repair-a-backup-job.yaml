@@ -61,9 +61,9 @@ goals:
       sleep 30
       etcdutl snapshot status /var/backups/etcd.db 2>&1 || true
   expect: [{output: {matches: '(?s)(.*\n)?[0-9a-f]+, \d+, .*'}}]
-hints:
-- An `emptyDir` volume is deleted with its Pod.
-- Make the volume `backup` a `hostPath` volume, like the one for the certificates, and apply the file.
+  hints:
+  - An `emptyDir` volume is deleted with its Pod.
+  - Make the volume `backup` a `hostPath` volume, like the one for the certificates, and apply the file.
 takeaway: "**Solved.** A Job that completes proves little. Test a backup by reading it."
 solution:
   files:

@@ -14,12 +14,15 @@ rules:
 goals:
 - goal: A poster costs 12.
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.poster, equals: "12"}}]
+  hints:
+  - Start from the current object, or send only the field that changes.
+  - &hint-1 Use `kubectl edit configmap $(name)` or `kubectl patch`.
 - goal: Ben's new price for a print is kept.
   after: [1]
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.print, equals: "4"}}]
-hints:
-- Start from the current object, or send only the field that changes.
-- Use `kubectl edit configmap $(name)` or `kubectl patch`.
+  hints:
+  - Ann's file has the old price for a print. Select Undo, and do not send that file.
+  - *hint-1
 solution: |
   kubectl patch configmap $(name) -p '{"data": {"poster": "12"}}'
 wrong_answers:

@@ -19,11 +19,12 @@ goals:
 - goal: The ConfigMap `covers` is back in `$(name)`, with its data.
   feedback: Read `spec` of each Backup, and `status` of your Restore. A Restore must be in the namespace `velero`, and runs only once.
   expect: [{field: {kind: ConfigMap, namespace: $(name), name: covers, path: data.summer, equals: beach.jpg}}]
+  hints: &hints
+  - "`kubectl get backups -n velero -o yaml` shows `includedNamespaces` for each."
+  - Write a Restore like the one in the lesson, with the right `backupName`, and apply it.
 - goal: The Deployment `albums` has a ready Pod.
   expect: [{field: {kind: Deployment, namespace: $(name), name: albums, path: status.readyReplicas, equals: 1}}]
-hints:
-- "`kubectl get backups -n velero -o yaml` shows `includedNamespaces` for each."
-- Write a Restore like the one in the lesson, with the right `backupName`, and apply it.
+  hints: *hints
 solution:
   files:
     restore.yaml: |

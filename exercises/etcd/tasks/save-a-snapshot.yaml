@@ -9,9 +9,9 @@ goals:
   feedback: Check the file with `etcdutl snapshot status`. Saving needs the three certificate flags.
   do: [{shell: etcdutl snapshot status /var/backups/$(file).db 2>&1 || true}]
   expect: [{output: {matches: '(?s)(.*\n)?[0-9a-f]+, \d+, .*'}}]
-hints:
-- etcdctl saves a snapshot, and etcdutl checks it.
-- Use `etcdctl snapshot save FILE` with `--cacert`, `--cert` and `--key`. The files are in `/etc/kubernetes/pki/etcd`.
+  hints:
+  - etcdctl saves a snapshot, and etcdutl checks it.
+  - Use `etcdctl snapshot save FILE` with `--cacert`, `--cert` and `--key`. The files are in `/etc/kubernetes/pki/etcd`.
 solution: |
   etcdctl snapshot save /var/backups/$(file).db \
     --cacert=/etc/kubernetes/pki/etcd/ca.crt \

@@ -11,6 +11,9 @@ goals:
 - goal: A Schedule named `hourly` saves the namespace `$(name)`, and no other.
   feedback: The Schedule belongs in Velero's namespace, and the list of namespaces belongs in its template.
   expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.includedNamespaces, equals: [$(name)]}}]
+  hints:
+  - Start from `schedule.yaml` in the lesson, and change four values.
+  - Set `metadata.name`, and list only `$(name)` in `includedNamespaces`.
 - goal: It creates one Backup in every hour.
   after: [1]
   feedback: The first field of the schedule is the minute, and the second is the hour.
@@ -21,13 +24,15 @@ goals:
       sleep 2h
       echo "$(( $(count ) - before )) Backups in two hours"
   expect: [{output: {stdout: 2 Backups in two hours}}]
+  hints:
+  - "`schedule` is a cron expression, which begins with the minute."
+  - "`0 * * * *` means minute 0 of every hour."
 - goal: Each Backup is kept for two days.
   after: [1]
   feedback: Write the time to live in hours.
   expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.ttl, matches: "(48h(0m)?|2880m)(0s)?|172800s"}}]
-hints:
-- Start from `schedule.yaml` in the lesson, and change four values.
-- "`0 * * * *` means minute 0 of every hour."
+  hints:
+  - The `ttl` in the template is given in hours, such as `48h`.
 solution:
   files:
     schedule.yaml: |

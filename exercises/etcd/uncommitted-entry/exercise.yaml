@@ -47,6 +47,9 @@ goals:
   - raft.committed:
       node: [3, 4, 5]
       values: [kept]
+  hints:
+  - Nodes 3, 4 and 5 are a quorum, but they need their own leader first.
+  - "`raft run 40` leaves enough time for an election. The new leader can then commit a write."
 - id: overwritten
   points: 5
   goal: All five nodes have the same log, and `$(order)` has never been committed.
@@ -61,10 +64,8 @@ goals:
       node: [1, 2, 3, 4, 5]
       values: [kept]
   - raft.same_log: [1, 2, 3, 4, 5]
-hints:
-- Nodes 3, 4 and 5 are a quorum, but they need their own leader first.
-- '`raft run 40` leaves enough time for an election. The new leader can then commit a write.'
-- After `raft heal`, let more time pass, so that the new leader overwrites the conflicting entry.
+  hints:
+  - After `raft heal`, let more time pass, so that the new leader overwrites the conflicting entry.
 
 solution: |
   raft run 40

@@ -46,6 +46,10 @@ goals:
   feedback: '`data.cpu` is not "$(cpu)".'
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.cpu, equals: $(cpu)}
+  hints:
+  - &hint-1 The conflict protected Ben's changes, because a replace request sends the whole object.
+  - &hint-2 A patch contains only the fields to change, and applies to the current object.
+  - "Use `kubectl patch configmap NAME --type=merge -p '{\"data\": {\"cpu\": \"...\"}}'`."
 - id: others-kept
   points: 5
   goal: Both of Ben's changes are kept.
@@ -55,10 +59,9 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.memory, equals: $(memory)}
   - field: {kind: ConfigMap, name: $(name), path: metadata.labels.checked, equals: ben}
-hints:
-- The conflict protected Ben's changes, because a replace request sends the whole object.
-- A patch contains only the fields to change, and applies to the current object.
-- 'Use `kubectl patch configmap NAME --type=merge -p ''{"data": {"cpu": "..."}}''`.'
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   kubectl patch configmap $(name) --type=merge -p '{"data":{"cpu":"$(cpu)"}}'

@@ -104,6 +104,10 @@ goals:
       do: *steps-1
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 10}
+  hints: &hints
+  - Two controllers set the replica count. Decide first which one is responsible.
+  - The KEDA operator scales from and to zero. The HPA scales between 1 and the maximum.
+  - The cooldown period applies only to scaling to zero. The HPA has its own stabilization window of five minutes.
 - id: empty-queue
   points: 2
   question: The queue becomes empty. How many Pods run $(empty.seconds) seconds later?
@@ -127,6 +131,7 @@ goals:
       do: *steps-2
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 10}
+  hints: *hints
 - id: activation
   points: 2
   question: The queue is empty for ten minutes, and then holds $(wake.messages) messages. How many Pods run two minutes later?
@@ -152,6 +157,7 @@ goals:
       do: *steps-3
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 4}
+  hints: *hints
 - id: broker-failure
   points: 2
   question: The broker stops responding. How many Pods run ten minutes later?
@@ -175,6 +181,7 @@ goals:
       do: *steps-4
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 20}
+  hints: *hints
 - id: deletion
   points: 2
   question: Somebody deletes the ScaledObject, and then the queue becomes empty. How many Pods run ten minutes later?
@@ -199,10 +206,7 @@ goals:
       do: *steps-5
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 10}
-hints:
-- Two controllers set the replica count. Decide first which one is responsible.
-- The KEDA operator scales from and to zero. The HPA scales between 1 and the maximum.
-- The cooldown period applies only to scaling to zero. The HPA has its own stabilization window of five minutes.
+  hints: *hints
 
 solution: |
   shorter-queue: $(short.right)

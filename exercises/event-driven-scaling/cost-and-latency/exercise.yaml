@@ -85,6 +85,10 @@ goals:
       kind: ScaledObject
       where: {'spec.triggers[0].metadata.mode': QueueLength, 'spec.triggers[0].metadata.queueName': $(q.app)}
       equals: 1
+  hints:
+  - The target determines how many orders wait for each Pod.
+  - &hint-1 Orders accumulate during a cold start. The HPA then adds many Pods, which stay for five minutes.
+  - &hint-2 "Try a `value` between 5 and 12, together with a low `maxReplicaCount` or with `minReplicaCount: 1`."
 - id: burst
   points: 6
   goal: The burst stays within the same two limits.
@@ -100,10 +104,9 @@ goals:
   feedback: During the burst, the mean wait or the cost is too high.
   expect:
   - load_report: {target: deployment/$(q.app), mean_wait_at_most: $(q.wait), pod_minutes_at_most: $(q.paid)}
-hints:
-- The target determines how many orders wait for each Pod.
-- Orders accumulate during a cold start. The HPA then adds many Pods, which stay for five minutes.
-- 'Try a `value` between 5 and 12, together with a low `maxReplicaCount` or with `minReplicaCount: 1`.'
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   apiVersion: keda.sh/v1alpha1

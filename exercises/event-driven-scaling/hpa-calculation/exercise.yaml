@@ -105,6 +105,10 @@ goals:
       do: *steps-1
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 6}
+  hints: &hints
+  - First calculate the desired replicas. Then check what the HPA may do at that time.
+  - With AverageValue, divide the queue length by the target and round up. Within 10% of the target, nothing changes.
+  - One step up can at most double the replicas. Scaling down uses the highest recommendation of the last 300 seconds.
 - id: first-step
   points: 2
   question: The queue grows to $(jump.messages) messages. How many Pods run after the next decision of the HPA, 15 seconds later?
@@ -138,6 +142,7 @@ goals:
       do: *steps-2
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 12}
+  hints: *hints
 - id: final-count
   points: 2
   question: The queue grows to $(high.messages) messages and stays there. How many Pods run two minutes later?
@@ -171,6 +176,7 @@ goals:
       do: *steps-3
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 15}
+  hints: *hints
 - id: scale-down
   points: 2
   question: The queue shrinks to $(low.messages) messages. How many Pods run $(low.minutes) minutes later?
@@ -199,10 +205,7 @@ goals:
       do: *steps-4
       expect:
       - replicas: {kind: Deployment, name: $(app), equals: 4}
-hints:
-- First calculate the desired replicas. Then check what the HPA may do at that time.
-- With AverageValue, divide the queue length by the target and round up. Within 10% of the target, nothing changes.
-- One step up can at most double the replicas. Scaling down uses the highest recommendation of the last 300 seconds.
+  hints: *hints
 
 solution: |
   small-change: $(small.right)

@@ -77,6 +77,10 @@ goals:
   feedback: The Deployment does not stay at $(q.keep) replicas when the queue grows and then becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.keep)}
+  hints:
+  - KEDA and the HPA overwrite a replica count that you set with `kubectl scale`.
+  - Two annotations pause a ScaledObject. One keeps the current count, and the other sets a count.
+  - &hint-1 Set the annotation `autoscaling.keda.sh/paused-replicas` on the ScaledObject.
 - id: resumes
   points: 4
   goal: After your colleague's command, autoscaling works as before.
@@ -92,10 +96,9 @@ goals:
   feedback: Autoscaling does not resume when the annotations are removed.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 1}
-hints:
-- KEDA and the HPA overwrite a replica count that you set with `kubectl scale`.
-- Two annotations pause a ScaledObject. One keeps the current count, and the other sets a count.
-- Set the annotation `autoscaling.keda.sh/paused-replicas` on the ScaledObject.
+  hints:
+  - Your colleague's command must be enough to undo the pause, so leave the `spec` as it was.
+  - *hint-1
 
 solution: |
   kubectl annotate scaledobject $(q.app) autoscaling.keda.sh/paused-replicas=$(q.keep)

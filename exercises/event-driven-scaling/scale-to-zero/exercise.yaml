@@ -74,6 +74,9 @@ goals:
       kind: ScaledObject
       where: {'spec.triggers[0].metadata.mode': QueueLength, 'spec.triggers[0].metadata.queueName': $(app)}
       equals: 1
+  hints:
+  - Compare each requirement with the default values. Some defaults are already suitable.
+  - "Use `minReplicaCount: 0`."
 - id: activation
   points: 3
   goal: A single message starts a Pod within 45 seconds.
@@ -86,6 +89,8 @@ goals:
   feedback: A single message does not always start a Pod within 45 seconds. Check the polling interval and the activation threshold.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 1}
+  hints:
+  - "`pollingInterval` and `activationValue` decide when the first Pod starts. Their defaults are suitable."
 - id: target
   points: 4
   goal: The trigger's target is $(q.each) messages for each Pod, so $(q.burst) messages lead to $(q.pods) Pods within two minutes.
@@ -99,6 +104,9 @@ goals:
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: $(q.pods)}
   - field: {kind: ScaledObject, name: $(app), path: 'spec.triggers[0].metadata.value', matches: '$(q.each)(\.0*)?'}
+  hints:
+  - Look at the metadata of the trigger.
+  - 'Use `value: "$(q.each)"`.'
 - id: maximum
   points: 3
   goal: A long queue leads to $(q.most) Pods and never to more, and they are gone six minutes after it becomes empty.
@@ -115,10 +123,9 @@ goals:
   feedback: A long queue does not lead to exactly $(q.most) Pods, or Pods remain six minutes after the queue becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 0}
-hints:
-- Compare each requirement with the default values. Some defaults are already suitable.
-- Look at `minReplicaCount`, `maxReplicaCount`, and `value` in the metadata of the trigger.
-- 'Use `minReplicaCount: 0`, `maxReplicaCount: $(q.most)` and `value: "$(q.each)"`.'
+  hints:
+  - By default, KEDA scales up to 100 Pods.
+  - "Use `maxReplicaCount: $(q.most)`."
 
 solution: |
   apiVersion: keda.sh/v1alpha1

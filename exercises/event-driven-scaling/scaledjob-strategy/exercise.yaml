@@ -68,6 +68,9 @@ goals:
   feedback: Three messages must lead to three Jobs with one Pod each, which runs the image's own command for an hour.
   expect:
   - count: {kind: Pod, where: {status.phase: Running, 'spec.containers[0].command': null, 'spec.containers[0].args': null}, equals: 3}
+  hints:
+  - Compare the number of messages with `maxReplicaCount`, and keep the Job template as it is.
+  - &hint-1 "Use `maxReplicaCount: $(q.most)`."
 - id: later-messages
   points: 5
   goal: Messages that arrive while Jobs are running also get one Job each within a minute.
@@ -80,6 +83,10 @@ goals:
   feedback: Two messages arrived while three Jobs were running, and they did not get one Job each.
   expect:
   - count: {kind: Job, equals: 5}
+  hints:
+  - The default strategy subtracts the running Jobs from the queue length.
+  - "`spec.scalingStrategy.strategy` selects another calculation."
+  - "Use `strategy: accurate`."
 - id: maximum
   points: 3
   goal: Up to $(q.most) Jobs run at the same time, and never more.
@@ -92,10 +99,8 @@ goals:
   feedback: A long queue does not lead to exactly $(q.most) Jobs.
   expect:
   - count: {kind: Job, equals: $(q.most)}
-hints:
-- The default strategy subtracts the running Jobs from the queue length.
-- '`spec.scalingStrategy.strategy` selects another calculation.'
-- 'Use `strategy: accurate` and `maxReplicaCount: $(q.most)`.'
+  hints:
+  - *hint-1
 
 solution: |
   apiVersion: keda.sh/v1alpha1

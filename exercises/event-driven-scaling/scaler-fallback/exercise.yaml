@@ -77,6 +77,10 @@ goals:
       kind: ScaledObject
       where: {'spec.triggers[0].metadata.mode': QueueLength, 'spec.triggers[0].metadata.queueName': $(q.app)}
       equals: 1
+  hints:
+  - By default, KEDA keeps the current replica count while a scaler fails.
+  - "`spec.fallback` has a number of consecutive failures and a replica count."
+  - "Set `failureThreshold: 3` and `replicas: $(q.safe)` under `fallback`."
 - id: normal-scaling
   points: 3
   goal: "While the scaler works, scaling stays as it is: one Pod for every 10 messages, from zero up to $(q.most) Pods."
@@ -100,10 +104,8 @@ goals:
   feedback: While the scaler works, 20 messages must lead to 2 Pods, an empty queue to none, one message to one, and a long queue to $(q.most).
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.most)}
-hints:
-- By default, KEDA keeps the current replica count while a scaler fails.
-- '`spec.fallback` has a number of consecutive failures and a replica count.'
-- 'Set `failureThreshold: 3` and `replicas: $(q.safe)` under `fallback`.'
+  hints:
+  - Add only `fallback`. Keep the minimum, the maximum and the trigger as they were.
 
 solution: |
   apiVersion: keda.sh/v1alpha1

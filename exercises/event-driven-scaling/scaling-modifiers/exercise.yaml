@@ -85,6 +85,10 @@ goals:
       kind: ScaledObject
       where: {'spec.triggers[1].metadata.mode': QueueLength, 'spec.triggers[1].metadata.host': 'amqp://guest:guest@rabbitmq:5672/'}
       equals: 1
+  hints:
+  - With two triggers, the HPA normally uses the higher result.
+  - "`spec.advanced.scalingModifiers` has a `formula` that refers to the names of the triggers, and a `target`."
+  - &hint-1 "Use `formula: min(labels, boxes)`."
 - id: fewer-boxes
   points: 7
   goal: Within 90 seconds, there is one Pod for every $(q.each) parcels that can be sent.
@@ -102,6 +106,9 @@ goals:
   feedback: 40 labels and $(q.both) boxes must lead to 3 Pods within 90 seconds, and 100 labels and $(q.many) boxes to 8.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 8}
+  hints:
+  - The result of the formula is divided by `target`.
+  - 'Use `target: "$(q.each)"`.'
 - id: fewer-labels
   points: 3
   goal: The same holds when `labels` is the shorter queue, and no Pods remain six minutes after it becomes empty.
@@ -119,10 +126,9 @@ goals:
   feedback: $(q.both) labels and 60 boxes do not lead to 3 Pods, or Pods remain after `labels` becomes empty.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 0}
-hints:
-- With two triggers, the HPA normally uses the higher result.
-- '`spec.advanced.scalingModifiers` has a `formula` that refers to the names of the triggers, and a `target`.'
-- 'Use `formula: min(labels, boxes)`.'
+  hints:
+  - The formula must use both queues.
+  - *hint-1
 
 solution: |
   apiVersion: keda.sh/v1alpha1

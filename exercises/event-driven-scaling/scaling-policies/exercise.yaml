@@ -77,6 +77,9 @@ goals:
   feedback: With a long queue, there must be $(q.one) Pods after one minute and $(q.two) after two.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.two)}
+  hints:
+  - "`spec.behavior` has separate rules for `scaleUp` and `scaleDown`."
+  - "Under `scaleUp`, use one policy with `type: Pods`, `value: $(q.up)` and `periodSeconds: 60`."
 - id: limits
   points: 2
   goal: The HPA keeps its minimum of 2, its maximum of $(q.most), and its metric with the target 10.
@@ -92,6 +95,8 @@ goals:
       kind: HorizontalPodAutoscaler
       where: {spec.minReplicas: 2, 'spec.metrics[0].external.target.averageValue': '10'}
       equals: 1
+  hints:
+  - Add only `behavior`, and keep the rest of the original file.
 - id: scale-down
   points: 5
   goal: When the queue becomes short, the HPA removes one Pod per minute, starting immediately.
@@ -108,10 +113,9 @@ goals:
   feedback: With an empty queue, the HPA does not remove exactly one Pod in each of the first two minutes.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.last)}
-hints:
-- '`spec.behavior` has separate rules for `scaleUp` and `scaleDown`.'
-- A policy limits the change within `periodSeconds`. Scaling down also has a stabilization window.
-- 'Use policies with `type: Pods` and `periodSeconds: 60`, and `stabilizationWindowSeconds: 0` for scaling down.'
+  hints:
+  - A policy limits the change within `periodSeconds`. Scaling down also has a stabilization window.
+  - "Use policies with `type: Pods` and `periodSeconds: 60`, and `stabilizationWindowSeconds: 0` for scaling down."
 
 solution: |
   apiVersion: autoscaling/v2

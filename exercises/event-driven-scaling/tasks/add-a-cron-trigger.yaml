@@ -36,6 +36,9 @@ goals:
   - check: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
   - run: 4m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
+  hints:
+  - Add a second item to `triggers`, with the type `cron`, as in the lesson.
+  - 11:45 is `45 11 * * *`. The trigger also needs `timezone`, `end` and `desiredReplicas`.
 - goal: The schedule ends at 12:30, so that the Pods are gone ten minutes later.
   after: [1]
   feedback: Look at the trigger's `end`, and keep the minimum at zero.
@@ -44,14 +47,16 @@ goals:
   - check: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
   - run: 11m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
+  hints:
+  - A cron expression begins with the minute, followed by the hour.
+  - Set `end` to `30 12 * * *`.
 - goal: The queue is still a trigger.
   after: [1]
   feedback: A ScaledObject can have several triggers.
   expect:
   - field: {kind: ScaledObject, name: $(name), path: spec.triggers, includes: {type: rabbitmq}}
-hints:
-- Add a second item to `triggers`, with the type `cron`, as in the lesson.
-- 11:45 is `45 11 * * *`. The trigger also needs `timezone`, `end` and `desiredReplicas`.
+  hints:
+  - "`triggers` is a list. Keep the item for the queue beside the new one."
 solution:
   files:
     $(name).yaml: |

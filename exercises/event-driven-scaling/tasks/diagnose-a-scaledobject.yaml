@@ -39,8 +39,8 @@ goals:
   expect:
   - condition: {kind: ScaledObject, name: $(name), type: Ready}
   - replicas: {kind: Deployment, name: $(name), equals: 4}
-hints:
-- Compare `kubectl get triggerauthentication rabbitmq -o yaml` with `kubectl describe secret rabbitmq`.
-- Correct the key with `kubectl edit triggerauthentication rabbitmq`.
+  hints:
+  - Compare `kubectl get triggerauthentication rabbitmq -o yaml` with `kubectl describe secret rabbitmq`.
+  - Correct the key with `kubectl edit triggerauthentication rabbitmq`.
 solution: |
   kubectl patch triggerauthentication rabbitmq --type=json -p '[{"op": "replace", "path": "/spec/secretTargetRef/0/key", "value": "url"}]'

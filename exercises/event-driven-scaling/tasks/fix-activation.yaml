@@ -32,13 +32,15 @@ goals:
   feedback: Look at the column `ACTIVE` of `kubectl get scaledobject`. When is a trigger active?
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 1}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 1}}]
+  hints:
+  - One setting decides between zero Pods and some Pods, and another decides how many.
+  - The metric must be *greater* than `activationValue`.
 - goal: With an empty queue, `$(name)` still scales to zero.
   after: [1]
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 0}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
-hints:
-- One setting decides between zero Pods and some Pods, and another decides how many.
-- The metric must be *greater* than `activationValue`.
+  hints:
+  - Keep `minReplicaCount` at 0, and change only `activationValue`.
 solution:
   files:
     $(name).yaml: |

@@ -37,6 +37,9 @@ goals:
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 1m}
   - run: 10m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 4}}]
+  hints:
+  - Add `behavior` to `spec`, with a block for scaling down.
+  - &hint-1 Set `behavior.scaleDown.stabilizationWindowSeconds` to a value between the two times, such as 900.
 - goal: Twenty minutes after it, only one Pod is left.
   after: [1]
   feedback: The HPA must still scale down, only later.
@@ -46,9 +49,9 @@ goals:
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 1m}
   - run: 20m
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 1}}]
-hints:
-- Add `behavior` to `spec`, with a block for scaling down.
-- Set `behavior.scaleDown.stabilizationWindowSeconds` to a value between the two times, such as 900.
+  hints:
+  - The stabilization window must end before the twenty minutes do.
+  - *hint-1
 solution:
   files:
     $(name)-hpa.yaml: |

@@ -35,10 +35,16 @@ goals:
   - generate_load: {target: deployment/$(name), rate: "00:00 8/s", queue: {kind: ScaledObject, name: $(name)}}
   - run: 15m
   expect: [{load_report: {target: deployment/$(name), mean_wait_at_most: 20}}]
+  hints:
+  - The maximum must be somewhat above 8, so that the Pods can catch up. A photo waits for about as many seconds as the target.
+  - &hint-1 'Try `maxReplicaCount: 12` and `value: "10"`.'
 - goal: The sale costs at most 200 pod-minutes.
   after: [1]
   do: *sale
   expect: [{load_report: {target: deployment/$(name), pod_minutes_at_most: 200}}]
+  hints:
+  - A very low target or a high maximum starts more Pods than the sale needs.
+  - *hint-1
 - goal: With an empty queue, the worker still scales to zero within half an hour.
   after: [1]
   do:
@@ -48,9 +54,8 @@ goals:
   - run: 30m
   expect:
   - replicas: {kind: Deployment, name: $(name), equals: 0}
-hints:
-- The maximum must be somewhat above 8, so that the Pods can catch up. A photo waits for about as many seconds as the target.
-- "Try `maxReplicaCount: 12` and `value: \"10\"`."
+  hints:
+  - Keep `minReplicaCount` at 0, and `cooldownPeriod` well below half an hour.
 solution:
   files:
     $(name).yaml: |

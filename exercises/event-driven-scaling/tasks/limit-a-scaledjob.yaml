@@ -34,13 +34,16 @@ goals:
   expect:
   - field: {kind: ScaledJob, name: calendars, path: "spec.triggers[0].metadata.queueName", equals: calendars}
   - field: {kind: ScaledJob, name: calendars, path: "spec.triggers[0].metadata.value", equals: "1"}
+  hints:
+  - "`value` is the number of messages for each Job."
+  - 'Set `queueName: calendars` and `value: "1"`.'
 - goal: Exactly four Jobs run.
   after: [1]
   feedback: Count them with `kubectl get jobs`.
   expect: [{count: {kind: Job, where: {status.active: 1}, equals: 4}}]
-hints:
-- "`value` is the number of messages for each Job."
-- "Set `queueName` and `value`, and add `maxReplicaCount: 4` to `spec`."
+  hints:
+  - A ScaledJob has the same field for its maximum as a ScaledObject.
+  - "Add `maxReplicaCount: 4` to `spec`."
 solution:
   files:
     calendars.yaml: |

@@ -32,6 +32,9 @@ goals:
   feedback: Read the conditions in `kubectl describe hpa $(name)`. Of what is the target a percentage?
   do: [{metric: {kind: Deployment, name: $(name), resource: cpu, value: 200m}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 4}}]
+  hints:
+  - Utilization is a percentage of the CPU request. Compare the container with the one in `web.yaml`.
+  - Add `resources.requests.cpu` with `200m`, and apply the file.
 - goal: Applying `$(name).yaml` at such a time changes neither the number of replicas nor the HPA's ability to scale.
   after: [1]
   do:
@@ -41,9 +44,9 @@ goals:
   expect:
   - output: {contains: 4 replicas}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", matches: ".+"}
-hints:
-- Utilization is a percentage of the CPU request. Compare the container with the one in `web.yaml`.
-- Add `resources.requests.cpu` with `200m`, delete the line with `replicas`, and apply the file.
+  hints:
+  - Which field do both the file and the HPA set?
+  - Delete the line with `replicas`, keep the CPU request in the file, and apply it.
 solution:
   files:
     $(name).yaml: |

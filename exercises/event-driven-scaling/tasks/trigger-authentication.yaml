@@ -31,10 +31,15 @@ goals:
   feedback: "`kubectl describe secret $(secret)` shows the name of the key."
   expect:
   - count: {kind: TriggerAuthentication, where: {"spec.secretTargetRef[0].parameter": host, "spec.secretTargetRef[0].name": $(secret), "spec.secretTargetRef[0].key": address}, equals: 1}
+  hints:
+  - "`kubectl describe secret $(secret)` shows the name of its key."
+  - Add a TriggerAuthentication to the file, separated by `---`, as in `thumbs-auth.yaml`. Its `key` differs here.
 - goal: The ScaledObject no longer contains the password.
   feedback: Remove it from the file, and apply the file.
   do: [{kubectl: "get scaledobject mailer -o jsonpath={.spec}"}]
   expect: [{output: {not_contains: tulip-42}}]
+  hints:
+  - Delete the line with `host`, and add `authenticationRef` with the same indentation as the trigger's `metadata`.
 - goal: "`mailer` still follows its queue, with the address from the TriggerAuthentication."
   after: [2]
   feedback: Read `kubectl events --for scaledobject/mailer`. Does the trigger refer to the TriggerAuthentication?
@@ -42,9 +47,9 @@ goals:
   expect:
   - replicas: {kind: Deployment, name: mailer, equals: 6}
   - field: {kind: ScaledObject, name: mailer, path: "spec.triggers[0].authenticationRef.name", matches: ".+"}
-hints:
-- Add a TriggerAuthentication to the file, separated by `---`, as in `thumbs-auth.yaml`. Its `key` differs here.
-- Delete the line with `host`, and add `authenticationRef` with the same indentation as the trigger's `metadata`.
+  hints:
+  - Read the events in `kubectl describe scaledobject`.
+  - "`authenticationRef` must have the name of your TriggerAuthentication."
 solution:
   files:
     mailer.yaml: |

@@ -27,6 +27,9 @@ goals:
   expect:
   - field: {kind: ScaledObject, name: $(name), path: "spec.triggers[0].metadata.queueName", equals: $(queue)}
   - replicas: {kind: Deployment, name: $(name), equals: 0}
+  hints:
+  - Add `maxReplicaCount` and `triggers` to `spec`, as in `thumbs-scaler.yaml`.
+  - The trigger needs `host`, `queueName`, `mode` and `value`. Put the number in quotes.
 - goal: There is one Pod for every 25 messages.
   after: [1]
   feedback: Consider a queue with 75 messages. Look at the trigger's target.
@@ -38,13 +41,14 @@ goals:
   - run: 1m
   expect:
   - replicas: {kind: Deployment, name: $(name), equals: 4}
+  hints:
+  - "With `mode: QueueLength`, `value` is the number of messages for each Pod."
 - goal: A very long queue gets $(maximum.word) Pods, and no more.
   after: [1]
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 300}}, {run: 3m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: $(maximum.number)}}]
-hints:
-- Add `maxReplicaCount` and `triggers` to `spec`, as in `thumbs-scaler.yaml`.
-- The trigger needs `host`, `queueName`, `mode` and `value`. Put the number in quotes.
+  hints:
+  - "`maxReplicaCount` in `spec` limits the number of Pods."
 solution:
   files:
     $(name).yaml: |

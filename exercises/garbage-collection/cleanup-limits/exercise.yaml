@@ -105,6 +105,9 @@ goals:
     four: {text: "4", expect: [{count: {kind: ReplicaSet, equals: 4}}]}
     five: {text: "5", expect: [{count: {kind: ReplicaSet, equals: 5}}]}
     six: {text: "6", expect: [{count: {kind: ReplicaSet, equals: 6}}]}
+  hints:
+  - &hint-1 ReplicaSets, the Jobs of a CronJob and terminated Pods are limited by number. A TTL is a limit by time.
+  - &hint-2 "`revisionHistoryLimit` does not count the current ReplicaSet. By default, a CronJob keeps three successful Jobs."
 - id: report
   points: 2
   question: How many Jobs of `report` exist after six runs?
@@ -116,6 +119,9 @@ goals:
     three: {text: "3", do: [{run: 361m}], expect: [{count: {kind: Job, name_matches: report-.*, equals: 3}}]}
     five: {text: "5", do: [{run: 361m}], expect: [{count: {kind: Job, name_matches: report-.*, equals: 5}}]}
     six: {text: "6", do: [{run: 361m}], expect: [{count: {kind: Job, name_matches: report-.*, equals: 6}}]}
+  hints:
+  - *hint-1
+  - *hint-2
 - id: import
   points: 2
   question: How long after its creation is the Job `import` deleted?
@@ -143,6 +149,9 @@ goals:
       misconception: The TTL applies only to successful Jobs.
       do: [{run: 24h}]
       expect: [{exists: {kind: Job, name: import}}]
+  hints:
+  - *hint-1
+  - &hint-3 A TTL starts when the Job finishes. The Pod garbage collector acts only above 12,500 terminated Pods.
 - id: export
   points: 2
   question: What remains of the Job `export` after a day?
@@ -167,6 +176,9 @@ goals:
       expect:
       - exists: {kind: Job, name: export}
       - count: {kind: Pod, selector: job-name=export, equals: 1}
+  hints:
+  - *hint-1
+  - *hint-3
 - id: bare-pods
   points: 2
   question: How many of the four bare Pods exist after a day?
@@ -176,10 +188,9 @@ goals:
     zero: {text: "0", do: [{run: 24h}], expect: [{count: {kind: Pod, selector: bare=yes, equals: 0}}]}
     one: {text: "1", do: [{run: 24h}], expect: [{count: {kind: Pod, selector: bare=yes, equals: 1}}]}
     four: {text: "4", do: [{run: 24h}], expect: [{count: {kind: Pod, selector: bare=yes, equals: 4}}]}
-hints:
-- ReplicaSets, the Jobs of a CronJob and terminated Pods are limited by number. A TTL is a limit by time.
-- "`revisionHistoryLimit` does not count the current ReplicaSet. By default, a CronJob keeps three successful Jobs."
-- A TTL starts when the Job finishes. The Pod garbage collector acts only above 12,500 terminated Pods.
+  hints:
+  - *hint-1
+  - *hint-3
 
 solution: |
   web: $(history.answer)

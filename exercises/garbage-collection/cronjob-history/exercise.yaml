@@ -54,6 +54,9 @@ goals:
   - count: {kind: Job, where: {status.succeeded: 1}, equals: $(keep)}
   - field: {kind: CronJob, name: $(job), path: spec.schedule, matches: '(\*/10|0/10|0-5[0-9]/10|0,10,20,30,40,50)( +\*){4}'}
   - field: {kind: CronJob, name: $(job), path: status.lastScheduleTime, equals: "2026-01-01T02:10:00Z"}
+  hints:
+  - You need one limit by number and one by time. One is a field of the CronJob, and the other is a field of its Jobs.
+  - "Set `successfulJobsHistoryLimit: $(keep)` in the CronJob's `spec`."
 - id: kept
   points: 3
   goal: While it is suspended, the last Job is kept for $(ttl.word) after it finished.
@@ -66,6 +69,9 @@ goals:
   - run: $(ttl.before)m
   expect:
   - count: {kind: Job, where: {status.startTime: "2026-01-01T02:00:00Z"}, equals: 1}
+  hints:
+  - &hint-1 "`successfulJobsHistoryLimit` belongs in `spec`, and `ttlSecondsAfterFinished` in `spec.jobTemplate.spec`."
+  - &hint-2 "Set `ttlSecondsAfterFinished: $(ttl.seconds)`."
 - id: deleted
   points: 4
   goal: After that time, every Job is deleted with its Pod.
@@ -79,10 +85,9 @@ goals:
   expect:
   - count: {kind: Job, equals: 0}
   - count: {kind: Pod, equals: 0}
-hints:
-- You need one limit by number and one by time. One is a field of the CronJob, and the other is a field of its Jobs.
-- "`successfulJobsHistoryLimit` belongs in `spec`, and `ttlSecondsAfterFinished` in `spec.jobTemplate.spec`."
-- "Set `successfulJobsHistoryLimit: $(keep)` and `ttlSecondsAfterFinished: $(ttl.seconds)`."
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   apiVersion: batch/v1

@@ -47,6 +47,9 @@ goals:
   - count: {kind: Pod, where: {"spec.containers[0].image": "registry.example/$(job):1.0"}, equals: 1}
   - field: {kind: Job, name: $(job), path: "spec.template.spec.containers[0].command", absent: true}
   - field: {kind: Job, name: $(job), path: "spec.template.spec.containers[0].args", absent: true}
+  hints:
+  - Pods have no time to live, but Jobs do. The Pod's `spec` becomes the Job's `spec.template.spec`.
+  - "Use `apiVersion: batch/v1` and `kind: Job`."
 - id: kept
   points: 4
   goal: The Job and its Pod are kept for two hours after the Job finishes.
@@ -60,6 +63,9 @@ goals:
   expect:
   - exists: {kind: Job, name: $(job)}
   - count: {kind: Pod, equals: 1}
+  hints:
+  - &hint-1 "`ttlSecondsAfterFinished` belongs in the Job's own `spec`. It counts seconds from the end of the Job."
+  - &hint-2 Two hours are 7200 seconds.
 - id: deleted
   points: 5
   goal: After that, both are deleted automatically.
@@ -73,10 +79,9 @@ goals:
   expect:
   - absent: {kind: Job, name: $(job)}
   - count: {kind: Pod, equals: 0}
-hints:
-- Pods have no time to live, but Jobs do. The Pod's `spec` becomes the Job's `spec.template.spec`.
-- "`ttlSecondsAfterFinished` belongs in the Job's own `spec`. It counts seconds from the end of the Job."
-- "Use `apiVersion: batch/v1`, `kind: Job` and `ttlSecondsAfterFinished: 7200`."
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   apiVersion: batch/v1

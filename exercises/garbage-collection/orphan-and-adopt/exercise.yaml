@@ -64,6 +64,9 @@ goals:
   feedback: The old Deployment still exists.
   expect:
   - absent: {kind: Deployment, name: $(app)-old}
+  hints:
+  - One propagation policy deletes only the owner. Inspect the old Deployment before you delete it.
+  - Run `kubectl delete deployment $(app)-old --cascade=orphan`.
 - id: same-pods
   points: 5
   goal: Its three original Pods are still running.
@@ -72,6 +75,8 @@ goals:
   feedback: At least one of the original Pods was deleted.
   expect:
   - count: {kind: Pod, where: {metadata.creationTimestamp: "2026-01-01T00:00:00Z", status.phase: Running}, equals: 3}
+  hints:
+  - By default, the Pods are deleted with their owner. Select Undo, and use `--cascade=orphan`.
 - id: adopted
   points: 3
   goal: The Deployment `$(app)` manages them through a single ReplicaSet, and has created no others.
@@ -83,6 +88,9 @@ goals:
   - count: {kind: ReplicaSet, equals: 1}
   - count: {kind: ReplicaSet, where: {"metadata.ownerReferences[0].name": $(app)}, equals: 1}
   - count: {kind: Pod, equals: 3}
+  hints:
+  - A Deployment adopts a ReplicaSet that has no owner and matches its selector. The Pods are kept if the Pod template is also identical.
+  - "Use `app: $(app)` in the selector and in the template, and copy the container from `kubectl get replicaset -o yaml`."
 - id: replaced
   points: 2
   goal: If the Pods are deleted, it replaces all three.
@@ -95,10 +103,8 @@ goals:
   - run: 10s
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 3}
-hints:
-- One propagation policy deletes only the owner. Inspect the old Deployment before you delete it.
-- A Deployment adopts a ReplicaSet that has no owner and matches its selector. The Pods are kept if the Pod template is also identical.
-- "Run `kubectl delete deployment $(app)-old --cascade=orphan`. In the manifest, use `app: $(app)` in the selector and in the template."
+  hints:
+  - "The new Deployment needs `replicas: 3`."
 
 solution:
   remove: |

@@ -112,6 +112,10 @@ goals:
       text: It is kept.
       do: [{kubectl: delete configmap album}, {run: 1m}]
       expect: [{exists: {kind: ConfigMap, name: a}}]
+  hints: &hints
+  - The garbage collector considers only owner references.
+  - An owner exists only if an object with the referenced UID exists.
+  - An object is deleted when it has no owner left. Apply this rule again after each deletion.
 - id: b
   points: 2
   question: What happens to the ConfigMap `b`?
@@ -130,6 +134,7 @@ goals:
       text: It is kept.
       do: [{kubectl: delete configmap album}, {run: 1m}]
       expect: [{exists: {kind: ConfigMap, name: b}}]
+  hints: *hints
 - id: c
   points: 2
   question: What happens to the ConfigMap `c`?
@@ -148,6 +153,7 @@ goals:
       text: It is kept.
       do: [{kubectl: delete configmap album}, {run: 1m}]
       expect: [{exists: {kind: ConfigMap, name: c}}]
+  hints: *hints
 - id: d
   points: 2
   question: What happens to the ConfigMap `d`?
@@ -166,6 +172,7 @@ goals:
       text: It is kept.
       do: [{kubectl: delete configmap album}, {run: 1m}]
       expect: [{exists: {kind: ConfigMap, name: d}}]
+  hints: *hints
 - id: reader
   points: 2
   question: What happens to the Pod `reader`?
@@ -184,10 +191,7 @@ goals:
       text: It is kept.
       do: [{kubectl: delete configmap album}, {run: 1m}]
       expect: [{exists: {kind: Pod, name: reader}}]
-hints:
-- The garbage collector considers only owner references.
-- An owner exists only if an object with the referenced UID exists.
-- An object is deleted when it has no owner left. Apply this rule again after each deletion.
+  hints: *hints
 
 solution: |
   a: $(cases.0.answer)

@@ -55,6 +55,10 @@ goals:
   feedback: The Deployment keeps too many or too few ReplicaSets. The limit does not count the current one.
   expect:
   - count: {kind: ReplicaSet, equals: $(reach.sets)}
+  hints:
+  - A rollback needs the ReplicaSet of that revision. A field in the Deployment's `spec` limits how many are kept.
+  - &hint-1 "`revisionHistoryLimit` counts only old ReplicaSets."
+  - &hint-2 Revision 5 is current. Count the old revisions from 4 down to $(reach.back).
 - id: rollback
   points: 4
   goal: A rollback to revision $(reach.back) succeeds.
@@ -71,6 +75,9 @@ goals:
       path: spec.template.spec.containers[0].image
       equals: registry.example/$(app):$(reach.version)
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "6"}
+  hints:
+  - *hint-1
+  - *hint-2
 - id: replicas
   points: 3
   goal: The Deployment still has two running replicas.
@@ -84,10 +91,8 @@ goals:
       selector: app=$(app)
       where: {status.phase: Running, "spec.containers[0].image": "registry.example/$(app):1.4"}
       equals: 2
-hints:
-- A rollback needs the ReplicaSet of that revision. A field in the Deployment's `spec` limits how many are kept.
-- "`revisionHistoryLimit` counts only old ReplicaSets."
-- Revision 5 is current. Count the old revisions from 4 down to $(reach.back).
+  hints:
+  - Keep `replicas` and the Pod template as they were.
 
 solution: |
   apiVersion: apps/v1

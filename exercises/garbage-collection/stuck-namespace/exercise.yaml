@@ -47,6 +47,12 @@ goals:
   expect:
   - absent: {kind: Namespace, name: $(team)}
   - absent: {kind: ConfigMap, namespace: $(team), name: $(key)}
+  hints:
+  - "`kubectl describe namespace $(team)` names the kind of the remaining object and its finalizer. Print the object with `-o yaml`."
+  - Create the copy with `kubectl create configmap -n archive`. Then remove the finalizer from the original with `kubectl patch`.
+  - >-
+    Remove the finalizer with `kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op": "remove", "path":
+    "/metadata/finalizers/0"}]'`.
 - id: archived
   points: 4
   goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data, and nothing would block the deletion of the copy.
@@ -55,6 +61,9 @@ goals:
   expect:
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: data, equals: {total: $(total)}}
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: "metadata.finalizers[0]", absent: true}
+  hints:
+  - You need the data of the original. If it is already gone, select Undo.
+  - Create the copy with `kubectl create configmap $(key) -n archive` and `--from-literal`.
 - id: others-unchanged
   points: 3
   goal: The objects in other namespaces are unchanged.
@@ -69,10 +78,8 @@ goals:
       path: metadata.finalizers
       includes: example.com/backup
   - field: {kind: Namespace, name: archive, path: status.phase, equals: Active}
-hints:
-- "`kubectl describe namespace $(team)` names the kind of the remaining object and its finalizer. Print the object with `-o yaml`."
-- Create the copy with `kubectl create configmap -n archive`. Then remove the finalizer from the original with `kubectl patch`.
-- 'Remove the finalizer with `kubectl patch configmap $(key) -n $(team) --type=json -p ''[{"op": "remove", "path": "/metadata/finalizers/0"}]''`.'
+  hints:
+  - Select Undo, and remove the finalizer only from the object in `$(team)`.
 
 solution: |
   kubectl create configmap $(key) -n archive --from-literal=total=$(total)

@@ -15,14 +15,17 @@ goals:
 - goal: No evicted Pod is left.
   feedback: "`Evicted` is a reason, not a phase. Look at `status.phase` of such a Pod."
   expect: [{count: {kind: Pod, where: {status.phase: Failed}, equals: 0}}]
+  hints:
+  - Try a field selector with `kubectl get pods` first.
+  - &hint-1 Evicted Pods have `status.phase=Failed`.
 - goal: The finished Pod `report` still exists, and `$(name)` has three ready Pods.
   after: [1]
   expect:
   - exists: {kind: Pod, name: report}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 3}
-hints:
-- Try a field selector with `kubectl get pods` first.
-- Evicted Pods have `status.phase=Failed`.
+  hints:
+  - Select Undo, and try your selector with `kubectl get pods` before you delete.
+  - *hint-1
 solution: kubectl delete pods --field-selector=status.phase=Failed
 wrong_answers:
 - {answer: "kubectl delete pods --field-selector=status.phase!=Running", fails: [2], misconception: Every Pod that does not run has failed.}

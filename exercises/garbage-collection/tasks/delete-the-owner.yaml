@@ -44,12 +44,15 @@ goals:
   - count: {kind: ReplicaSet, selector: app=$(name), equals: 0}
   - absent: {kind: Deployment, name: $(owner)}
   - exists: {kind: Deployment, name: campaign-a}
+  hints:
+  - Start with `kubectl describe pod -l app=$(name) | grep Controlled`, and then describe that ReplicaSet.
+  - Delete the object at the top, which has no owner itself.
 - goal: The campaign's ConfigMap `$(name)-text` is gone too.
   feedback: Does the ConfigMap have an owner reference?
   expect: [{absent: {kind: ConfigMap, name: $(name)-text}}]
-hints:
-- Start with `kubectl describe pod -l app=$(name) | grep Controlled`, and then describe that ReplicaSet.
-- Delete the Deployment at the top. The ConfigMap has no owner, so it needs its own command.
+  hints:
+  - Look for `ownerReferences` in `kubectl get configmap $(name)-text -o yaml`.
+  - The ConfigMap has no owner, so it needs its own `kubectl delete`.
 solution: |
   kubectl delete deployment $(owner)
   kubectl delete configmap $(name)-text

@@ -13,7 +13,7 @@ goals:
   feedback: Compare the images in the node's status with the images of the Pods.
   do: [{shell: cat image.txt 2>&1 || true}]
   expect: [{output: {contains: httpd}}, {output: {not_contains: redis}}, {output: {not_contains: nginx}}]
-hints:
-- The lesson shows how to list a node's images. `kubectl describe pods | grep Image:` lists those in use.
-- The kubelet never deletes an image that a container uses. Save your answer with `echo NAME > image.txt`.
+  hints:
+  - The lesson shows how to list a node's images. `kubectl describe pods | grep Image:` lists those in use.
+  - The kubelet never deletes an image that a container uses. Save your answer with `echo NAME > image.txt`.
 solution: echo httpd:2.4 > image.txt

@@ -27,15 +27,19 @@ goals:
   - run: 10m
   - shell: kubectl logs job/$(name) || true
   expect: [{output: {contains: Database migrated}}]
+  hints:
+  - The log is deleted with the Job, so its time to live must be long enough.
+  - &hint-1 Add `ttlSecondsAfterFinished` with the same indentation as `template`.
+  - &hint-2 Any value from 600 to 1800 works.
 - goal: Half an hour after it has finished, the Job is gone.
   after: [1]
   do:
   - shell: kubectl apply -f $(name).yaml
   - run: 31m
   expect: [{absent: {kind: Job, name: $(name)}}]
-hints:
-- Add `ttlSecondsAfterFinished` with the same indentation as `template`.
-- Any value from 600 to 1800 works.
+  hints:
+  - *hint-1
+  - *hint-2
 solution:
   files:
     $(name).yaml: |

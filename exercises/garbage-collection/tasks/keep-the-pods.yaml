@@ -11,12 +11,15 @@ rules:
 goals:
 - goal: The Deployment `$(name)` no longer exists.
   expect: [{absent: {kind: Deployment, name: $(name)}}]
+  hints:
+  - &hint-1 The propagation policy decides what happens to the ReplicaSet.
+  - Add `--cascade=orphan` to the delete command.
 - goal: Its two Pods keep running.
   after: [1]
   expect: [{count: {kind: Pod, selector: "app=$(name),pod-template-hash", where: {status.phase: Running}, equals: 2}}]
-hints:
-- The propagation policy decides what happens to the ReplicaSet.
-- Add `--cascade=orphan` to the delete command.
+  hints:
+  - *hint-1
+  - Select Undo, and delete the Deployment with `--cascade=orphan`.
 solution: kubectl delete deployment $(name) --cascade=orphan
 wrong_answers:
 - {answer: kubectl delete deployment $(name) --cascade=foreground, fails: [2], misconception: Foreground deletion keeps the dependents.}

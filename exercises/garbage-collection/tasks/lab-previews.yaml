@@ -28,18 +28,23 @@ goals:
   expect:
   - absent: {kind: Namespace, name: $(namespace)}
   - absent: {kind: Service, namespace: $(namespace), name: web}
+  hints:
+  - Read the conditions in `kubectl describe namespace $(namespace)`.
+  - The namespace's conditions name a kind and a finalizer. Find that object, and remove the finalizer from it.
 - goal: Kubernetes has deleted the finished Job `import` for you.
   feedback: The Job finished an hour ago. Which field makes a controller delete it?
   expect: [{absent: {kind: Job, name: import}}]
+  hints:
+  - You can add a time to live to a Job that has already finished.
+  - Add `ttlSecondsAfterFinished` to its `spec`.
 - goal: The Deployment `preview` is gone, but its two Pods keep running.
   feedback: Choose a propagation policy. Undo brings the Pods back.
   expect:
   - absent: {kind: Deployment, name: preview}
   - count: {kind: Pod, selector: app=preview, where: {status.phase: Running}, equals: 2}
-hints:
-- The namespace's conditions name a kind and a finalizer. Find that object, and remove the finalizer from it.
-- You can add a time to live to a Job that has already finished.
-- "`--cascade=orphan` keeps the dependents."
+  hints:
+  - The propagation policy of a deletion decides what happens to the dependents.
+  - "`--cascade=orphan` keeps the dependents."
 solution: |
   kubectl patch service web -n $(namespace) --type=json -p '[{"op": "remove", "path": "/metadata/finalizers/0"}]'
   kubectl patch job import -p '{"spec": {"ttlSecondsAfterFinished": 60}}'

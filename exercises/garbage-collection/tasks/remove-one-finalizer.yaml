@@ -18,9 +18,9 @@ goals:
   expect:
   - field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}
   - field: {kind: Secret, name: preview-tls, path: metadata.creationTimestamp, equals: "2026-01-01T00:00:00Z"}
-hints:
-- "`kubectl get secret preview-tls -o yaml` shows the finalizers in their order."
-- Delete one line with `kubectl edit secret preview-tls`, or use a JSON patch. The second item has the number 1.
+  hints:
+  - "`kubectl get secret preview-tls -o yaml` shows the finalizers in their order."
+  - Delete one line with `kubectl edit secret preview-tls`, or use a JSON patch. The second item has the number 1.
 solution: |
   kubectl patch secret preview-tls --type=json -p '[{"op": "remove", "path": "/metadata/finalizers/1"}]'
 wrong_answers:

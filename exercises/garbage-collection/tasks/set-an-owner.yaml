@@ -22,9 +22,9 @@ goals:
   - kubectl: delete job $(name)
   - run: 10s
   expect: [{absent: {kind: Secret, name: $(name)-token}}]
-hints:
-- "`kubectl get job $(name) -o jsonpath='{.metadata.uid}'` prints the UID. Add `name` and `uid` to the file."
-- The file is a patch, not a manifest. Run `kubectl patch secret $(name)-token --patch-file owner.yaml`.
+  hints:
+  - "`kubectl get job $(name) -o jsonpath='{.metadata.uid}'` prints the UID. Add `name` and `uid` to the file."
+  - The file is a patch, not a manifest. Run `kubectl patch secret $(name)-token --patch-file owner.yaml`.
 solution: |
   OWNER=$(kubectl get job $(name) -o jsonpath='{.metadata.uid}')
   cat > owner.yaml <<EOF

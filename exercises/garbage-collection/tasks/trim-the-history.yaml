@@ -13,14 +13,17 @@ goals:
 - goal: Exactly three old ReplicaSets remain beside the current one.
   feedback: The limit does not count the current ReplicaSet. A deleted revision returns only with Undo.
   expect: [{count: {kind: ReplicaSet, selector: app=$(name), equals: 4}}]
+  hints:
+  - "`kubectl edit deployment $(name)` shows the field with its default value, 10."
+  - &hint-1 Set `spec.revisionHistoryLimit` to the number of old revisions.
 - goal: That is still so after the next release.
   after: [1]
   feedback: Let the Deployment controller do the deleting.
   do: [{kubectl: "set image deployment/$(name) nginx=nginx:1.28"}, {run: 1m}]
   expect: [{count: {kind: ReplicaSet, selector: app=$(name), equals: 4}}]
-hints:
-- "`kubectl edit deployment $(name)` shows the field with its default value, 10."
-- Set `spec.revisionHistoryLimit` to the number of old revisions.
+  hints:
+  - Deleting ReplicaSets by hand works only once.
+  - *hint-1
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"revisionHistoryLimit": 3}}'
 wrong_answers:

@@ -41,6 +41,9 @@ goals:
   expect:
   - absent: {kind: Deployment, name: $(name)}
   - count: {kind: Pod, selector: app=$(name), equals: 0}
+  hints: &hints
+  - "`kubectl delete` waits until the object that you name is gone."
+  - Add the flag `--cascade` with the policy that removes the dependents first.
 - goal: The script waits only as long as the Pods need, and not for a fixed time.
   after: [1]
   feedback: Nobody knows in advance how long a Pod takes to stop.
@@ -57,9 +60,7 @@ goals:
       [ $seconds -lt 15 ] && echo no delay || echo "$seconds seconds for a Pod that stops at once"
   expect:
   - output: {stdout: no delay}
-hints:
-- "`kubectl delete` waits until the object that you name is gone."
-- Add the flag `--cascade` with the policy that removes the dependents first.
+  hints: *hints
 solution:
   files:
     teardown.sh: |

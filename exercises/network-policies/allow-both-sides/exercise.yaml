@@ -99,6 +99,10 @@ goals:
   expect:
   - connect: {from: office/caller, to: office/called, port: $(port), allowed: true}
   - connect: {from: office/report, to: office/called, port: $(port), allowed: true}
+  hints:
+  - A connection must be allowed by the egress rules of the client and by the ingress rules of the server.
+  - The client's egress is already allowed. Which clients does `$(called)` accept?
+  - "Write an ingress policy that selects `app: $(called)`, with one peer and one port. Policies are additive."
 - id: others-unchanged
   points: 6
   goal: No other connection is allowed or blocked that was not before.
@@ -134,6 +138,8 @@ goals:
       - namespace: office
         podSelector: {matchExpressions: [{key: app, operator: In, values: [report, test]}]}
         egress: [{}]
+  hints:
+  - "Leave the existing policies as they are, and add one that selects only `app: $(called)`."
 - id: rules-are-minimal
   points: 3
   goal: Neither side allows anything more, even where the other side would still block it.
@@ -161,10 +167,8 @@ goals:
       - namespace: office
         podSelector: {matchExpressions: [{key: app, operator: In, values: [report, test]}]}
         egress: [{}]
-hints:
-- A connection must be allowed by the egress rules of the client and by the ingress rules of the server.
-- The client's egress is already allowed. Which clients does `$(called)` accept?
-- 'Write an ingress policy that selects `app: $(called)`, with one peer and one port. Policies are additive.'
+  hints:
+  - Your rule needs both a peer and a port, in the same list item.
 
 solution: |
   apiVersion: networking.k8s.io/v1

@@ -94,6 +94,10 @@ goals:
           - namespaceSelector: {matchLabels: {team: $(team)}}
             podSelector: {matchLabels: {type: monitoring}}
           ports: [{port: $(port)}]
+  hints:
+  - Count the peers in the `from` list.
+  - Separate peers are combined with OR. Selectors in one peer are combined with AND.
+  - Replace the dash before `podSelector` in the `from` list with a space.
 - id: monitoring-allowed
   points: 4
   goal: Every monitoring client can connect, and no other traffic is restricted.
@@ -111,10 +115,8 @@ goals:
           - namespaceSelector: {matchLabels: {team: $(team)}}
             podSelector: {matchLabels: {type: monitoring}}
           ports: [{port: $(port)}]
-hints:
-- Count the peers in the `from` list.
-- Separate peers are combined with OR. Selectors in one peer are combined with AND.
-- Replace the dash before `podSelector` in the `from` list with a space.
+  hints:
+  - Keep the labels and the port of the original policy. Only the number of peers is wrong.
 
 solution: |
   apiVersion: networking.k8s.io/v1

@@ -83,6 +83,10 @@ goals:
           - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
             podSelector: {matchLabels: {k8s-app: kube-dns}}
           ports: [{port: 53, protocol: UDP}, {port: 53}]
+  hints:
+  - With this cluster's network plugin, `0.0.0.0/0` also matches the addresses of Pods and nodes.
+  - Remove three ranges with `except`. Other rules can still allow Pods in those ranges.
+  - Exclude `169.254.169.254/32`, `10.244.0.0/16` and `172.18.0.0/16`. Add one rule for DNS and one for `$(own)`, and set `policyTypes`.
 - id: ingress-open
   points: 3
   goal: Incoming connections are not restricted.
@@ -92,6 +96,8 @@ goals:
   feedback: Incoming connections are blocked. Check the policy types.
   expect:
   - connect: {from: vault/keys, to: $(ns)/job, port: 80, allowed: true}
+  hints:
+  - Without `policyTypes`, a policy always applies to ingress too. List only `Egress`.
 - id: egress-allowed
   points: 4
   goal: Every Pod in `$(ns)` can connect to everything in the list.
@@ -112,10 +118,9 @@ goals:
           - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
             podSelector: {matchLabels: {k8s-app: kube-dns}}
           ports: [{port: 53, protocol: UDP}, {port: 53}]
-hints:
-- With this cluster's network plugin, `0.0.0.0/0` also matches the addresses of Pods and nodes.
-- Remove three ranges with `except`. Other rules can still allow Pods in those ranges.
-- Exclude `169.254.169.254/32`, `10.244.0.0/16` and `172.18.0.0/16`. Add one rule for DNS and one for `$(own)`, and set `policyTypes`.
+  hints:
+  - Go through the list in the task. Destinations inside an excluded range need their own rule.
+  - Add one rule for DNS, with UDP and TCP, and one for `$(own)`.
 
 solution: |
   apiVersion: networking.k8s.io/v1

@@ -73,6 +73,9 @@ goals:
   expect:
   - connect: {from: default/shop, to: default/pay, port: 80, allowed: true}
   - connect: {from: $(gateway.other), to: default/pay, port: 80, allowed: true}
+  hints:
+  - Which policy types does the API server fill in for a policy that has egress rules?
+  - List only `Egress` in `policyTypes`.
 - id: dns-allowed
   points: 4
   goal: They can reach the DNS server on UDP and TCP port 53.
@@ -82,6 +85,9 @@ goals:
   expect:
   - connect: {from: default/pay, to: kube-system/dns, port: 53, protocol: UDP, allowed: true}
   - connect: {from: default/pay, to: kube-system/dns, port: 53, allowed: true}
+  hints:
+  - A DNS query is egress traffic. Give it a separate rule, with its own peer and ports.
+  - The DNS peer needs a `namespaceSelector` and a `podSelector` in the same list item, and port 53 for both protocols.
 - id: egress-limited
   points: 5
   goal: They can also connect to `$(gateway.cidr)` on TCP port 443, and to nothing else. Other Pods are not restricted.
@@ -109,10 +115,8 @@ goals:
           - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
             podSelector: {matchLabels: {k8s-app: kube-dns}}
           ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
-hints:
-- Which policy types does the API server fill in for a policy that has egress rules?
-- A DNS query is egress traffic. Give it a separate rule, with its own peer and ports.
-- List only `Egress` in `policyTypes`. The DNS peer needs a `namespaceSelector` and a `podSelector` in the same list item.
+  hints:
+  - Keep the rule for the gateway. A rule without `to`, or with two separate selectors, allows more than DNS.
 
 solution: |
   apiVersion: networking.k8s.io/v1

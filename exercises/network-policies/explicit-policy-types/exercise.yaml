@@ -97,6 +97,10 @@ goals:
   - answer: {part: restrict}
   expect:
   - connections: {required: *restricted, permitted: *restricted}
+  hints:
+  - &hint-1 Look at the stored `policyTypes` with `kubectl get networkpolicy $(app) -o yaml`.
+  - "`kubectl apply` keeps a stored default, and rules for a direction that is not listed are ignored."
+  - List `Ingress` and `Egress` in `policyTypes`.
 - id: egress-restored
   points: 5
   goal: "**restore:** After that, these Pods can connect to every destination again. Their ingress is still unchanged."
@@ -107,10 +111,9 @@ goals:
   - connections:
       required: [{podSelector: {matchLabels: {app: $(app)}}, ingress: [{from: [{podSelector: {}}]}]}]
       permitted: [{podSelector: {matchLabels: {app: $(app)}}, ingress: [{from: [{podSelector: {}}]}]}]
-hints:
-- Look at the stored `policyTypes` with `kubectl get networkpolicy $(app) -o yaml`.
-- '`kubectl apply` keeps a stored default, and rules for a direction that is not listed are ignored.'
-- List `Ingress` and `Egress` in the first version, and only `Ingress` in the second.
+  hints:
+  - *hint-1
+  - A listed direction without rules denies everything. List only `Ingress`.
 
 solution:
   restrict: |

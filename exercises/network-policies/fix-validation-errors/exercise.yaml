@@ -147,6 +147,9 @@ goals:
       - {namespace: $(ns), podSelector: {}, ingress: []}
       - {namespace: $(ns), podSelector: {matchLabels: {app: a}}, ingress: [{ports: [{port: 80}]}]}
       permitted: [{namespace: $(ns), podSelector: {matchLabels: {app: a}}, ingress: [{ports: [{port: 80}]}]}]
+  hints:
+  - &hint-1 Apply the file and read the errors. Each names the invalid field.
+  - A quoted port is a name. Remove the quotes.
 - id: policy-b
   points: 2
   goal: Pods with `app=b` accept only UDP port 53, from any source.
@@ -164,6 +167,9 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {app: b}}
         ingress: [{ports: [{protocol: UDP, port: 53}]}]
+  hints:
+  - *hint-1
+  - Protocols are written in capital letters.
 - id: policy-c
   points: 2
   goal: Pods with `app=c` accept only the addresses in the comment, on any port.
@@ -181,6 +187,9 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {app: c}}
         ingress: [{from: [{ipBlock: {cidr: 10.20.0.0/16, except: [10.20.30.0/24]}}]}]
+  hints:
+  - *hint-1
+  - A CIDR starts with the first address of its range. Policy `c` needs `10.20.0.0/16`, except `10.20.30.0/24`.
 - id: policy-d
   points: 2
   goal: Pods with `app=d` accept only TCP ports $(ports.low) to $(ports.high), from any source.
@@ -198,6 +207,9 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {app: d}}
         ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
+  hints:
+  - *hint-1
+  - "`endPort` is the last port of the range."
 - id: policy-e
   points: 2
   goal: Pods with `app=e` can neither accept nor open connections.
@@ -205,6 +217,9 @@ goals:
   feedback: Policy e does not do what its comment says.
   expect:
   - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}]}
+  hints:
+  - *hint-1
+  - Policy types begin with a capital letter.
 - id: others-unchanged
   points: 2
   goal: No other traffic is restricted.
@@ -224,10 +239,8 @@ goals:
         podSelector: {matchLabels: {app: d}}
         ingress: [{ports: [{port: $(ports.low), endPort: $(ports.high)}]}]
       - {namespace: $(ns), podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}
-hints:
-- Apply the file and read the errors. Each names the invalid field.
-- A quoted port is a name. Protocols and policy types are case-sensitive. `endPort` is the last port of the range.
-- A CIDR starts with the first address of its range. Policy `c` needs `10.20.0.0/16`, except `10.20.30.0/24`.
+  hints:
+  - Keep the `podSelector` of each policy, and add no policy types.
 
 solution: |
   # Pods with app=a accept only TCP port 80, from any source.

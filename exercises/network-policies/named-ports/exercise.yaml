@@ -84,6 +84,10 @@ goals:
   - connect: {from: default/frontend, to: svc/default/$(app), port: 80, allowed: true}
   - connect: {from: default/frontend, to: default/one, port: $(old), allowed: true}
   - connect: {from: default/frontend, to: default/two, port: $(new), allowed: true}
+  hints:
+  - Policies see a connection after the Service has translated its address and port.
+  - &hint-1 A rule can refer to a container port by its name.
+  - &hint-2 "Write `port: http`."
 - id: others-blocked
   points: 4
   goal: The Pods of `$(app)` accept no other client and no other port. Other Pods are not isolated.
@@ -104,6 +108,8 @@ goals:
         ingress:
         - from: [{podSelector: {matchLabels: {app: frontend}}}]
           ports: [{port: http}, {port: $(old)}, {port: $(new)}]
+  hints:
+  - Keep both `from` and `ports` in one rule, and keep the original `podSelector`.
 - id: future-versions
   points: 3
   goal: The policy also works for a later version whose `http` port has another number, and it restricts no other traffic.
@@ -129,10 +135,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(app)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: frontend}}}], ports: [{port: http}]}]
-hints:
-- Policies see a connection after the Service has translated its address and port.
-- A rule can refer to a container port by its name.
-- 'Write `port: http`.'
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   apiVersion: networking.k8s.io/v1

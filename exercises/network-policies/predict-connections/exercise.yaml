@@ -222,6 +222,10 @@ goals:
           port: $(additive.port)
           protocol: $(additive.protocol)
           allowed: false
+  hints: &hints
+  - For each connection, check the egress of the client and then the ingress of the server. A side that is not isolated allows everything.
+  - Policies are additive. One matching rule in any policy that selects the Pod is enough for that side.
+  - A peer with only a `podSelector` matches Pods in the namespace of the policy.
 - id: namespaces
   points: 2
   question: $(namespaces.text)
@@ -246,6 +250,7 @@ goals:
           port: $(namespaces.port)
           protocol: $(namespaces.protocol)
           allowed: false
+  hints: *hints
 - id: directions
   points: 2
   question: $(directions.text)
@@ -270,6 +275,7 @@ goals:
           port: $(directions.port)
           protocol: $(directions.protocol)
           allowed: false
+  hints: *hints
 - id: both-sides
   points: 2
   question: $(both_sides.text)
@@ -294,6 +300,7 @@ goals:
           port: $(both_sides.port)
           protocol: $(both_sides.protocol)
           allowed: false
+  hints: *hints
 - id: dns
   points: 2
   question: $(dns.text)
@@ -308,6 +315,7 @@ goals:
       text: It is blocked.
       expect:
       - connect: {from: $(dns.source), to: $(dns.target), port: $(dns.port), protocol: $(dns.protocol), allowed: false}
+  hints: *hints
 - id: hosts
   points: 2
   question: $(hosts.text)
@@ -332,10 +340,7 @@ goals:
           port: $(hosts.port)
           protocol: $(hosts.protocol)
           allowed: false
-hints:
-- For each connection, check the egress of the client and then the ingress of the server. A side that is not isolated allows everything.
-- Policies are additive. One matching rule in any policy that selects the Pod is enough for that side.
-- A peer with only a `podSelector` matches Pods in the namespace of the policy.
+  hints: *hints
 
 solution: |
   additive: $(additive.answer)

@@ -78,6 +78,10 @@ goals:
   - kubectl: label pod web-1 tool -n $(ns) $(mark)=yes
   expect:
   - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {$(mark): 'yes'}}, ingress: [], egress: []}]}
+  hints:
+  - Start with a policy that selects the label, lists both policy types, and has no rules.
+  - Policies are additive. As long as the policy `web` selects a quarantined Pod, its port 80 stays open.
+  - Add a `matchExpressions` condition with the operator `DoesNotExist` to the `podSelector` of `web`.
 - id: reversible
   points: 3
   goal: Removing the label restores the Pod's connections.
@@ -89,6 +93,8 @@ goals:
   expect:
   - connect: {from: default/visitor, to: $(ns)/web-1, port: 80, allowed: true}
   - connect: {from: $(ns)/web-1, to: 203.0.113.7, port: 443, allowed: true}
+  hints:
+  - The policies must tell quarantined Pods from the others by the label alone.
 - id: others-unchanged
   points: 4
   goal: For Pods without the label, nothing changes.
@@ -118,10 +124,8 @@ goals:
         podSelector: {matchExpressions: [{key: $(mark), operator: Exists}]}
         ingress: []
         egress: []
-hints:
-- Start with a policy that selects the label, lists both policy types, and has no rules.
-- Policies are additive. As long as the policy `web` selects a quarantined Pod, its port 80 stays open.
-- Add a `matchExpressions` condition with the operator `DoesNotExist` to the `podSelector` of `web`.
+  hints:
+  - Keep the rules and the `matchLabels` of the policy `web`. Only add a condition to its selector.
 
 solution: |
   apiVersion: networking.k8s.io/v1

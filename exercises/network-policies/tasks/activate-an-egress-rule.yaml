@@ -64,6 +64,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         egress: [{to: [{ipBlock: {cidr: 192.0.2.0/24}}], ports: [{port: 22}]}]
+  hints:
+  - Compare the file with `kubectl get networkpolicy -o yaml`.
+  - The stored policy has a field that the file does not have. Write it explicitly.
 - goal: It still accepts only `albums`, on port 6379.
   after: [1]
   feedback: The policy must restrict both directions.
@@ -76,8 +79,8 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: albums}}}], ports: [{port: 6379}]}]
-hints:
-- The stored policy has a field that the file does not have. Write it explicitly.
+  hints:
+  - "`policyTypes` must list both directions, and the ingress rule must stay."
 solution:
   files:
     policy.yaml: |

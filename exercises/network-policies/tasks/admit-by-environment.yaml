@@ -63,6 +63,9 @@ goals:
   - connect: {from: sandbox/client, to: default/orders, port: 6379, allowed: false}
   - connect: {from: billing/client, to: default/orders, port: 80, allowed: false}
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
+  hints:
+  - A `namespaceSelector` accepts `matchExpressions` too. `NotIn` also matches a missing label.
+  - &hint-1 "Write one expression with `key`, `operator: In` and a list of `values`."
 - goal: A namespace gets access as soon as it gets such a label, and in no other way.
   after: [1]
   feedback: Select the label `env`, not the names of today's namespaces.
@@ -76,9 +79,9 @@ goals:
         ingress:
         - from: [{namespaceSelector: {matchExpressions: [{key: env, operator: In, values: [production, $(name)]}]}}]
           ports: [{port: 6379}]
-hints:
-- A `namespaceSelector` accepts `matchExpressions` too. `NotIn` also matches a missing label.
-- "Write one expression with `key`, `operator: In` and a list of `values`."
+  hints:
+  - Select the namespaces by the label `env`, and not by their names.
+  - *hint-1
 solution:
   files:
     policy.yaml: |

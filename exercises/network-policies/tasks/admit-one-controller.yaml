@@ -49,6 +49,9 @@ goals:
 - goal: The Pod `controller` can connect to `web` on port 80.
   expect:
   - connect: {from: $(name)/controller, to: shop/web, port: 80, allowed: true}
+  hints:
+  - The peer must name both the namespace and the label of the Pod.
+  - &hint-1 Put `namespaceSelector` and `podSelector` in the same list item, so that only the first of them has a dash.
 - goal: No Pod with another label or in another namespace can, and no other port is open.
   after: [1]
   feedback: How many peers does `kubectl describe networkpolicy -n shop allow-controller` show?
@@ -65,9 +68,9 @@ goals:
         ingress:
         - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $(name)}}, podSelector: {matchLabels: {app: proxy}}}]
           ports: [{port: 80}]
-hints:
-- The peer must name both the namespace and the label of the Pod.
-- Put `namespaceSelector` and `podSelector` in the same list item, so that only the first of them has a dash.
+  hints:
+  - Each dash under `from` begins another peer, and a rule without `ports` allows all ports.
+  - *hint-1
 solution:
   files:
     policy.yaml: |

@@ -69,6 +69,9 @@ goals:
       permitted:
       - podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [web, albums, orders]}]}
         ingress: []
+  hints:
+  - You need one policy that selects every Pod and has no rules. Try to write it from memory.
+  - Its `spec` has only an empty `podSelector` and `policyTypes`.
 - goal: The shop's connections are as before.
   after: [1]
   expect:
@@ -76,9 +79,8 @@ goals:
   - connect: {from: default/web, to: default/albums, port: 8080, allowed: true}
   - connect: {from: default/albums, to: default/orders, port: 6379, allowed: true}
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}
-hints:
-- You need one policy that selects every Pod and has no rules. Try to write it from memory.
-- Its `spec` has only an empty `podSelector` and `policyTypes`.
+  hints:
+  - Keep the existing policies, and list only `Ingress` in the `policyTypes` of yours.
 solution:
   files:
     policy.yaml: |

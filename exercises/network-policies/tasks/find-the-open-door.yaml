@@ -92,6 +92,9 @@ goals:
       ! kubectl exec web -- nc -z -w 2 $(database) 6379 > /dev/null 2>&1 && echo blocked || echo open
   expect:
   - output: {stdout: blocked}
+  hints:
+  - No policy can take away what another one allows. You must change or delete the one that allows it.
+  - "Look for `From: <any>` in the descriptions."
 - goal: Customers reach `web`, `web` reaches `albums`, and only `albums` reaches `$(database)`.
   after: [1]
   expect:
@@ -104,9 +107,8 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(database)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: albums}}}]}]
-hints:
-- No policy can take away what another one allows. You must change or delete the one that allows it.
-- "Look for `From: <any>` in the descriptions."
+  hints:
+  - Select Undo, and remove only the rule that admits other clients than `albums` to the database.
 solution: kubectl delete networkpolicy $(name)
 wrong_answers:
 - answer: kubectl delete networkpolicy deny-$(database)

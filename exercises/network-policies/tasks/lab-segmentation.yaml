@@ -39,6 +39,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: web}}
         ingress: [{ports: [{port: 80}]}]
+  hints:
+  - &hint-1 Write one policy for each part, and select that part in `spec.podSelector`.
+  - The rule for `web` has `ports`, but no `from`.
 - goal: Only `web` can reach `$(name)`, and only on port 8080.
   expect:
   - connect: {from: default/web, to: default/$(name), port: 8080, allowed: true}
@@ -49,6 +52,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 8080}]}]
+  hints:
+  - *hint-1
+  - The rule for `$(name)` has a `podSelector` for `web` under `from`, and port 8080.
 - goal: Only `$(name)` can reach `orders`, and only on port 6379.
   expect:
   - connect: {from: default/$(name), to: default/orders, port: 6379, allowed: true}
@@ -60,6 +66,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: orders}}
         ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}], ports: [{port: 6379}]}]
+  hints:
+  - *hint-1
+  - The rule for `orders` has a `podSelector` for `$(name)` under `from`, and port 6379.
 - goal: "`orders` cannot open any connection."
   feedback: Isolate it for egress. Its replies need no rule.
   expect:
@@ -70,9 +79,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: orders}}
         egress: []
-hints:
-- Write one policy for each part, and select that part in `spec.podSelector`.
-- For the last goal, list `Egress` in `policyTypes`, and write no egress rule.
+  hints:
+  - Outgoing connections are restricted only by a policy of the type `Egress`.
+  - For `orders`, list `Egress` in `policyTypes`, and write no egress rule.
 solution:
   files:
     policies.yaml: |

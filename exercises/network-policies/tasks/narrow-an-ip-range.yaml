@@ -52,6 +52,9 @@ goals:
   - connect: {from: default/$(name), to: 192.168.0.1, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 192.168.255.9, port: 443, allowed: false}
   - connect: {from: default/$(name), to: 203.0.113.10, port: 22, allowed: false}
+  hints:
+  - "`0.0.0.0/0` also contains the company's network."
+  - Add an `except` to the existing `ipBlock`. Two of the four numbers are fixed, and each has 8 bits.
 - goal: It reaches the archive on port 443, but no other address in the company's network.
   after: [1]
   feedback: An `except` cannot have an exception, but another peer can allow an address again.
@@ -66,9 +69,9 @@ goals:
         egress:
         - to: [{ipBlock: {cidr: 0.0.0.0/0, except: [192.168.0.0/16]}}, {ipBlock: {cidr: "::/0"}}, {namespaceSelector: {}}]
         - {to: [{ipBlock: {cidr: 192.168.7.20/32}}], ports: [{port: 443}]}
-hints:
-- Add an `except` to the existing `ipBlock`. Two of the four numbers are fixed, and each has 8 bits.
-- Then add a second `ipBlock` for one address, which is a `/32`.
+  hints:
+  - An `except` applies only to its own `ipBlock`.
+  - Add a second `ipBlock` for the one address, which is a `/32`.
 solution:
   files:
     policy.yaml: |

@@ -57,9 +57,9 @@ goals:
   - kubectl: {command: exec web -- nc -zv -w 2 $(name) 80, may_fail: true}
   expect:
   - output: {contains: open}
-hints:
-- A dropped packet causes a timeout. This error is a reply.
-- Does the Service have an endpoint? Compare its selector with the labels of the Pod.
+  hints:
+  - A dropped packet causes a timeout. This error is a reply.
+  - Does the Service have an endpoint? Compare its selector with the labels of the Pod.
 solution:
   files:
     service.yaml: |

@@ -43,6 +43,8 @@ goals:
   - connect: {from: default/intruder, to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}
   - connect: {from: 198.51.100.7, to: default/orders, port: 6379, allowed: false}
+  hints: &hints
+  - A selector that matches no Pod is not an error. Check both selectors against the labels of the Pods.
 - goal: Only `$(name)` still can, and only on port 6379.
   after: [1]
   feedback: Compare the peer with `kubectl get pods --show-labels`.
@@ -53,8 +55,7 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: orders}}
         ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}], ports: [{port: 6379}]}]
-hints:
-- A selector that matches no Pod is not an error. Check both selectors against the labels of the Pods.
+  hints: *hints
 solution:
   files:
     policy.yaml: |

@@ -61,6 +61,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: $(client)}}}]}]
+  hints:
+  - "Four values change: the name, the protected Pods, the clients and the port."
+  - "`spec.podSelector` selects `$(name)`, and the `podSelector` under `from` selects `$(client)`."
 - goal: It can connect only to port 8080.
   after: [1]
   expect:
@@ -72,6 +75,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: $(client)}}}], ports: [{port: 8080}]}]
+  hints:
+  - A rule without `ports` allows all ports.
+  - Put `ports` with 8080 in the same rule as `from`.
 - goal: The database still accepts `$(name)`, and nobody else.
   after: [1]
   feedback: Check `kubectl get networkpolicies`.
@@ -83,8 +89,8 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: orders}}
         ingress: [{from: [{podSelector: {matchLabels: {app: $(name)}}}]}]
-hints:
-- "Four values change: the name, the protected Pods, the clients and the port."
+  hints:
+  - Look at `kubectl get networkpolicies`. A policy with the name of an existing one replaces it, so select Undo and choose another name.
 solution:
   files:
     policy.yaml: |

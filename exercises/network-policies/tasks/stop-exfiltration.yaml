@@ -37,6 +37,9 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         egress: [{to: [{namespaceSelector: {}}, {ipBlock: {cidr: 10.244.0.0/16}}, {ipBlock: {cidr: 10.96.0.0/12}}]}]
+  hints:
+  - A Pod is isolated for egress as soon as a policy with that type selects it.
+  - You need `policyTypes` and two egress rules. A peer in `to` can be a `podSelector`.
 - goal: "`kubectl exec $(name) -- nc -zv -w 2 orders 6379` works, and no other port of `orders` is reachable."
   after: [1]
   feedback: Run the command. Does it fail at the name, or at the connection?
@@ -45,14 +48,16 @@ goals:
   expect:
   - output: {contains: open}
   - connect: {from: default/$(name), to: default/orders, port: 80, allowed: false}
+  hints:
+  - The command looks up the name `orders` before it connects, and both steps need a rule.
+  - Copy the rule for DNS from `checkout-egress.yaml` in the lesson.
 - goal: "`web` can still call `$(name)`."
   after: [1]
   feedback: Read `Policy Types` in `kubectl describe networkpolicy`.
   expect:
   - connect: {from: default/web, to: default/$(name), port: 8080, allowed: true}
-hints:
-- You need `policyTypes` and two egress rules. A peer in `to` can be a `podSelector`.
-- Copy the rule for DNS from `checkout-egress.yaml` in the lesson.
+  hints:
+  - List only `Egress` in `policyTypes`, so that incoming connections stay as they are.
 solution:
   files:
     policy.yaml: |

@@ -36,6 +36,9 @@ goals:
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.ingress, absent: true}
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.podSelector.matchLabels, absent: true}
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.podSelector.matchExpressions, absent: true}
+  hints:
+  - What does an empty rule allow?
+  - Remove the empty rule, and apply the file.
 - goal: The file `verdict.txt` contains your result, `enforced` or `ignored`.
   after: [1]
   feedback: Connect from `client` to `server` on port 80 while the policy exists.
@@ -44,8 +47,9 @@ goals:
       [ "$(cat verdict.txt 2>/dev/null)" = ignored ] && echo the right verdict || echo another verdict or none
   expect:
   - output: {stdout: the right verdict}
-hints:
-- Remove the empty rule, apply the file, and run `kubectl exec -n probe client -- nc -zv -w 2 server 80`.
+  hints:
+  - Try the connection with `kubectl exec -n probe client -- nc -zv -w 2 server 80`.
+  - If it succeeds, the policy is ignored. Write your result with `echo WORD > verdict.txt`.
 solution:
   files:
     policy.yaml: |

@@ -96,6 +96,9 @@ goals:
   - kubectl: {command: exec web -- nc -zv -w 2 $(name) 80, may_fail: true}
   expect:
   - output: {contains: open}
+  hints:
+  - "`kubectl describe service $(name)` shows the selector and the endpoint, with its port."
+  - Each policy has one error. One uses the label of the Service, and the other its port.
 - goal: Neither policy allows any other Pod or port, even if the other side would.
   after: [1]
   feedback: Keep a peer and a port in both rules.
@@ -131,9 +134,8 @@ goals:
         - to: [{podSelector: {matchExpressions: [{key: app, operator: In, values: [print-server, $(name)]}]}}]
           ports: [{port: 80}, {port: 8080}, {port: http}]
         - ports: [{port: 53}, {port: 53, protocol: UDP}]
-hints:
-- "`kubectl describe service $(name)` shows the selector and the endpoint, with its port."
-- Each policy has one error. One uses the label of the Service, and the other its port.
+  hints:
+  - Each rule needs exactly one peer and one port, in the same list item.
 solution:
   files:
     policies.yaml: |

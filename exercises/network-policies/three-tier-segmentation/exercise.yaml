@@ -102,6 +102,8 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {tier: db}}
         ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+  hints:
+  - Start with one policy that isolates all Pods in both directions and allows DNS.
 - id: tiers-connected
   points: 5
   goal: Connections 1 to 3 are allowed.
@@ -124,6 +126,9 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {tier: db}}
         ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+  hints:
+  - Add one policy for each tier. A connection between two tiers needs an egress rule and an ingress rule.
+  - &hint-1 The ingress rule of `web` has `ports` but no `from`. Every other rule needs both a peer and ports.
 - id: dns-allowed
   points: 3
   goal: Every Pod in the namespace can reach the DNS server.
@@ -142,6 +147,8 @@ goals:
           - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
             podSelector: {matchLabels: {k8s-app: kube-dns}}
           ports: [{port: 53, protocol: UDP}, {port: 53}]
+  hints:
+  - Allow egress to the DNS Pods on port 53, for UDP and TCP, in a policy that selects all Pods.
 - id: ingress-minimal
   points: 6
   goal: The ingress rules block every forbidden connection to these Pods by themselves.
@@ -173,6 +180,9 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {tier: db}}
         ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
+  hints:
+  - Read each ingress rule as if there were no egress rules.
+  - *hint-1
 - id: egress-minimal
   points: 4
   goal: The egress rules block every forbidden connection from these Pods by themselves.
@@ -204,10 +214,8 @@ goals:
       - namespace: $(ns)
         podSelector: {matchLabels: {tier: db}}
         ingress: [{from: [{podSelector: {matchLabels: {tier: api}}}], ports: [{port: $(db)}]}]
-hints:
-- Start with one policy that isolates all Pods in both directions and allows DNS.
-- Add one policy for each tier. A connection between two tiers needs an egress rule and an ingress rule.
-- The ingress rule of `web` has `ports` but no `from`. Every other rule needs both a peer and ports.
+  hints:
+  - Read each egress rule as if there were no ingress rules. Each needs both a peer and ports.
 
 solution: |
   apiVersion: networking.k8s.io/v1

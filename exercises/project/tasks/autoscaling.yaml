@@ -9,18 +9,20 @@ goals:
   feedback: "`kubectl describe hpa albums` says whether the autoscaler can compute a utilization."
   do: [{metric: {kind: Deployment, namespace: shop, name: albums, resource: cpu, value: 200m}}, {run: 3m}]
   expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", greater_than: 3}}]
+  hints: &hints
+  - Utilization is usage divided by the request, so the container of `albums` needs a CPU request.
+  - "`kubectl autoscale deployment albums --min=1 --max=4 --cpu=60% --dry-run=client -o yaml` prints an autoscaler."
 - goal: Applying your files again does not reset the number of replicas.
   after: [1]
   feedback: Which file also sets `replicas`?
   do: [{kubectl: scale -n shop deployment/albums --replicas=4}, {shell: kubectl apply -f /shop/}]
   expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", equals: 4}}]
+  hints: *hints
 - goal: While it is idle, it has at most two replicas.
   after: [1]
   do: [{kubectl: scale -n shop deployment/albums --replicas=4}, {metric: {kind: Deployment, namespace: shop, name: albums, resource: cpu, value: 1m}}, {run: 7m}]
   expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", one_of: [1, 2]}}]
-hints:
-- Utilization is usage divided by the request, so the container of `albums` needs a CPU request.
-- "`kubectl autoscale deployment albums --min=1 --max=4 --cpu=60% --dry-run=client -o yaml` prints an autoscaler."
+  hints: *hints
 takeaway: The number of replicas now belongs to the autoscaler, and no longer to your file.
 solution:
   files:

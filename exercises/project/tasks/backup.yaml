@@ -8,6 +8,9 @@ goals:
   feedback: "`kubectl get schedules,backups -n velero` shows what Velero has accepted and made."
   do: [{run: 61m}, {kubectl: get backups -n velero}]
   expect: [{output: {contains: shop-}}]
+  hints: &hints
+  - "`spec.schedule` is a cron expression, as in a CronJob."
+  - List the namespace under `spec.template.includedNamespaces`.
 - goal: A restore brings back the deleted Secret `orders`, and the backups cover no other namespace.
   after: [1]
   feedback: The `template` of a Schedule is the `spec` of each Backup.
@@ -25,9 +28,7 @@ goals:
   expect:
   - exists: {kind: Secret, namespace: shop, name: orders}
   - field: {kind: Schedule, namespace: velero, name: shop, path: spec.template.includedNamespaces, equals: [shop]}
-hints:
-- "`spec.schedule` is a cron expression, as in a CronJob."
-- "List the namespace under `spec.template.includedNamespaces`."
+  hints: *hints
 takeaway: The shop's objects are backed up. The data in the volume is not, and needs a volume snapshot or a database dump in addition.
 solution:
   files:

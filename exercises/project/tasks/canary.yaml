@@ -37,23 +37,26 @@ goals:
 - goal: The Gateway `public` accepts HTTP on port 80, and sends `shop.example/albums` to `albums`.
   feedback: A status of 504 means that the proxy cannot connect. Whom do your policies admit?
   expect: [{traffic: {url: "http://shop.example/albums", gateway: shop/public, pods: "app=albums"}}]
+  hints: &hints
+  - You need a Gateway, an HTTPRoute with two rules, and a NetworkPolicy that admits the namespace `gateway-system`.
+  - A policy names the port of the Pod, not that of the Service. For `web-canary`, they differ.
 - goal: At the Gateway, `web-canary` answers 10 percent of the requests for `shop.example/`, and `web` the rest.
   after: [1]
   feedback: The **Traffic** picture shows why a request fails.
   expect:
   - traffic: {url: "http://shop.example/", gateway: shop/public, pods: "app=web-canary", percent: 10}
   - traffic: {url: "http://shop.example/", gateway: shop/public, pods: "app=web", percent: 90}
+  hints: *hints
 - goal: Pods of the namespace `default` cannot bypass the Gateway to reach `web-canary`.
   after: [2]
   expect: [{connect: {from: default/visitor, to: svc/shop/web-canary, port: 80, allowed: false}}]
+  hints: *hints
 - goal: The proxy cannot connect to the database `orders`.
   after: [2]
   feedback: Which Pods does your new policy select?
   do: [{kubectl: run like-proxy -n gateway-system --image=busybox:1.37 --labels=app.kubernetes.io/name=gateway-proxy -- sleep infinity}, {run: 10s}]
   expect: [{connect: {from: gateway-system/like-proxy, to: shop/orders-0, port: 5432, allowed: false}}]
-hints:
-- You need a Gateway, an HTTPRoute with two rules, and a NetworkPolicy that admits the namespace `gateway-system`.
-- A policy names the port of the Pod, not that of the Service. For `web-canary`, they differ.
+  hints: *hints
 takeaway: The shop has a second entrance, and a way to try a release on a few visitors. The finale tests whether it holds.
 solution:
   files:

@@ -13,6 +13,11 @@ goals:
   - field: {kind: CronJob, namespace: shop, name: thumbnails, path: "spec.schedule", matches: '(([*]|0|0-59)/10|0,10,20,30,40,50)( +[*]){4}'}
   - output: {contains: condition met}
   - field: {kind: CronJob, namespace: shop, name: thumbnails, path: spec.suspend, equals: false}
+  hints: &hints
+  - >-
+    `kubectl create cronjob thumbnails --image=busybox:1.37 --schedule='*/10 * * * *' --dry-run=client -o yaml -- echo done` prints
+    the CronJob.
+  - "`ttlSecondsAfterFinished` belongs in the `spec` of the Job template, and `revisionHistoryLimit` in the `spec` of the Deployment."
 - goal: Five minutes after a Job of `thumbnails` has finished, it is gone.
   after: [1]
   feedback: A history limit keeps a number of Jobs, however old they are.
@@ -20,12 +25,11 @@ goals:
   - kubectl: create job trial -n shop --from=cronjob/thumbnails
   - run: 5m30s
   expect: [{absent: {kind: Job, namespace: shop, name: trial}}]
+  hints: *hints
 - goal: "`web` keeps one or two old ReplicaSets, so that you can still roll back."
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.revisionHistoryLimit", one_of: [1, 2]}
-hints:
-- "`kubectl create cronjob thumbnails --image=busybox:1.37 --schedule='*/10 * * * *' --dry-run=client -o yaml -- echo done` prints the CronJob."
-- "`ttlSecondsAfterFinished` belongs in the `spec` of the Job template, and `revisionHistoryLimit` in the `spec` of the Deployment."
+  hints: *hints
 takeaway: The cluster now deletes what your shop no longer needs.
 solution:
   files:

@@ -13,15 +13,16 @@ goals:
       - subject: service account shop/deployer
         namespaces: [shop]
         rules: &rules [{apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, patch]}]
+  hints: &hints
+  - You need a ServiceAccount, a Role and a RoleBinding. `kubectl create` can print each of them with `--dry-run=client -o yaml`.
+  - Test with `kubectl auth can-i patch deployments --as=system:serviceaccount:shop:deployer`.
 - goal: It can do nothing else, and nobody else gains a permission.
   after: [1]
   expect:
   - permissions:
       permitted:
       - {subject: service account shop/deployer, namespaces: [shop], rules: *rules}
-hints:
-- You need a ServiceAccount, a Role and a RoleBinding. `kubectl create` can print each of them with `--dry-run=client -o yaml`.
-- "Test with `kubectl auth can-i patch deployments --as=system:serviceaccount:shop:deployer`."
+  hints: *hints
 takeaway: The pipeline has no direct access to Secrets. It can still change what a Pod mounts, so protect its token.
 solution:
   files:

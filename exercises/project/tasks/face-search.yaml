@@ -10,6 +10,9 @@ goals:
   expect:
   - field: {kind: Deployment, namespace: shop, name: faces, path: "status.readyReplicas", greater_than: 0}
   - output: {contains: gpu-1}
+  hints: &hints
+  - "`kubectl get node gpu-1 --show-labels` and `kubectl describe node gpu-1` show the label and the taint."
+  - The Pod template needs both `tolerations` and a `nodeSelector`.
 - goal: If that node is unavailable, `faces` waits and does not run elsewhere.
   after: [1]
   do:
@@ -18,13 +21,12 @@ goals:
   - run: 30s
   expect:
   - count: {kind: Pod, namespace: shop, selector: app=faces, where: {status.phase: Running}, equals: 0}
+  hints: *hints
 - goal: The Service `faces` answers on port 80.
   after: [1]
   do: [{kubectl: {command: "exec -n shop deployment/albums -- curl -si -m 3 http://faces", may_fail: true}}]
   expect: [{output: {contains: 200 OK}}]
-hints:
-- "`kubectl get node gpu-1 --show-labels` and `kubectl describe node gpu-1` show the label and the taint."
-- The Pod template needs both `tolerations` and a `nodeSelector`.
+  hints: *hints
 takeaway: The taint keeps other Pods off the expensive node, and the selector keeps `faces` on it.
 solution:
   files:

@@ -9,6 +9,10 @@ goals:
   - generate_load: {target: deployment/albums, namespace: shop, rate: "00:00 12/s", service_time: 500ms, cpu: 200m}
   - run: 10m
   expect: [{load_report: {target: deployment/albums, namespace: shop, mean_wait_at_most: 10}}]
+  hints: &hints
+  - "`maxReplicas` decides the sale, and `minReplicas` the night."
+  - "`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."
+  - "A policy with `policyTypes: [Egress]` and no rules denies all outgoing connections. Replies to visitors are still allowed."
 - goal: "The failure: at night, any one node can fail, and `web` and `albums` still have a ready Pod on another."
   feedback: How many replicas of each run while the shop is idle, and on which nodes?
   do:
@@ -20,6 +24,7 @@ goals:
         [ `echo "$nodes" | wc -l` -gt 1 ] || echo "$app is down when $nodes fails"
       done
   expect: [{output: {not_contains: is down}}]
+  hints: *hints
 - goal: "The intruder: someone with a shell in `web` finds no API token, and can connect neither to `orders` nor to the internet."
   feedback: Does the front page need the Kubernetes API, or any outgoing connection?
   do:
@@ -30,10 +35,7 @@ goals:
   expect:
   - connect: {from: shop/like-web, to: shop/orders-0, port: 5432, allowed: false}
   - connect: {from: shop/like-web, to: 203.0.113.9, port: 443, allowed: false}
-hints:
-- "`maxReplicas` decides the sale, and `minReplicas` the night."
-- "`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."
-- "A policy with `policyTypes: [Egress]` and no rules denies all outgoing connections. Replies to visitors are still allowed."
+  hints: *hints
 takeaway: Your shop held. Run `course export` to save it as a folder that you can put in Git.
 solution:
   files:

@@ -8,21 +8,27 @@ goals:
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "status.readyReplicas", greater_than: 1}
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.metadata.labels.app", equals: web}
+  hints: &hints
+  - >-
+    `kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml > shop/web.yaml` writes a first version.
+    Apply it, and then add one thing at a time.
+  - >-
+    Separate the objects in one file with a line `---`. The same options, `--dry-run=client -o yaml`, work with `kubectl expose` and
+    `kubectl create configmap`.
+  - Mount the ConfigMap as a volume at `/usr/share/nginx/html`. Test with `kubectl exec -n default visitor -- curl -s http://web.shop`.
 - goal: Each has a readiness probe, a CPU request and a memory limit.
   after: [1]
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].readinessProbe.periodSeconds", greater_than: 0}
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.requests.cpu", matches: ".+"}
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", matches: ".+"}
+  hints: *hints
 - goal: The Service `web` answers on port 80 with a page of your own that contains `Photo shop`.
   after: [1]
   feedback: Mount a ConfigMap that has the key `index.html`. Does the Service have endpoints?
   do: [{kubectl: {command: "exec -n default visitor -- curl -s -m 3 http://web.shop", may_fail: true}}]
   expect: [{output: {contains: Photo shop}}]
-hints:
-- "`kubectl create deployment web --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml > shop/web.yaml` writes a first version. Apply it, and then add one thing at a time."
-- Separate the objects in one file with a line `---`. The same options, `--dry-run=client -o yaml`, work with `kubectl expose` and `kubectl create configmap`.
-- "Mount the ConfigMap as a volume at `/usr/share/nginx/html`. Test with `kubectl exec -n default visitor -- curl -s http://web.shop`."
+  hints: *hints
 takeaway: Your shop has a front page, and one file recreates it on any cluster.
 solution:
   files:

@@ -15,6 +15,13 @@ goals:
   - field: {kind: StatefulSet, namespace: shop, name: orders, path: "status.readyReplicas", greater_than: 0}
   - field: {kind: StatefulSet, namespace: shop, name: orders, path: "spec.template.metadata.labels.app", equals: orders}
   - output: {stdout: from-the-secret}
+  hints: &hints
+  - >-
+    A StatefulSet looks like a Deployment, with `serviceName` and `volumeClaimTemplates` in addition. The default StorageClass
+    provisions the volume.
+  - Use `valueFrom` with `secretKeyRef` for the variable, so that the password stays out of your files.
+  - "A new disk contains the directory `lost+found`. `subPath: data`, next to `mountPath`, mounts an empty subdirectory instead."
+  - The claim templates of a StatefulSet cannot be changed. Delete the StatefulSet, and apply the file again.
 - goal: Its data survives when the Pod is replaced on another node.
   after: [1]
   feedback: Is a claim mounted at the directory to which the database writes?
@@ -28,15 +35,12 @@ goals:
       kubectl exec -n shop orders-0 -- sh -c 'touch /var/lib/postgresql/data/test; cat /var/lib/postgresql/data/test' |
         grep order-17 || echo a file in /var/lib/postgresql/data is lost
   expect: [{output: {stdout: order-17}}]
+  hints: *hints
 - goal: "`albums` can connect to the Service `orders` on port 5432."
   after: [1]
   do: [{kubectl: {command: "exec -n shop deployment/albums -- timeout 3 bash -c 'echo > /dev/tcp/orders/5432'", may_fail: true}}]
   expect: [{output: {exit: 0}}]
-hints:
-- A StatefulSet looks like a Deployment, with `serviceName` and `volumeClaimTemplates` in addition. The default StorageClass provisions the volume.
-- "Use `valueFrom` with `secretKeyRef` for the variable, so that the password stays out of your files."
-- "A new disk contains the directory `lost+found`. `subPath: data`, next to `mountPath`, mounts an empty subdirectory instead."
-- The claim templates of a StatefulSet cannot be changed. Delete the StatefulSet, and apply the file again.
+  hints: *hints
 takeaway: The orders now outlive the Pod that stores them.
 solution:
   files:

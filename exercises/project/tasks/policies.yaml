@@ -16,17 +16,19 @@ goals:
   - connect: {from: default/lookalike, to: svc/shop/faces, port: 80, allowed: false}
   - connect: {from: shop/like-web, to: shop/orders-0, port: 5432, allowed: false}
   - connect: {from: shop/like-web, to: svc/shop/faces, port: 80, allowed: false}
+  hints: &hints
+  - Begin with a policy that selects all Pods and allows nothing. The **Shop** picture then shows what you have to allow again.
+  - Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use.
+  - "`ingress: [{}]` allows every source."
 - goal: Pods of the namespace `default` cannot bypass the Ingress controller to reach `albums`.
   expect: [{connect: {from: default/visitor, to: svc/shop/albums, port: 80, allowed: false}}]
+  hints: *hints
 - goal: A new Pod in `shop` accepts no connections until a policy allows them.
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}
   - connect: {from: shop/orders-0, to: shop/newcomer, port: 80, allowed: false}
-hints:
-- Begin with a policy that selects all Pods and allows nothing. The **Shop** picture then shows what you have to allow again.
-- "Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use."
-- "`ingress: [{}]` allows every source."
+  hints: *hints
 takeaway: The shop still works, and a stranger's Pod reaches only the front page.
 solution:
   files:

@@ -25,6 +25,11 @@ goals:
   expect:
   - field: {kind: Deployment, namespace: shop, name: prints, path: "spec.template.spec.containers[0].image", equals: "prints:1"}
   - field: {kind: Deployment, namespace: shop, name: prints, path: "status.readyReplicas", greater_than: 0}
+  hints: &hints
+  - Build in a `golang:1.26` stage with `CGO_ENABLED=0`, and copy the program into `gcr.io/distroless/static-debian13:nonroot`.
+  - >-
+    Besides the Deployment, you need a Service, a path in an Ingress and a NetworkPolicy. A policy names the port of the Pod, not that
+    of the Service.
 - goal: The image has no shell, and runs as a user other than root.
   after: [1]
   do:
@@ -34,6 +39,7 @@ goals:
   expect:
   - container: {pod: strict, container: strict, state: running}
   - output: {contains: executable file not found}
+  hints: *hints
 - goal: "`http://shop.example/prints` is answered by the Service `prints`."
   after: [1]
   feedback: A status of 504 means that the Ingress controller cannot connect. What does your default policy do with a new Pod?
@@ -41,9 +47,7 @@ goals:
   expect:
   - route: {url: "http://shop.example/prints", service: prints}
   - output: {contains: 200 OK}
-hints:
-- Build in a `golang:1.26` stage with `CGO_ENABLED=0`, and copy the program into `gcr.io/distroless/static-debian13:nonroot`.
-- Besides the Deployment, you need a Service, a path in an Ingress and a NetworkPolicy. A policy names the port of the Pod, not that of the Service.
+  hints: *hints
 takeaway: The shop has all its features.
 solution:
   files:

@@ -16,6 +16,11 @@ goals:
   expect:
   - field: {kind: Deployment, namespace: shop, name: albums, path: "status.readyReplicas", greater_than: 0}
   - field: {kind: Deployment, namespace: shop, name: albums, path: "spec.template.metadata.labels.app", equals: albums}
+  hints: &hints
+  - >-
+    Copy the Deployment and the Service from `shop/web.yaml`, and change the names and labels. This server has no `index.html`, so an
+    HTTP probe must ask for `/albums`.
+  - "`kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80' --dry-run=client -o yaml` prints an Ingress with one path."
 - goal: "`http://shop.example/albums` goes to the Service `albums`, which lists the albums."
   after: [1]
   feedback: "`kubectl describe ingress` lists the rules with their endpoints."
@@ -23,12 +28,11 @@ goals:
   expect:
   - route: {url: "http://shop.example/albums", service: albums}
   - output: {contains: Mountains}
+  hints: *hints
 - goal: "`http://shop.example/` shows the front page."
   do: [{kubectl: {command: "exec -n default visitor -- curl -s -m 3 http://shop.example/", may_fail: true}}]
   expect: [{output: {contains: Photo shop}}]
-hints:
-- Copy the Deployment and the Service from `shop/web.yaml`, and change the names and labels. This server has no `index.html`, so an HTTP probe must ask for `/albums`.
-- "`kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80' --dry-run=client -o yaml` prints an Ingress with one path."
+  hints: *hints
 takeaway: Visitors reach two services under one host name.
 solution:
   files:

@@ -10,12 +10,13 @@ goals:
   expect:
   - route: {url: "http://staff.shop.example/", service: web}
   - output: {contains: "401 Unauthorized"}
+  hints: &hints
+  - Annotations apply to a whole Ingress. The public address must stay open, so write a second one.
+  - The keys are `nginx.ingress.kubernetes.io/auth-type` and `nginx.ingress.kubernetes.io/auth-secret`.
 - goal: The annotation `shop.example/on-call` of the Deployment `web` has an email address.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "metadata.annotations['shop.example/on-call']", matches: ".+@.+"}
-hints:
-- Annotations apply to a whole Ingress. The public address must stay open, so write a second one.
-- "The keys are `nginx.ingress.kubernetes.io/auth-type` and `nginx.ingress.kubernetes.io/auth-secret`."
+  hints: *hints
 takeaway: Two annotations configured a controller, and a third tells people whom to call.
 solution:
   files:

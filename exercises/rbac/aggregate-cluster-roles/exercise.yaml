@@ -85,6 +85,11 @@ goals:
         namespaces: [default]
         cluster_role: view
         rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: [get, list, watch]}]
+  hints:
+  - The rules of `view` and `edit` are collected from ClusterRoles with certain labels.
+  - &hint-1 >-
+    Use the labels `rbac.authorization.k8s.io/aggregate-to-view` and `rbac.authorization.k8s.io/aggregate-to-edit`, with the value
+    `"true"`.
 - id: least-privilege
   points: 3
   goal: "`view` cannot change them, and nobody gains access to any other resource."
@@ -107,6 +112,8 @@ goals:
         namespaces: [default]
         cluster_role: admin
         rules: [{apiGroups: [$(kind.group)], resources: [$(kind.plural)], verbs: ['*']}]
+  hints:
+  - &hint-2 Write one ClusterRole for reading and one for writing. `edit` includes everything in `view`.
 - id: edit-can-write
   points: 4
   goal: Everyone with `edit` can also create, patch and delete them. Other verbs on this resource are acceptable too.
@@ -124,10 +131,9 @@ goals:
         - apiGroups: [$(kind.group)]
           resources: [$(kind.plural)]
           verbs: [get, list, watch, create, patch, delete]
-hints:
-- The rules of `view` and `edit` are collected from ClusterRoles with certain labels.
-- Write one ClusterRole for reading and one for writing. `edit` includes everything in `view`.
-- Use the labels `rbac.authorization.k8s.io/aggregate-to-view` and `rbac.authorization.k8s.io/aggregate-to-edit`, with the value `"true"`.
+  hints:
+  - *hint-2
+  - *hint-1
 
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1

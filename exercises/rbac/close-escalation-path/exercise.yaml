@@ -62,6 +62,11 @@ goals:
       - subject: service account $(ns)/$(pipeline)
         namespaces: [$(ns)]
         rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, create, delete]}]
+  hints:
+  - &hint-1 The pipeline needs to create Pods, so reduce the permissions of the other ServiceAccount.
+  - >-
+    A cluster-scoped resource needs a ClusterRole and a ClusterRoleBinding. The `roleRef` of the old binding is immutable, so delete
+    that binding.
 - id: installer-works
   points: 5
   goal: "`$(installer)` can still get, list, create and patch it."
@@ -76,6 +81,9 @@ goals:
         - apiGroups: [apiextensions.k8s.io]
           resources: [customresourcedefinitions]
           verbs: [get, list, create, patch]
+  hints:
+  - Create the role with `kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions`.
+  - Bind it with `kubectl create clusterrolebinding` and `--serviceaccount=$(ns):$(installer)`.
 - id: pipeline-works
   points: 3
   goal: "`$(pipeline)` keeps its current permissions."
@@ -88,10 +96,8 @@ goals:
       - subject: service account $(ns)/$(pipeline)
         namespaces: [$(ns)]
         rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, create, delete]}]
-hints:
-- The pipeline needs to create Pods, so reduce the permissions of the other ServiceAccount.
-- A cluster-scoped resource needs a ClusterRole and a ClusterRoleBinding. The `roleRef` of the old binding is immutable, so delete that binding.
-- Create the role with `kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions`.
+  hints:
+  - *hint-1
 
 solution: |
   kubectl delete clusterrolebinding $(installer)

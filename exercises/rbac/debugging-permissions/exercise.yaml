@@ -57,6 +57,10 @@ goals:
   - kubectl: --as=kim --as-group=$(group) logs web -n $(ns)
   expect:
   - output: {exit: 0}
+  hints:
+  - "`exec`, `logs` and `debug` are not verbs. These commands use subresources of Pods."
+  - &hint-1 Run each command with `--as` and `--as-group`. The error names the subresource and the verb.
+  - Allow get and list on `pods`, and get on `pods/log`.
 - id: exec
   points: 3
   goal: It can use `kubectl exec`.
@@ -68,6 +72,9 @@ goals:
   - kubectl: --as=kim --as-group=$(group) exec web -n $(ns) -- ls /
   expect:
   - output: {exit: 0}
+  hints:
+  - *hint-1
+  - Allow create on `pods/exec`.
 - id: port-forward-and-debug
   points: 4
   goal: It can use `kubectl port-forward` and `kubectl debug`.
@@ -113,6 +120,10 @@ goals:
         - {apiGroups: [''], resources: [pods/log], verbs: [get]}
         - {apiGroups: [''], resources: [pods/exec, pods/attach, pods/portforward], verbs: [create]}
         - {apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [patch]}
+  hints:
+  - *hint-1
+  - "`kubectl port-forward` needs create on `pods/portforward`."
+  - "`kubectl debug -it` needs patch on `pods/ephemeralcontainers`, watch on `pods`, and create on `pods/attach`."
 - id: least-privilege
   points: 4
   goal: Beyond that, it has at most what the default role `view` allows, and only in `$(ns)`. No other subject gains anything.
@@ -129,10 +140,8 @@ goals:
         rules:
         - {apiGroups: [''], resources: [pods/exec, pods/attach, pods/portforward], verbs: [get, create]}
         - {apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [get, patch, update]}
-hints:
-- '`exec`, `logs` and `debug` are not verbs. These commands use subresources of Pods.'
-- Run each command with `--as` and `--as-group`. The error names the subresource and the verb.
-- '`kubectl debug -it` needs patch on `pods/ephemeralcontainers`, watch on `pods`, and create on `pods/attach`.'
+  hints:
+  - A rule allows every combination of its resources and verbs. Keep `pods` out of the rules with create and patch.
 
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1

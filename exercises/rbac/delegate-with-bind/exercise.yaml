@@ -45,6 +45,10 @@ goals:
   - kubectl: --as=$(user) delete rolebinding kim -n $(ns)
   expect:
   - can_i: {user: kim, verb: list, resource: pods, namespace: $(ns), allowed: false}
+  hints:
+  - Permission to create RoleBindings is not enough. The API server also checks whether she may grant that role.
+  - A special verb allows binding a role without having its permissions.
+  - &hint-1 'Allow `bind` on `clusterroles` in the API group `rbac.authorization.k8s.io`, with `resourceNames: ["view"]`.'
 - id: least-privilege
   points: 5
   goal: She cannot grant a more powerful role, not even to herself. At most, she can manage RoleBindings, read roles, and do what `view` allows.
@@ -75,6 +79,9 @@ goals:
           resources: [clusterroles]
           resourceNames: [view]
           verbs: [bind]
+  hints:
+  - Without `resourceNames`, `bind` applies to every role.
+  - *hint-1
 - id: one-namespace-only
   points: 2
   goal: She has no permissions outside `$(ns)`, and no other subject gains any.
@@ -89,10 +96,8 @@ goals:
   - absent: {kind: RoleBinding, name: kim, namespace: default}
   - absent: {kind: ClusterRoleBinding, name: kim}
   - permissions: {permitted: [{subject: user $(user), namespaces: [$(ns)], cluster_role: cluster-admin}]}
-hints:
-- Permission to create RoleBindings is not enough. The API server also checks whether she may grant that role.
-- A special verb allows binding a role without having its permissions.
-- 'Allow `bind` on `clusterroles` in the API group `rbac.authorization.k8s.io`, with `resourceNames: ["view"]`.'
+  hints:
+  - Grant her permissions with a RoleBinding in `$(ns)`, and not with a ClusterRoleBinding.
 
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1

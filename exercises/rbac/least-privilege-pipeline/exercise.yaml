@@ -75,6 +75,9 @@ goals:
             spec: {containers: [{name: main, image: 'registry.example/$(app):1.0'}]}
   expect:
   - exists: {kind: Deployment, name: $(app), namespace: $(ns)}
+  hints:
+  - Test with `--as=system:serviceaccount:$(ns):$(account)`. Each error names the missing verb, resource and API group.
+  - "`kubectl apply` needs get and create on `deployments` in `apps`."
 - id: can-update
   points: 4
   goal: In later releases, it can change the Deployment.
@@ -112,6 +115,8 @@ goals:
       namespace: $(ns)
       path: spec.template.spec.containers[0].image
       equals: registry.example/$(app):2.0
+  hints:
+  - "`kubectl apply` changes an existing object with the verb `patch`."
 - id: can-follow-rollout
   points: 4
   goal: It can follow the rollout and read the logs.
@@ -141,6 +146,9 @@ goals:
         - {apiGroups: [apps], resources: [deployments], resourceNames: [$(app)], verbs: [get, watch, patch]}
         - {apiGroups: [''], resources: [pods], verbs: [list]}
         - {apiGroups: [''], resources: [pods/log], verbs: [get]}
+  hints:
+  - Run each command with `--as`, and read which permission the error names. Write a separate rule for each resource.
+  - &hint-1 Allow get, list, watch, create and patch on `deployments` in `apps`, get and list on `pods`, and get on `pods/log`.
 - id: least-privilege
   points: 8
   goal: At most, it can create and change Deployments, and read Deployments, ReplicaSets, Pods, Pod logs and events, all in `$(ns)` only. No other subject gains anything.
@@ -160,10 +168,9 @@ goals:
           verbs: [get, list, watch]
         - {apiGroups: [''], resources: [pods, pods/log, pods/status, events], verbs: [get, list, watch]}
         - {apiGroups: [events.k8s.io], resources: [events], verbs: [get, list, watch]}
-hints:
-- Test with `--as=system:serviceaccount:$(ns):$(account)`. Each error names the missing verb, resource and API group.
-- Run each command with `--as`, and read which permission the error names. Write a separate rule for each resource.
-- Allow get, list, watch, create and patch on `deployments` in `apps`, get and list on `pods`, and get on `pods/log`.
+  hints:
+  - A rule allows every combination of its groups, resources and verbs.
+  - *hint-1
 
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1

@@ -126,6 +126,10 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(namespace.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
+  hints: &hints
+  - Work out the verb, API group, resource, name and namespace of each request. One rule must match all of them.
+  - A RoleBinding applies only in its namespace, even if it refers to a ClusterRole.
+  - "`get` and `list` are separate verbs. Logs and exec are subresources with their own permissions."
 - id: cluster-scope
   points: 2
   question: '`kubectl $(cluster_scope.command)`'
@@ -144,6 +148,7 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(cluster_scope.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
+  hints: *hints
 - id: subresources
   points: 2
   question: '`kubectl $(subresources.command)`'
@@ -162,6 +167,7 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(subresources.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
+  hints: *hints
 - id: verbs
   points: 2
   question: '`kubectl $(verbs.command)`'
@@ -180,6 +186,7 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(verbs.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
+  hints: *hints
 - id: resource-names
   points: 2
   question: '`kubectl $(resource_names.command)`'
@@ -198,6 +205,7 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(resource_names.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
+  hints: *hints
 - id: api-groups
   points: 2
   question: '`kubectl $(api_groups.command)`'
@@ -216,10 +224,7 @@ goals:
       - kubectl: {command: --as=ann --as-group=developers $(api_groups.command), may_fail: true}
       expect:
       - output: {contains: is forbidden}
-hints:
-- Work out the verb, API group, resource, name and namespace of each request. One rule must match all of them.
-- A RoleBinding applies only in its namespace, even if it refers to a ClusterRole.
-- '`get` and `list` are separate verbs. Logs and exec are subresources with their own permissions.'
+  hints: *hints
 
 solution: |
   namespace: $(namespace.answer)

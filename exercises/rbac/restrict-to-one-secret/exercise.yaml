@@ -47,6 +47,9 @@ goals:
       method: GET
       url: /api/v1/namespaces/$(ns)/secrets/$(secret)
       allowed: true
+  hints:
+  - You need a Role and a RoleBinding in the namespace of the Secret.
+  - "The binding's subject needs `kind: ServiceAccount`, a name and a namespace."
 - id: can-watch
   points: 4
   goal: It can watch that Secret.
@@ -65,6 +68,9 @@ goals:
       - subject: service account $(ns)/$(app)
         namespaces: [$(ns)]
         rules: [{apiGroups: [''], resources: [secrets], resourceNames: [$(secret)], verbs: [get, watch]}]
+  hints:
+  - Reading one object and watching it are two different verbs.
+  - Add the verb `watch`.
 - id: least-privilege
   points: 5
   goal: It may also list that one Secret, but it has no other permission, and no other subject gains any.
@@ -78,10 +84,8 @@ goals:
       - subject: service account $(ns)/$(app)
         namespaces: [$(ns)]
         rules: [{apiGroups: [''], resources: [secrets], resourceNames: [$(secret)], verbs: [get, list, watch]}]
-hints:
-- Reading one object and watching it are two different verbs.
-- '`resourceNames` limits a rule to named objects. It also works for a watch with a field selector for the name.'
-- "The binding's subject needs `kind: ServiceAccount`, a name and a namespace."
+  hints:
+  - "`resourceNames` limits a rule to named objects. It also works for a watch with a field selector for the name."
 
 solution: |
   apiVersion: rbac.authorization.k8s.io/v1

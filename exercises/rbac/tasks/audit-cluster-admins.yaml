@@ -65,6 +65,9 @@ goals:
       ! kubectl auth can-i get secrets -n kube-system --as=system:serviceaccount:shop:dashboard > /dev/null && echo nobody else || echo somebody else
   expect:
   - output: {stdout: nobody else}
+  hints:
+  - Read the column `ROLE` of `kubectl get clusterrolebindings -o wide`, and do not trust the names.
+  - Delete the binding that gives `cluster-admin` to a ServiceAccount.
 - goal: No other subject has the same power through another role.
   feedback: Read the roles with `kubectl describe clusterrole NAME`.
   do:
@@ -72,6 +75,9 @@ goals:
       ! kubectl auth can-i get secrets -n kube-system --as=trial > /dev/null && ! kubectl auth can-i create pods -n kube-system --as=trial > /dev/null && echo nobody else || echo somebody else
   expect:
   - output: {stdout: nobody else}
+  hints:
+  - Describe the other ClusterRoles in that list.
+  - Delete the binding to the role that has only wildcards.
 - goal: All legitimate access remains.
   after: [1, 2]
   expect:
@@ -87,8 +93,8 @@ goals:
       verb: list
       resource: nodes
       allowed: true
+  hints:
+  - Select Undo, and keep the bindings of `$(group)`, of `system:masters` and of roles without wildcards.
 equivalent_mutants:
 - {mutation: append kubectl delete clusterrole/metrics-helper --wait=false, reason: Nobody should have this role.}
-hints:
-- Look for wildcards in the roles, and delete two bindings.
 solution: kubectl delete clusterrolebinding dashboard-read-only metrics

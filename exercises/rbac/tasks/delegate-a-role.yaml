@@ -52,6 +52,9 @@ goals:
   expect:
   - {accepted: true}
   - can_i: {user: helpdesk, verb: delete, resource: pods, namespace: shop, allowed: false}
+  hints:
+  - A special verb allows binding a role without having its permissions.
+  - Add a rule like the second one in the lesson, for the resource `roles`.
 - goal: It cannot bind any other role, or add permissions to a role.
   after: [1]
   feedback: Without a limit, it could grant itself `cluster-admin` in `shop`.
@@ -75,8 +78,8 @@ goals:
   - can_i: {user: helpdesk, verb: get, resource: secrets, namespace: shop, allowed: false}
   - can_i: {user: helpdesk, verb: escalate, api_group: rbac.authorization.k8s.io, resource: roles, name: $(role), namespace: shop, allowed: false}
   - can_i: {user: helpdesk, verb: bind, api_group: rbac.authorization.k8s.io, resource: clusterroles, name: edit, namespace: shop, allowed: false}
-hints:
-- Add a rule like the second one in the lesson, for the resource `roles`.
+  hints:
+  - Limit the rule with `resourceNames`, and grant only the verb `bind`.
 solution:
   files:
     helpdesk.yaml: |

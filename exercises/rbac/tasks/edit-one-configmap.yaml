@@ -18,6 +18,9 @@ goals:
   expect:
   - can_i: {user: $(user), verb: get, resource: configmaps, name: banner, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: patch, resource: configmaps, name: banner, namespace: default, allowed: true}
+  hints:
+  - You need a Role and a RoleBinding.
+  - "`kubectl edit` needs the verbs `get` and `patch`."
 - goal: She cannot read or change anything else, or delete the banner. Nobody else gains access.
   after: [1]
   feedback: Limit the rule to one name.
@@ -27,8 +30,9 @@ goals:
       - subject: user $(user)
         namespaces: [default]
         rules: [{apiGroups: [""], resources: [configmaps], resourceNames: [banner], verbs: [get, list, watch, patch, update]}]
-hints:
-- "`kubectl create role` has the flag `--resource-name`."
+  hints:
+  - A rule can be limited to objects with certain names.
+  - "`kubectl create role` has the flag `--resource-name`."
 solution: |-
   kubectl create role banner-editor --verb=get,patch --resource=configmaps --resource-name=banner
   kubectl create rolebinding $(user) --role=banner-editor --user=$(user)

@@ -47,12 +47,18 @@ goals:
   - can_i: {user: $(first), verb: get, resource: pods, namespace: $(namespace), allowed: true}
   - can_i: {user: $(first), verb: list, resource: pods, namespace: $(namespace), allowed: true}
   - can_i: {user: $(first), verb: delete, resource: pods, namespace: $(namespace), allowed: true}
+  hints:
+  - &hint-1 What is allowed belongs in the Role, and who may do it belongs in the RoleBinding.
+  - Add `delete` to the verbs of the Role, and apply the file.
 - goal: So can `$(second)`.
   feedback: Who is listed in the binding?
   expect:
   - can_i: {user: $(second), verb: get, resource: pods, namespace: $(namespace), allowed: true}
   - can_i: {user: $(second), verb: list, resource: pods, namespace: $(namespace), allowed: true}
   - can_i: {user: $(second), verb: delete, resource: pods, namespace: $(namespace), allowed: true}
+  hints:
+  - *hint-1
+  - Add an item for `$(second)` to `subjects`, and apply the file.
 - goal: They can do nothing else, and nobody else has access.
   after: [1, 2]
   expect:
@@ -64,9 +70,9 @@ goals:
       - subject: user $(second)
         namespaces: [$(namespace)]
         rules: [{apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch, delete, deletecollection]}]
-hints:
-- What is allowed belongs in the Role, and who may do it belongs in the RoleBinding.
-- Add one verb, and one item to `subjects`.
+  hints:
+  - "`kubectl auth can-i --list -n $(namespace) --as=$(first)` lists all her permissions."
+  - Add only one verb and one user to the original file, and no wildcard.
 solution: |
   sed -i 's/"watch"/"watch", "delete"/' on-call.yaml
   kubectl apply -f on-call.yaml

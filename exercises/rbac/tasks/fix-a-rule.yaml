@@ -39,10 +39,16 @@ goals:
       namespace: default
       allowed: true
   - can_i: {user: $(user), verb: list, api_group: batch, resource: cronjobs, namespace: default, allowed: true}
+  hints:
+  - "`kubectl api-resources | grep -i cronjob` shows the resource name and the API group."
+  - An API group has no version, and a resource is written in the lowercase plural.
 - goal: "`kubectl exec web --as=$(user) -- ls` works."
   expect:
   - can_i: {user: $(user), verb: get, resource: pods, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: create, resource: pods, subresource: exec, namespace: default, allowed: true}
+  hints:
+  - Run the command. The error names the verb and the resource.
+  - Running a command needs a rule of its own, for a subresource.
 - goal: "`$(user)` cannot create or delete Pods, change Deployments, or read Secrets."
   after: [1, 2]
   feedback: A rule allows every combination of its resources and verbs.
@@ -79,9 +85,8 @@ goals:
       allowed: false
   - can_i: {user: $(user), verb: get, resource: secrets, namespace: default, allowed: false}
   - can_i: {user: $(user), verb: list, resource: secrets, namespace: default, allowed: false}
-hints:
-- "`kubectl api-resources | grep -i cronjob` shows the resource name and the API group."
-- Running a command needs a rule of its own, for a subresource.
+  hints:
+  - A rule allows every combination of its resources and verbs. Grant `create` only on `pods/exec`.
 solution:
   files:
     role.yaml: |

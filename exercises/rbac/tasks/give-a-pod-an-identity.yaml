@@ -71,6 +71,9 @@ goals:
       selector: app=$(name)
       where: {spec.serviceAccountName: $(name), status.phase: Running}
       equals: 1
+  hints:
+  - Read `Service Account` in `kubectl describe pods`.
+  - Create the ServiceAccount, and add `serviceAccountName` to the Pod template, next to `containers`.
 - goal: That ServiceAccount can read Pods and their logs, and nothing else.
   feedback: A suitable Role exists. Test with `--as=system:serviceaccount:default:$(name)`.
   expect:
@@ -83,6 +86,9 @@ goals:
       - subject: service account default/$(name)
         namespaces: [default]
         rules: [{apiGroups: [""], resources: [pods, pods/log], verbs: [get, list, watch]}]
+  hints:
+  - "`kubectl describe roles` shows a Role that fits."
+  - Bind `log-reader` with `--serviceaccount=default:$(name)`.
 - goal: The ServiceAccount `default` can no longer read Pods.
   expect:
   - can_i:
@@ -91,9 +97,9 @@ goals:
       resource: pods
       namespace: default
       allowed: false
-hints:
-- Create the ServiceAccount, and add `serviceAccountName` to the Pod template, next to `containers`.
-- Bind `log-reader` with `--serviceaccount=default:$(name)`, and delete the old binding.
+  hints:
+  - "`kubectl get rolebindings -o wide` lists the subjects of each binding."
+  - Delete the binding that names `default`.
 solution:
   files:
     $(name).yaml: |

@@ -69,6 +69,9 @@ goals:
       resource: pods
       namespace: shop
       allowed: true
+  hints:
+  - Read the subject in `kubectl describe rolebinding $(group) -n shop`.
+  - Its kind must be `Group`.
 - goal: It can run `kubectl logs deployment/web`.
   feedback: This command sends several requests. Each error names the next missing permission.
   expect:
@@ -96,6 +99,9 @@ goals:
       subresource: log
       namespace: shop
       allowed: true
+  hints:
+  - Run the command. The error names the verb, the resource and the API group.
+  - Allow `get` on `deployments` in `apps`, and on `pods/log`.
 - goal: It can run `kubectl scale deployment/web --replicas=2`.
   feedback: Scaling is a subresource.
   expect:
@@ -118,6 +124,9 @@ goals:
       name: web
       namespace: shop
       allowed: true
+  hints:
+  - Scaling uses a subresource.
+  - Allow `patch` on `deployments/scale` in `apps`.
 - goal: It cannot read Secrets, change anything but the number of replicas, or use another namespace.
   after: [1]
   feedback: Remove what the three commands do not need.
@@ -132,10 +141,9 @@ goals:
         namespaces: [shop]
         cluster_role: view
         rules: [{apiGroups: [apps], resources: [deployments/scale], verbs: [get, patch, update]}]
-hints:
-- Check the kind of the subject, and the API group of each resource.
-- >-
-  You need four rules: for `pods`, `pods/log`, `deployments` and `deployments/scale`. Only the last one needs `patch`.
+  hints:
+  - A rule allows every combination of its resources and verbs.
+  - "You need four rules: for `pods`, `pods/log`, `deployments` and `deployments/scale`. Only the last one needs `patch`."
 solution:
   files:
     $(group).yaml: |

@@ -58,6 +58,9 @@ goals:
       verb: list
       resource: secrets
       allowed: false
+  hints:
+  - Which kind of binding applies to all namespaces? Look for the group in its list.
+  - The role is fine. Replace the one binding with two others.
 - goal: Every member can still read Secrets in `shop` and `staging`, and can do nothing else.
   after: [1]
   feedback: Which kind of binding grants a ClusterRole in one namespace?
@@ -71,9 +74,9 @@ goals:
       - subject: group $(group)
         namespaces: [shop, staging]
         rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list, watch]}]
-hints:
-- The role is fine. Replace the one binding with two others.
-- "`kubectl create rolebinding` has the flags `--clusterrole` and `--group`."
+  hints:
+  - A RoleBinding grants a ClusterRole in one namespace.
+  - "`kubectl create rolebinding` has the flags `--clusterrole` and `--group`."
 solution: |-
   kubectl delete clusterrolebinding $(group)
   kubectl create rolebinding $(group) -n shop --clusterrole=secret-reader --group=$(group)

@@ -39,6 +39,9 @@ goals:
   - can_i: {user: $(user), verb: list, resource: secrets, namespace: shop, allowed: false}
   - can_i: {user: $(user), verb: get, resource: pods, namespace: shop, allowed: false}
   - can_i: {user: $(user), verb: list, resource: pods, namespace: shop, allowed: false}
+  hints:
+  - Two bindings name `$(user)`. One of them is only for him.
+  - Remove him from the other with `kubectl edit rolebinding NAME -n shop`, or delete it and create it again without him.
 - goal: "`ann` and `kim` have exactly the access that they had."
   after: [1]
   feedback: One binding is shared. Select Undo if you have deleted it.
@@ -52,10 +55,8 @@ goals:
         namespaces: [shop]
         rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list]}]
       permitted: *access
-hints:
-- Two bindings name `$(user)`. One of them is only for him.
-- >-
-  Remove him from the other with `kubectl edit rolebinding NAME -n shop`, or delete it and create it again without him.
+  hints:
+  - A binding can have several subjects. Select Undo, and remove only `$(user)` from a shared one.
 solution: |-
   kubectl delete rolebinding $(binding) team -n shop
   kubectl create rolebinding team -n shop --role=pod-reader --user=ann

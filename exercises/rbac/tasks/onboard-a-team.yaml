@@ -49,6 +49,9 @@ goals:
       resource: rolebindings
       namespace: print
       allowed: false
+  hints:
+  - Compare the default ClusterRoles `view`, `edit` and `admin`.
+  - Bind `edit` to the group with a RoleBinding in `print`.
 - goal: "`$(user)` can also create RoleBindings there, but cannot raise the namespace's quota."
   feedback: Compare the last two rows in the table of default roles.
   expect:
@@ -67,6 +70,9 @@ goals:
       resource: resourcequotas
       namespace: print
       allowed: false
+  hints:
+  - Which default ClusterRole can manage access within a namespace?
+  - Bind `admin` to `$(user)` with a RoleBinding in `print`.
 - goal: The group can list the cluster's nodes, through a binding named `print-reads-nodes`.
   feedback: Nodes are cluster-scoped, and `view` does not include them.
   expect:
@@ -77,6 +83,9 @@ goals:
       resource: nodes
       allowed: true
   - exists: {kind: ClusterRoleBinding, name: print-reads-nodes}
+  hints:
+  - Nodes are in no namespace, so a RoleBinding cannot grant access to them.
+  - For the nodes, use `kubectl create clusterrole` and `kubectl create clusterrolebinding`.
 - goal: Nobody in the team has any other access outside `print`.
   after: [1, 2, 3]
   expect:
@@ -103,9 +112,8 @@ goals:
   - can_i: {user: $(user), groups: [print], verb: patch, resource: nodes, allowed: false}
   - can_i: {user: $(user), groups: [print], verb: update, resource: nodes, allowed: false}
   - can_i: {user: $(user), groups: [print], verb: list, resource: pods, namespace: default, allowed: false}
-hints:
-- The first two goals take one RoleBinding each.
-- For the nodes, use `kubectl create clusterrole` and `kubectl create clusterrolebinding`.
+  hints:
+  - A ClusterRoleBinding applies to every namespace. Use one only for the nodes.
 solution: |-
   kubectl create rolebinding team -n print --clusterrole=edit --group=print
   kubectl create rolebinding lead -n print --clusterrole=admin --user=$(user)

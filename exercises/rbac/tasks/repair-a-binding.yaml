@@ -53,6 +53,11 @@ goals:
       resource: configmaps
       namespace: shop
       allowed: true
+  hints:
+  - Check the kind and the namespace of the subject, and then the kind of the role.
+  - >-
+    A ServiceAccount subject has a `namespace` and no `apiGroup`. `roleRef` is immutable, so use `kubectl replace --force -f
+    binding.yaml`.
 - goal: It has no other access, and nobody else gains any, not even a person named `backup`.
   after: [1]
   expect:
@@ -61,10 +66,8 @@ goals:
       - subject: service account $(namespace)/backup
         namespaces: [shop]
         rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch]}]
-hints:
-- Check the kind and the namespace of the subject, and then the kind of the role.
-- >-
-  A ServiceAccount subject has a `namespace` and no `apiGroup`. `roleRef` is immutable, so use `kubectl replace --force -f binding.yaml`.
+  hints:
+  - Read `kubectl describe rolebinding backup -n shop`. The ServiceAccount must be the only subject, and the Role must stay as it was.
 solution:
   files:
     binding.yaml: |

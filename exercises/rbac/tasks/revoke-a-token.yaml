@@ -37,14 +37,17 @@ goals:
   - shell: kubectl --token=$(cat /tmp/.old-token) auth whoami 2>&1 || true
   expect:
   - output: {contains: Unauthorized}
+  hints:
+  - The token contains the UID of the ServiceAccount. A new object with the same name has another UID.
+  - Delete the ServiceAccount, and create it again.
 - goal: With a new token, the ServiceAccount `$(name)` can still list the Pods in `shop`.
   after: [1]
   feedback: A binding refers to its subject by name.
   expect:
   - exists: {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
   - can_i: {user: "system:serviceaccount:$(namespace):$(name)", verb: list, resource: pods, namespace: shop, allowed: true}
-hints:
-- The token contains the UID of the ServiceAccount. A new object with the same name has another UID.
+  hints:
+  - A binding refers to a name and a namespace. Keep the binding, and create the ServiceAccount where it was.
 solution: |-
   kubectl delete serviceaccount $(name) -n $(namespace)
   kubectl create serviceaccount $(name) -n $(namespace)

@@ -75,6 +75,9 @@ goals:
       allowed: false
   - can_i: {user: "system:serviceaccount:$(namespace):test", verb: get, resource: secrets, namespace: shop, allowed: false}
   - can_i: {user: "system:serviceaccount:$(namespace):test", verb: list, resource: secrets, namespace: shop, allowed: false}
+  hints:
+  - Each stage needs a Role and a RoleBinding in `shop`. `kubectl create role` accepts `--resource=pods,pods/log`.
+  - Name the subject as `--serviceaccount=$(namespace):test`.
 - goal: "`deploy` can run `kubectl set image` on `web`, but cannot create or delete Deployments, or request Secrets."
   feedback: Look up `kubectl set image` in the table.
   expect:
@@ -115,6 +118,9 @@ goals:
       resource: secrets
       namespace: shop
       allowed: false
+  hints:
+  - "`kubectl set image` reads a Deployment, and then patches it."
+  - Bind a Role with `get` and `patch` on `deployments` to `$(namespace):deploy`.
 - goal: "`pipeline` has no access to `shop`."
   expect:
   - can_i: {user: "system:serviceaccount:$(namespace):pipeline", verb: list, resource: pods, namespace: shop, allowed: false}
@@ -125,6 +131,8 @@ goals:
       resource: deployments
       namespace: shop
       allowed: false
+  hints:
+  - Look for it in `kubectl get rolebindings -n shop -o wide`, and delete that binding.
 - goal: Apart from reading, `test` can do nothing, and `deploy` can only change Deployments. Nobody else gains access.
   after: [1, 2, 3]
   feedback: Compare `kubectl auth can-i --list` for each ServiceAccount with what it needs.
@@ -138,9 +146,8 @@ goals:
         namespaces: [shop]
         cluster_role: view
         rules: [{apiGroups: [apps], resources: [deployments], verbs: [patch, update]}]
-hints:
-- Each stage needs a Role and a RoleBinding in `shop`. `kubectl create role` accepts `--resource=pods,pods/log`.
-- Name a subject as `--serviceaccount=$(namespace):test`. Then delete the old binding.
+  hints:
+  - Read `kubectl describe roles -n shop`, and remove every verb and resource that no goal asks for.
 solution: |-
   kubectl create role test -n shop --verb=get,list --resource=pods,pods/log
   kubectl create rolebinding test -n shop --role=test --serviceaccount=$(namespace):test

@@ -65,6 +65,9 @@ goals:
       resource: albums
       namespace: default
       allowed: false
+  hints:
+  - Run `kubectl get clusterroles -l rbac.authorization.k8s.io/aggregate-to-view=true`.
+  - One of them has the wrong label. Change it with `kubectl label`.
 - goal: "`edit` still allows both."
   after: [1]
   feedback: The rules for writing must be aggregated into another role.
@@ -90,8 +93,8 @@ goals:
       resource: albums
       namespace: default
       allowed: true
-hints:
-- Run `kubectl get clusterroles -l rbac.authorization.k8s.io/aggregate-to-view=true`.
-- One of them has the wrong label. Change it with `kubectl label`.
+  hints:
+  - "`edit` collects its rules by a label too."
+  - Give the role for writing the label `rbac.authorization.k8s.io/aggregate-to-edit=true`.
 solution: >-
   kubectl label clusterrole photo-tool-write rbac.authorization.k8s.io/aggregate-to-view- rbac.authorization.k8s.io/aggregate-to-edit=true

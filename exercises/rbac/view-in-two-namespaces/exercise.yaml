@@ -41,6 +41,10 @@ goals:
         - {apiGroups: [''], resources: [pods, services, configmaps, events], verbs: [get, list]}
         - {apiGroups: [''], resources: [pods/log], verbs: [get]}
         - {apiGroups: [apps], resources: [deployments], verbs: [get, list]}
+  hints:
+  - One of the default ClusterRoles has all the required permissions.
+  - &hint-1 A RoleBinding can refer to a ClusterRole. You need one in each namespace.
+  - Start with `kubectl create rolebinding $(team)-view -n $(spaces.0) --clusterrole=view --group=$(team)`.
 - id: two-namespaces-only
   points: 4
   goal: The group has no access to any other namespace, and no other subject gains anything.
@@ -50,6 +54,9 @@ goals:
   expect:
   - permissions:
       permitted: [{subject: group $(team), namespaces: [$(spaces.0), $(spaces.1)], cluster_role: cluster-admin}]
+  hints:
+  - A ClusterRoleBinding applies to every namespace.
+  - *hint-1
 - id: read-only
   points: 3
   goal: The group has no permission that the default role `view` lacks.
@@ -58,10 +65,8 @@ goals:
   feedback: A subject has permissions that the task does not allow.
   expect:
   - permissions: {permitted: [{subject: group $(team), cluster_role: view}]}
-hints:
-- One of the default ClusterRoles has all the required permissions.
-- A RoleBinding can refer to a ClusterRole. You need one in each namespace.
-- Start with `kubectl create rolebinding $(team)-view -n $(spaces.0) --clusterrole=view --group=$(team)`.
+  hints:
+  - Bind `view` itself, and no other role.
 
 solution: |
   kubectl create rolebinding $(team)-view -n $(spaces.0) --clusterrole=view --group=$(team)

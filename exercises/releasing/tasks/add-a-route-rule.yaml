@@ -36,6 +36,9 @@ rules:
 goals:
 - goal: "`http://shop.example/$(name)` goes to `$(name)`."
   expect: [{traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}}]
+  hints:
+  - Compare with the rules of the route in the lesson.
+  - Add a second item to `rules`, with `matches` and `backendRefs`. Then run `kubectl apply -f route.yaml`.
 - goal: All other paths go to `web`, including `/$(name)/help`.
   after: [1]
   feedback: Which type of match covers only one path?
@@ -43,9 +46,8 @@ goals:
   - traffic: {url: "http://shop.example/$(name)/help", gateway: default/public, pods: "app=web"}
   - traffic: {url: "http://shop.example/$(name)/7", gateway: default/public, pods: "app=web"}
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web"}
-hints:
-- Add a second item to `rules`, with `matches` and `backendRefs`. Then run `kubectl apply -f route.yaml`.
-- "`PathPrefix` also matches everything below the path. `Exact` does not."
+  hints:
+  - "`PathPrefix` also matches everything below the path. `Exact` does not."
 solution:
   files:
     route.yaml: |

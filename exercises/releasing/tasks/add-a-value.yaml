@@ -30,20 +30,24 @@ goals:
 - goal: "`helm template demo ./gallery --set replicaCount=5` prints a Deployment with five replicas."
   do: [{shell: "helm template demo ./gallery --set replicaCount=5 2>&1 | grep -E -o 'replicas:.*|Error.*' | tr -s ' ' 2>&1; true"}]
   expect: [{output: {stdout: "replicas: 5"}}]
+  hints:
+  - The line with the image shows how a template reads a value.
+  - "Write `replicas: {{ .Values.replicaCount }}`."
 - goal: Without that option, it has two.
   after: [1]
   feedback: Defaults are in `gallery/values.yaml`.
   do: [{shell: "helm template demo ./gallery 2>&1 | grep -E -o 'replicas:.*|Error.*' | tr -s ' ' 2>&1; true"}]
   expect: [{output: {stdout: "replicas: 2"}}]
+  hints:
+  - Choose `gallery/values.yaml` from the list above the editor to add the default.
 - goal: The chart is installed as the release `photos`, with three ready Pods.
   after: [2]
   do: [{shell: "helm get values photos --all -o json | jq .replicaCount; true"}]
   expect:
   - field: {kind: Deployment, name: photos, path: status.readyReplicas, equals: 3}
   - output: {stdout: "3"}
-hints:
-- The line with the image shows how a template reads a value.
-- Choose `gallery/values.yaml` from the list above the editor to add the default.
+  hints:
+  - "`helm install` takes a name, the folder of the chart, and `--set`."
 solution: |
   sed -i 's/replicas: 1/replicas: {{ .Values.replicaCount }}/' gallery/templates/deployment.yaml
   echo 'replicaCount: 2' >> gallery/values.yaml

@@ -65,6 +65,9 @@ goals:
 - goal: "`http://shop.example/` goes to `web`."
   feedback: "`kubectl describe httproute shop -n shop` says whether the route is accepted."
   expect: [{traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web"}}]
+  hints:
+  - Add `allowedRoutes` to the listener, with a selector.
+  - "`kubectl label namespace shop gateway=public` adds a label for the selector to match."
 - goal: No route in `$(other)`, or in a namespace that is created later, can attach to the Gateway.
   after: [1]
   feedback: Consider a route for `shop.example/login` in such a namespace. Which namespaces does `allowedRoutes` admit?
@@ -89,9 +92,8 @@ goals:
   expect:
   - traffic: {url: "http://shop.example/login", gateway: infra/public, pods: "app=web"}
   - traffic: {url: "http://demo.example/", gateway: infra/public, status: 404}
-hints:
-- Add `allowedRoutes` to the listener, with a selector.
-- "`kubectl label namespace shop gateway=public` adds a label for the selector to match."
+  hints:
+  - "`from: All` admits every namespace. Use `from: Selector`, with a label that only `shop` has."
 solution:
   files:
     gateway.yaml: |

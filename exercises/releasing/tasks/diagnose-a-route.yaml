@@ -53,10 +53,16 @@ goals:
 - goal: "`http://shop.example/` goes to `web`."
   feedback: What does `kubectl describe httproute shop -n shop` show as the status?
   expect: [{traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web"}}]
+  hints:
+  - A route without a status has no parent. Compare `parentRefs` with `kubectl get gateways -A`.
+  - Add the namespace of the Gateway to `parentRefs`.
 - goal: "`http://shop.example/pay` goes to `payments` in `$(namespace)`."
   after: [1]
   feedback: Read the condition `ResolvedRefs`.
   expect: [{traffic: {url: "http://shop.example/pay", gateway: infra/public, pods: "app=payments"}}]
+  hints:
+  - Read the conditions in `kubectl describe httproute shop -n shop`.
+  - Write a ReferenceGrant in `$(namespace)` that names the one Service.
 - goal: A route in `shop` could not publish `ledger`.
   after: [2]
   feedback: Which Services does your permission cover?
@@ -70,9 +76,8 @@ goals:
         hostnames: [ledger.example]
         rules: [{backendRefs: [{name: ledger, namespace: $(namespace), port: 80}]}]
   expect: [{traffic: {url: "http://ledger.example/", status: 500}}]
-hints:
-- A route without a status has no parent. Compare `parentRefs` with `kubectl get gateways -A`.
-- Write a ReferenceGrant in `$(namespace)` that names the one Service.
+  hints:
+  - A ReferenceGrant without a `name` under `to` covers every Service of its namespace.
 solution:
   files:
     route.yaml: |

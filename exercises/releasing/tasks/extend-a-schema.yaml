@@ -44,6 +44,9 @@ goals:
 - goal: "The Album `wedding` exists, with `visibility: private`."
   feedback: Apply the definition first, and then the album.
   expect: [{field: {apiVersion: shop.example/v1, kind: Album, name: wedding, path: spec.visibility, equals: private}}]
+  hints:
+  - The API server accepts only the fields that the CustomResourceDefinition lists.
+  - Add `visibility` next to `owner` and `replicas`, with a `type` and an `enum`.
 - goal: The API server also accepts the value `public`.
   after: [1]
   do:
@@ -51,6 +54,8 @@ goals:
       echo '{apiVersion: shop.example/v1, kind: Album, metadata: {name: try}, spec: {owner: bo, visibility: public}}' |
         kubectl create --dry-run=server -f - > /dev/null 2>&1 && echo accepted || echo rejected
   expect: [{output: {stdout: accepted}}]
+  hints:
+  - The `enum` must list both values.
 - goal: It rejects any other value, such as `secret`.
   after: [1]
   do:
@@ -62,8 +67,8 @@ goals:
       done
       echo $result
   expect: [{output: {stdout: rejected}}]
-hints:
-- Add `visibility` next to `owner` and `replicas`, with a `type` and an `enum`.
+  hints:
+  - Without an `enum`, every string is valid.
 solution:
   files:
     album-crd.yaml: |

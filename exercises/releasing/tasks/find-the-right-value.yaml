@@ -18,6 +18,10 @@ goals:
   expect:
   - field: {kind: Deployment, name: blog-website, path: status.readyReplicas, equals: 2}
   - field: {kind: Deployment, name: blog-website, path: "spec.template.spec.containers[0].resources.limits.memory", equals: 128Mi}
+  hints:
+  - Compare the file with `helm show values course/website --version 1.0.0`.
+  - The chart calls the number of Pods differently, and puts everything under `resources` into the container.
+  - &hint-1 Apply the corrected file with `helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml`.
 - goal: The release is still at version 1.0.0, and `blog-values.yaml` produces what it has applied.
   after: [1]
   feedback: Correct the file, and upgrade with that file and that version.
@@ -26,13 +30,14 @@ goals:
       wanted=$(helm template blog course/website --version 1.0.0 -f blog-values.yaml 2>&1)
       [ "$wanted" = "$(helm get manifest blog)" ] && echo "$wanted" | grep -q 128Mi && echo the same || echo a difference
   expect: [{output: {stdout: the same}}]
+  hints:
+  - *hint-1
 - goal: The page still shows `Our blog`.
   after: [1]
   do: [{shell: "kubectl exec deployment/blog-website -- curl -s localhost 2>&1; true"}]
   expect: [{output: {contains: Our blog}}]
-hints:
-- The chart calls the number of Pods differently, and puts everything under `resources` into the container.
-- Apply the corrected file with `helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml`.
+  hints:
+  - Keep `message` in the file. An upgrade forgets the values that you leave out.
 solution:
   files:
     blog-values.yaml: |

@@ -13,6 +13,9 @@ goals:
   feedback: "`helm list` shows the version. After a mistake, `helm uninstall $(name)` lets you begin again."
   do: [{shell: "helm history $(name) 2>/dev/null | tail -n 1 | grep -E -o website-..... 2>&1; true"}]
   expect: [{output: {stdout: website-1.1.0}}]
+  hints:
+  - Write the two values into `blog-values.yaml`, with the same structure as in `helm show values course/website`.
+  - "`helm install $(name) course/website --version 1.1.0 -f blog-values.yaml`"
 - goal: It has three ready Pods, and its values say so.
   after: [1]
   feedback: "`helm show values course/website` shows the name of the value."
@@ -20,13 +23,16 @@ goals:
   expect:
   - field: {kind: Deployment, name: $(name)-website, path: status.readyReplicas, equals: 3}
   - output: {stdout: "3"}
+  hints:
+  - &hint-1 Compare `helm get values $(name)` with `helm show values course/website`.
+  - "Set `replicaCount: 3`, and pass the file to `helm upgrade` with the same version."
 - goal: Its Service has the port $(port).
   after: [1]
   feedback: "`helm show values course/website` shows how the keys are nested."
   expect: [{field: {kind: Service, name: $(name)-website, path: "spec.ports[0].port", equals: $(port)}}]
-hints:
-- Write the two values into `blog-values.yaml`, with the same structure as in `helm show values course/website`.
-- "`helm install $(name) course/website --version 1.1.0 -f blog-values.yaml`"
+  hints:
+  - *hint-1
+  - Set `port` under `service`, and pass the file to `helm upgrade` with the same version.
 solution: helm install $(name) course/website --version 1.1.0 --set replicaCount=3 --set service.port=$(port)
 wrong_answers:
 - answer: |

@@ -111,11 +111,18 @@ goals:
 - goal: Every request succeeds.
   feedback: Start with the status that `curl -si` shows, and then read the conditions of the route.
   expect: [{traffic: {url: "http://shop.example/"}}]
+  hints:
+  - You can stop the errors at once by giving the canary the weight 0. Then look for the causes.
+  - Is every file of the overlay listed in its `kustomization.yaml`?
+  - Status 500 means that a backend is invalid, and 503 that a Service has no ready Pods. Compare its selector with their labels.
 - goal: "`web-canary` gets 10 percent of the requests, and `web` the rest."
   after: [1]
   expect:
   - traffic: {url: "http://shop.example/", gateway: infra/public, workload: web-canary, percent: 10}
   - traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web", percent: 90}
+  hints:
+  - Weights are relative, and a backend without one has the weight 1.
+  - Give `web` the weight 9 and the canary the weight 1, in `weights.yaml`.
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [2]
   feedback: Does `kubectl kustomize overlays/production` print everything that the release needs? Put each change into the files, and apply them again.
@@ -128,10 +135,8 @@ goals:
   expect:
   - output: {stdout: no differences}
   - traffic: {url: "http://shop.example/", gateway: infra/public, workload: web-canary, percent: 10}
-hints:
-- You can stop the errors at once by giving the canary the weight 0. Then look for the causes.
-- Is every file of the overlay listed in its `kustomization.yaml`?
-- Status 500 means that a backend is invalid, and 503 that a Service has no ready Pods. Compare its selector with their labels.
+  hints:
+  - Run that command. Put each difference into the overlay, and apply it.
 solution: |
   cd overlays/production
   sed -i 's|  - ../../base|&\n  - canary.yaml|' kustomization.yaml

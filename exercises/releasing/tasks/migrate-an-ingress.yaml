@@ -25,17 +25,21 @@ goals:
   expect:
   - traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/items", gateway: default/public, pods: "app=$(name)"}
+  hints:
+  - Begin with `route.yaml` from the lesson.
+  - 'Test with `curl -s -H "Host: shop.example" http://192.0.2.1/$(name)`.'
 - goal: All other paths of `shop.example` go to `web`.
   expect:
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web"}
   - traffic: {url: "http://shop.example/albums/7", gateway: default/public, pods: "app=web"}
+  hints:
+  - A rule without `matches` gets all other requests. Give it the backend `web`.
 - goal: Other hosts get status 404.
   after: [2]
   feedback: A route without `hostnames` serves every host.
   expect: [{traffic: {url: "http://blog.example/", gateway: default/public, status: 404}}]
-hints:
-- Begin with `route.yaml` from the lesson.
-- 'Test with `curl -s -H "Host: shop.example" http://192.0.2.1/$(name)`.'
+  hints:
+  - A route without `hostnames` answers for every host. List `shop.example` there.
 solution:
   files:
     route.yaml: |

@@ -27,13 +27,15 @@ goals:
   expect:
   - exists: {kind: Ingress, name: shop}
   - traffic: {url: "http://shop.example/albums/7", pods: app=web}
+  hints:
+  - The kind has moved to another API group. Fix that first, and read the next error.
+  - "`kubectl explain ingress.spec.rules.http.paths --recursive` shows the whole structure, including the new field `pathType`."
 - goal: "`kubectl apply -f ingress.yaml` succeeds."
   after: [1]
   do: [{shell: "kubectl apply --dry-run=server -f ingress.yaml > /dev/null 2>&1 && echo success || echo an error"}]
   expect: [{output: {stdout: success}}]
-hints:
-- The kind has moved to another API group. Fix that first, and read the next error.
-- "`kubectl explain ingress.spec.rules.http.paths --recursive` shows the whole structure, including the new field `pathType`."
+  hints:
+  - Make your changes in `ingress.yaml` itself, and read the error when you apply it.
 solution:
   files:
     ingress.yaml: |

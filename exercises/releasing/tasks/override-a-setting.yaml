@@ -50,6 +50,9 @@ goals:
   feedback: Compare the ConfigMap in `kubectl kustomize overlays/staging` with that of the base.
   do: [{kubectl: {command: "exec -n staging deployment/web -- sh -c 'echo $GREETING $CURRENCY'", may_fail: true}}]
   expect: [{output: {stdout: $(greeting) EUR}}]
+  hints:
+  - Copy `configMapGenerator` from the base into the staging overlay, and keep only the value that differs.
+  - "`behavior: merge` has the same indentation as `name` and `literals`."
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/staging` finds no differences."
   after: [1]
   feedback: Put the change into the overlay, and apply it again.
@@ -61,6 +64,8 @@ goals:
       echo $result, $(kubectl exec -n staging deployment/web -- printenv GREETING 2>&1)
   expect:
   - output: {stdout: "no differences, $(greeting)"}
+  hints:
+  - Run that command. Put each difference into the overlay, and apply it.
 - goal: Production keeps the greeting `Hello`, and applying its overlay would change nothing.
   after: [2]
   feedback: Compare the output of `kubectl kustomize` for both overlays.
@@ -73,9 +78,8 @@ goals:
   - kubectl: {command: exec -n production deployment/web -- printenv GREETING, may_fail: true}
   expect:
   - output: {stdout: Hello}
-hints:
-- Copy `configMapGenerator` from the base into the staging overlay, and keep only the value that differs.
-- "`behavior: merge` has the same indentation as `name` and `literals`."
+  hints:
+  - Both overlays use the base. Leave it as it was, and change only `overlays/staging`.
 solution:
   files:
     overlays/staging/kustomization.yaml: |

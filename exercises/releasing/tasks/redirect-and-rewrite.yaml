@@ -47,18 +47,23 @@ goals:
   expect:
   - traffic: {url: "http://shop.example/$(old)/7", status: 301, location: "http://shop.example/albums/7"}
   - traffic: {url: "http://shop.example/$(old)/2026/1", status: 301, location: "http://shop.example/albums/2026/1"}
+  hints:
+  - The redirect needs a new rule, without `backendRefs`.
+  - "Use a `RequestRedirect` filter with `statusCode: 301` and `ReplacePrefixMatch`."
 - goal: "`/$(name)` and `/$(name)/index.html` are answered by `$(name)` with status 200, and a page that it does not have with 404."
   feedback: "`kubectl logs deployment/$(name)` shows which path the server receives."
   expect:
   - traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/index.html", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/missing.html", gateway: default/public, status: 404}
+  hints:
+  - The backend does not know the prefix `/$(name)`, so the existing rule must remove it.
+  - Use a `URLRewrite` filter that replaces the prefix with `/`.
 - goal: "`/albums/7` still goes to `web`."
   after: [1]
   expect: [{traffic: {url: "http://shop.example/albums/7", gateway: default/public, pods: "app=web"}}]
-hints:
-- The redirect needs a new rule, without `backendRefs`. The rewrite is a filter in the existing rule for `/$(name)`.
-- Both use `ReplacePrefixMatch`, as in the lesson.
+  hints:
+  - Keep the rule for `web`, without a filter.
 solution:
   files:
     route.yaml: |

@@ -65,6 +65,9 @@ goals:
   - field: {kind: Deployment, namespace: production, name: web, path: status.readyReplicas, equals: 1}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[1]", absent: true}
+  hints:
+  - "`kubectl kustomize overlays/production` shows what the API server receives. How many containers does it have?"
+  - A patch finds a container by its name. With an unknown name, it adds a container.
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [1]
   feedback: Put the change into the overlay, and apply it again.
@@ -77,6 +80,8 @@ goals:
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)}
+  hints:
+  - Run that command. Put each difference into the overlay, and apply it.
 - goal: Staging has no limit, and applying its overlay would change nothing.
   after: [2]
   feedback: Compare the output of `kubectl kustomize` for both overlays.
@@ -88,9 +93,8 @@ goals:
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].resources.limits", absent: true}
-hints:
-- "`kubectl kustomize overlays/production` shows what the API server receives. How many containers does it have?"
-- A patch finds a container by its name. With an unknown name, it adds a container.
+  hints:
+  - Both overlays use the base. Leave it as it was, and change only the patch.
 solution: |
   sed -i 's/name: nginx/name: server/' overlays/production/memory.yaml
   kubectl apply -k overlays/production

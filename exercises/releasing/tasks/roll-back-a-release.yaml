@@ -20,13 +20,16 @@ goals:
   expect:
   - output: {contains: Spring sale}
   - field: {kind: Deployment, namespace: shop, name: front-website, path: status.unavailableReplicas, absent: true}
+  hints:
+  - "`helm list -A` finds the release, and `helm history` lists its revisions."
+  - The status `deployed` only means that Helm applied the objects. It does not mean that the Pods run.
+  - Read each revision with `helm get values --revision`, and pass the right number to `helm rollback`.
 - goal: The release's values are those of that revision, so Helm knows about the repair.
   after: [1]
   do: [{shell: "helm get values front -n shop -o json | jq -c . 2>&1; true"}]
   expect: [{output: {stdout: '{"message":"Spring sale"}'}}]
-hints:
-- "`helm list -A` finds the release, and `helm history` lists its revisions."
-- The status `deployed` only means that Helm applied the objects. It does not mean that the Pods run.
+  hints:
+  - Helm does not know about changes that you make with kubectl. Use `helm rollback`.
 solution: |
   # --force-conflicts is needed only if you have changed a field with kubectl.
   helm rollback front 2 -n shop --force-conflicts

@@ -40,12 +40,14 @@ goals:
   expect:
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v2", percent: 25}
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v1", percent: 75}
+  hints:
+  - Add a second backend to the rule, and give both a `weight`.
+  - Weights are relative, so 75 and 25 work, and so do 3 and 1.
 - goal: "Requests with the header `X-Customer: $(customer)` always go to `web-v1`."
   after: [1]
   expect: [{traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v1", headers: {X-Customer: $(customer)}}}]
-hints:
-- Add a second backend to the rule, and give both a `weight`.
-- The header needs a rule of its own, like the one for testers in the lesson.
+  hints:
+  - The header needs a rule of its own, like the one for testers in the lesson.
 solution:
   files:
     route.yaml: |

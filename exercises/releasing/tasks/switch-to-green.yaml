@@ -51,15 +51,20 @@ rules:
 goals:
 - goal: "`web-green` has as many ready Pods as production needs, three."
   expect: [{field: {kind: Deployment, name: web-green, path: status.readyReplicas, equals: 3}}]
+  hints:
+  - Scale first, and switch when the Pods are ready.
+  - Use `kubectl scale deployment web-green`.
 - goal: All requests go to `web-green`.
   feedback: Compare the selector of the Service with `kubectl get pods --show-labels`.
   expect: [{traffic: {url: "http://shop.example/", gateway: default/public, pods: "color=green"}}]
+  hints:
+  - Compare the selector of `web` with `kubectl get pods --show-labels`.
+  - "`kubectl edit service web` opens the selector in the editor."
 - goal: "`web-blue` still has three ready Pods, so that you can switch back."
   after: [2]
   expect: [{field: {kind: Deployment, name: web-blue, path: status.readyReplicas, equals: 3}}]
-hints:
-- Scale first, and switch when the Pods are ready.
-- "`kubectl edit service web` opens the selector in the editor."
+  hints:
+  - Leave `web-blue` at three replicas. The selector alone keeps requests away from it.
 solution: |
   kubectl scale deployment web-green --replicas=3
   kubectl rollout status deployment/web-green

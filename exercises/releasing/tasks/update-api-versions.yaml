@@ -30,15 +30,21 @@ opening: [kubectl apply -f old.yaml]
 goals:
 - goal: The PodDisruptionBudget `web` exists, as the file describes it.
   expect: [{field: {kind: PodDisruptionBudget, name: web, path: spec.minAvailable, equals: 2}}]
+  hints:
+  - &hint-1 "`kubectl api-resources | grep -E 'PodDisruptionBudget|HorizontalPodAutoscaler'` shows both versions."
+  - "Use `apiVersion: policy/v1`."
 - goal: So does the HorizontalPodAutoscaler `web`.
   feedback: The group has two versions, and only one has the field `metrics`.
   expect: [{field: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: web, path: "spec.metrics[0].resource.target.averageValue", equals: 200Mi}}]
+  hints:
+  - *hint-1
+  - "Use `apiVersion: autoscaling/v2`."
 - goal: "`kubectl apply -f old.yaml` succeeds."
   after: [1, 2]
   do: [{shell: "kubectl apply --dry-run=server -f old.yaml > /dev/null 2>&1 && echo success || echo an error"}]
   expect: [{output: {stdout: success}}]
-hints:
-- "`kubectl api-resources | grep -E 'PodDisruptionBudget|HorizontalPodAutoscaler'` shows both versions."
+  hints:
+  - Correct both versions in `old.yaml` itself.
 solution: |
   sed -i 's/v1beta1/v1/; s/v2beta2/v2/' old.yaml
   kubectl apply -f old.yaml

@@ -15,19 +15,25 @@ goals:
       versions=$(helm history shop 2>/dev/null | grep -E -o website-.....)
       echo first $(echo "$versions" | head -n 1), now $(echo "$versions" | tail -n 1)
   expect: [{output: {stdout: "first website-1.0.0, now website-1.2.0"}}]
+  hints:
+  - &hint-1 "`helm get values shop -o yaml > shop-values.yaml` saves the present values."
+  - Run `helm upgrade` with `--version 1.2.0` and that file.
 - goal: It has three ready Pods, and its values say so.
   do: [{shell: "helm get values shop --all -o json | jq -r .replicaCount"}]
   expect:
   - field: {kind: Deployment, name: shop-website, path: status.readyReplicas, equals: 3}
   - output: {stdout: "3"}
+  hints:
+  - *hint-1
+  - Change `replicaCount` in that file, and pass it to `helm upgrade` with `-f`.
 - goal: The colleague's page and port still work.
   after: [1]
   feedback: "`helm get values shop --revision 1` shows the first values."
   do: [{shell: "kubectl exec client -- wget -qO- -T 2 http://shop-website:8080 2>&1; true"}]
   expect: [{output: {contains: Photos}}]
-hints:
-- "`helm get values shop -o yaml > shop-values.yaml` saves the present values."
-- Change `replicaCount` in that file, and pass it to `helm upgrade` with `-f`.
+  hints:
+  - An upgrade with new values forgets the old ones. `helm get values shop --revision 1` still shows them.
+  - Put all of them into your file, and upgrade again.
 solution: |
   helm get values shop -o yaml > shop-values.yaml
   # --force-conflicts is needed only if you have changed a field with kubectl.

@@ -14,12 +14,14 @@ goals:
   expect:
   - field: {kind: EtcdCluster, name: $(name), path: spec.size, equals: 3}
   - field: {kind: EtcdCluster, name: $(name), path: spec.version, equals: v3.6.5}
+  hints:
+  - "`kubectl api-resources --api-group=operator.etcd.io` shows the `apiVersion` and the `kind`."
+  - "`kubectl explain etcdcluster.spec` lists the fields. You need `size` and `version`."
 - goal: The operator has started three Pods for it.
   after: [1]
   expect: [{field: {kind: StatefulSet, name: $(name), path: status.readyReplicas, equals: 3}}]
-hints:
-- "`kubectl api-resources --api-group=operator.etcd.io` shows the `apiVersion` and the `kind`."
-- "`kubectl explain etcdcluster.spec` lists the fields. You need `size` and `version`."
+  hints:
+  - The operator adds one member at a time. Follow it with `kubectl get pods -w`.
 solution:
   files:
     $(name).yaml: |

@@ -41,10 +41,16 @@ opening: [kubectl apply -k overlays/staging]
 goals:
 - goal: The Deployment `web` in `production` has three ready Pods.
   expect: [{field: {kind: Deployment, namespace: production, name: web, path: status.readyReplicas, equals: 3}}]
+  hints:
+  - Begin with a copy of the staging overlay, and add `replicas` and `images` as in the lesson.
+  - "Set `namespace: production`, and apply the overlay with `kubectl apply -k overlays/production`."
 - goal: They run `nginx:1.26`.
   after: [1]
   feedback: Read the image in the output of `kubectl kustomize overlays/production`.
   expect: [{field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.26"}}]
+  hints:
+  - "`kubectl kustomize overlays/production` shows the resulting image."
+  - 'A tag is a string, so write `newTag: "1.26"`. Apply the overlay with `kubectl apply -k overlays/production`.'
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [2]
   feedback: Put each change into the overlay, and apply it again.
@@ -57,6 +63,8 @@ goals:
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.replicas", equals: 3}
+  hints:
+  - Run that command. Put each difference into the overlay, and apply it.
 - goal: Staging keeps one Pod with `nginx:1.27`, and applying its overlay would change nothing.
   after: [3]
   feedback: Compare the output of `kubectl kustomize` for both overlays.
@@ -69,9 +77,8 @@ goals:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.replicas", equals: 1}
-hints:
-- Begin with a copy of the staging overlay, and add `replicas` and `images` as in the lesson.
-- 'A tag is a string, so write `newTag: "1.26"`. Apply the overlay with `kubectl apply -k overlays/production`.'
+  hints:
+  - Both overlays use the base. Leave it as it was, and change only `overlays/production`.
 solution:
   files:
     overlays/production/kustomization.yaml: |

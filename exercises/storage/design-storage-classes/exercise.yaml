@@ -160,6 +160,9 @@ goals:
   feedback: Some Pods do not run. Check the provisioner, and when each class creates its volumes.
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 8}
+  hints:
+  - Each requirement corresponds to one field that `kubectl explain storageclass` lists.
+  - "Both classes need `volumeBindingMode: WaitForFirstConsumer`."
 - id: database-expands
   points: 3
   goal: A volume of `$(database)` can be expanded.
@@ -172,6 +175,9 @@ goals:
   - run: 1m
   expect:
   - field: {kind: PersistentVolumeClaim, name: data-1, path: status.capacity.storage, equals: 9Gi}
+  hints:
+  - By default, a class does not allow expansion.
+  - "Give `$(database)` `allowVolumeExpansion: true`."
 - id: database-retained
   points: 4
   goal: A volume of `$(database)` survives the deletion of its claim.
@@ -185,6 +191,9 @@ goals:
   - run: 1m
   expect:
   - count: {kind: PersistentVolume, where: {spec.storageClassName: $(database), status.phase: Released}, equals: 4}
+  hints:
+  - The default reclaim policy is `Delete`.
+  - "Give `$(database)` `reclaimPolicy: Retain`."
 - id: thumbnails-deleted
   points: 3
   goal: A volume of `$(photos)` is deleted together with its claim.
@@ -198,10 +207,8 @@ goals:
   - run: 1m
   expect:
   - count: {kind: PersistentVolume, where: {spec.storageClassName: $(photos)}, equals: 0}
-hints:
-- Each requirement corresponds to one field that `kubectl explain storageclass` lists.
-- The defaults are `Delete`, `Immediate`, and no expansion.
-- 'Both classes need `volumeBindingMode: WaitForFirstConsumer`. `$(database)` also needs `reclaimPolicy: Retain` and `allowVolumeExpansion: true`.'
+  hints:
+  - "`$(photos)` needs the default reclaim policy, `Delete`."
 
 solution: |
   apiVersion: storage.k8s.io/v1

@@ -47,6 +47,12 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.capacity.storage, equals: $(size)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.resources.requests.storage, equals: $(size)}
   - count: {kind: PersistentVolume, where: {spec.capacity.storage: $(size)}, equals: 1}
+  hints:
+  - You request more space in the claim. Try it, and read the error.
+  - The StorageClass must allow expansion first. That field can be changed on an existing class.
+  - >-
+    Run `kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'`, and then patch `spec.resources.requests.storage` in
+    the claim.
 - id: no-downtime
   points: 4
   goal: The Pod keeps running, on the same volume.
@@ -56,10 +62,8 @@ goals:
   expect:
   - count: {kind: Pod, selector: first=yes, where: {status.phase: Running}, equals: 1}
   - count: {kind: PersistentVolume, equals: 1}
-hints:
-- You request more space in the claim. Try it, and read the error.
-- The StorageClass must allow expansion first. That field can be changed on an existing class.
-- Run `kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'`, and then patch `spec.resources.requests.storage` in the claim.
+  hints:
+  - The driver expands a volume while it is in use. Select Undo if you have deleted the Pod or the claim.
 
 solution: |
   kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'

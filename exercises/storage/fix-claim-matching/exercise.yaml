@@ -116,6 +116,11 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: videos, path: spec.volumeName, equals: videos}
   - field: {kind: PersistentVolumeClaim, name: videos, path: status.phase, equals: Bound}
   - field: {kind: PersistentVolumeClaim, name: videos, path: spec.resources.requests.storage, equals: 100Gi}
+  hints:
+  - >-
+    Compare the class, access modes, size and selector of each claim with its volume. If you try your claims in the terminal, delete
+    them before you apply a fix.
+  - The class of `videos` must be `$(class.name)`.
 - id: invoices
   points: 3
   goal: The claim `invoices` requests 10Gi and is bound to its volume.
@@ -125,6 +130,9 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.volumeName, equals: invoices}
   - field: {kind: PersistentVolumeClaim, name: invoices, path: status.phase, equals: Bound}
   - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.resources.requests.storage, equals: 10Gi}
+  hints:
+  - A claim that omits `storageClassName` gets the default class. An empty string requests no class.
+  - '`invoices` needs `storageClassName: ""`.'
 - id: maps
   points: 3
   goal: The claim `maps` requests 20Gi and is bound to its volume.
@@ -134,6 +142,9 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: maps, path: spec.volumeName, equals: maps}
   - field: {kind: PersistentVolumeClaim, name: maps, path: status.phase, equals: Bound}
   - field: {kind: PersistentVolumeClaim, name: maps, path: spec.resources.requests.storage, equals: 20Gi}
+  hints:
+  - Compare the access modes of the claim `maps` and its volume.
+  - "`maps` needs ReadWriteOnce."
 - id: backups
   points: 3
   goal: The claim `backups` requests 40Gi and is bound to its volume.
@@ -143,10 +154,9 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: backups, path: spec.volumeName, equals: backups}
   - field: {kind: PersistentVolumeClaim, name: backups, path: status.phase, equals: Bound}
   - field: {kind: PersistentVolumeClaim, name: backups, path: spec.resources.requests.storage, equals: 40Gi}
-hints:
-- Compare the class, access modes, size and selector of each claim with its volume. If you try your claims in the terminal, delete them before you apply a fix.
-- A claim that omits `storageClassName` gets the default class. An empty string requests no class.
-- '`invoices` needs `storageClassName: ""`, and `maps` needs ReadWriteOnce. The other two claims have spelling mistakes.'
+  hints:
+  - Compare the selector of `backups` with `kubectl get pv --show-labels`.
+  - "Select `disk: $(disk.label)`."
 
 solution: |
   apiVersion: v1

@@ -123,6 +123,12 @@ goals:
       text: It stays Pending.
       expect:
       - field: {kind: PersistentVolumeClaim, name: orders, path: status.phase, equals: Pending}
+  hints: &hints
+  - >-
+    A volume must have the class, the access modes and at least the size that the claim requests. A volume that an earlier claim has
+    taken is no longer available.
+  - Among the matching volumes, those with the fewest access modes are preferred. The smallest of them is chosen.
+  - A volume with a `claimRef` is reserved for that claim. Class names must be exactly equal.
 - id: photos
   points: 2
   question: The claim `photos` requests 4Gi with ReadWriteMany. What happens?
@@ -153,6 +159,7 @@ goals:
       text: It stays Pending.
       expect:
       - field: {kind: PersistentVolumeClaim, name: photos, path: status.phase, equals: Pending}
+  hints: *hints
 - id: invoices
   points: 2
   question: The claim `invoices` requests 1Gi with ReadWriteOnce. What happens?
@@ -183,6 +190,7 @@ goals:
       text: It stays Pending.
       expect:
       - field: {kind: PersistentVolumeClaim, name: invoices, path: status.phase, equals: Pending}
+  hints: *hints
 - id: logs
   points: 2
   question: The claim `logs` requests 3Gi with ReadWriteOnce. What happens?
@@ -213,6 +221,7 @@ goals:
       text: It stays Pending.
       expect:
       - field: {kind: PersistentVolumeClaim, name: logs, path: status.phase, equals: Pending}
+  hints: *hints
 - id: cache
   points: 2
   question: 'The claim `cache` requests 1Gi with ReadWriteOnce and `storageClassName: $(special.requested)`. What happens?'
@@ -243,10 +252,7 @@ goals:
       text: It stays Pending.
       expect:
       - field: {kind: PersistentVolumeClaim, name: cache, path: status.phase, equals: Pending}
-hints:
-- A volume must have the class, the access modes and at least the size that the claim requests. A volume that an earlier claim has taken is no longer available.
-- Among the matching volumes, those with the fewest access modes are preferred. The smallest of them is chosen.
-- A volume with a `claimRef` is reserved for that claim. Class names must be exactly equal.
+  hints: *hints
 
 solution: |
   orders: $(plain.orders)

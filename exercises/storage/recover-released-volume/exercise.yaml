@@ -67,6 +67,10 @@ goals:
   - field: {kind: PersistentVolume, name: $(volume), path: status.phase, equals: Bound}
   - field: {kind: PersistentVolume, name: $(volume), path: spec.claimRef.name, equals: $(app)}
   - field: {kind: PersistentVolume, name: $(volume), path: spec.hostPath.path, equals: /srv/old}
+  hints:
+  - Look at `spec.claimRef` in the volume. The new claim has the same name as the old one, but another UID.
+  - &hint-1 Without a `claimRef`, any claim can take the volume. With only a namespace and a name, the volume is reserved.
+  - Run `kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'`.
 - id: other-claims
   points: 4
   goal: The other three claims are unchanged and still Pending.
@@ -75,10 +79,8 @@ goals:
   feedback: The other three claims must remain Pending.
   expect:
   - count: {kind: PersistentVolumeClaim, where: {status.phase: Pending}, equals: 3}
-hints:
-- Look at `spec.claimRef` in the volume. The new claim has the same name as the old one, but another UID.
-- Without a `claimRef`, any claim can take the volume. With only a namespace and a name, the volume is reserved.
-- Run `kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'`.
+  hints:
+  - *hint-1
 
 solution: |
   kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'

@@ -67,6 +67,9 @@ goals:
       kind: PersistentVolume
       where: {status.phase: Bound, spec.storageClassName: $(class), spec.capacity.storage: $(size)}
       equals: 3
+  hints:
+  - Replace the entry under `volumes` with a template from which the StatefulSet creates one claim for each replica.
+  - "`volumeClaimTemplates` belongs in the `spec` of the StatefulSet. By default, its claims are never deleted."
 - id: data-survives-scaling
   points: 4
   goal: After the StatefulSet is scaled down and up again, each replica finds its old data in `/data`.
@@ -83,6 +86,8 @@ goals:
   - kubectl: {command: exec $(app)-2 -- cat /data/note, may_fail: true}
   expect:
   - output: {stdout_contains: saved}
+  hints:
+  - "Mount the claim template at `/data`, and keep the default `whenScaled: Retain`."
 - id: volumes-deleted
   points: 4
   goal: After the StatefulSet is deleted, no volume remains.
@@ -95,10 +100,9 @@ goals:
   - run: 10m
   expect:
   - count: {kind: PersistentVolume, equals: 0}
-hints:
-- Replace the entry under `volumes` with a template from which the StatefulSet creates one claim for each replica.
-- '`volumeClaimTemplates` belongs in the `spec` of the StatefulSet. By default, its claims are never deleted.'
-- 'Add `persistentVolumeClaimRetentionPolicy` with `whenScaled: Retain` and `whenDeleted: Delete`.'
+  hints:
+  - Look for a retention policy in `kubectl explain statefulset.spec`.
+  - "Add `persistentVolumeClaimRetentionPolicy` with `whenScaled: Retain` and `whenDeleted: Delete`."
 
 solution: |
   apiVersion: apps/v1

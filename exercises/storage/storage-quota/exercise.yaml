@@ -53,6 +53,10 @@ goals:
   - exists: {kind: PersistentVolumeClaim, name: much, namespace: $(team)}
   - count: {kind: ResourceQuota, namespace: $(team), equals: 1}
   - output: {matches: '\{"$(gold)[^"]*/requests.storage":"[^"]*"\}'}
+  hints:
+  - The key `requests.storage` counts the claims of all classes together.
+  - &hint-1 Some quota keys begin with the name of a class.
+  - &hint-2 Use the key `$(gold).storageclass.storage.k8s.io/requests.storage`.
 - id: limit-enforced
   points: 4
   goal: The claims of the class `$(gold)` cannot request more than $(limit.all) in total.
@@ -93,6 +97,9 @@ goals:
         spec: {storageClassName: $(gold), accessModes: [ReadWriteOnce], resources: {requests: {storage: '1'}}}
   expect:
   - absent: {kind: PersistentVolumeClaim, name: three, namespace: $(team)}
+  hints:
+  - *hint-1
+  - *hint-2
 - id: limit-reachable
   points: 4
   goal: They can request the full $(limit.all).
@@ -126,10 +133,8 @@ goals:
   expect:
   - exists: {kind: PersistentVolumeClaim, name: one, namespace: $(team)}
   - exists: {kind: PersistentVolumeClaim, name: two, namespace: $(team)}
-hints:
-- The key `requests.storage` counts the claims of all classes together.
-- Some quota keys begin with the name of a class.
-- Use the key `$(gold).storageclass.storage.k8s.io/requests.storage`.
+  hints:
+  - Compare `Hard` in `kubectl describe quota` with $(limit.all), including the unit.
 
 solution: |
   apiVersion: v1

@@ -55,13 +55,16 @@ goals:
   feedback: Compare the claim with the column `STORAGECLASS`. To change a claim that exists, delete it first.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: status.phase, equals: Bound}
+  hints:
+  - Compare the file with the classes and sizes in `kubectl get pv`.
+  - Change the class name and the size in the file before you apply it.
 - goal: Its volume has at least 20Gi, and is not the largest one.
   after: [1]
   feedback: A claim gets the smallest volume of its class that is large enough.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: spec.volumeName, equals: disk-2}
-hints:
-- Change the class name and the size in the file before you apply it.
+  hints:
+  - A claim gets the smallest matching volume. Select Undo, and request exactly what you need.
 solution:
   files:
     $(name).yaml: |

@@ -62,15 +62,18 @@ goals:
   feedback: "`kubectl describe pod archive` names the claim that it needs. If the claim exists, read its events."
   expect:
   - condition: {kind: Pod, name: archive, type: Ready}
+  hints:
+  - The claim must have the name that the Pod uses in `claimName`.
+  - Adapt `orders-pvc.yaml` from the lesson. The name, the class and the size differ.
 - goal: Its volume is a hard disk of $(size).
   after: [1]
   feedback: "`kubectl describe storageclass` shows the type of disk."
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: spec.storageClassName, equals: bulk-storage}
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: status.capacity.storage, equals: $(size)}
-hints:
-- The claim must have the name that the Pod uses in `claimName`.
-- Adapt `orders-pvc.yaml` from the lesson. The name, the class and the size differ.
+  hints:
+  - "`kubectl describe storageclass` shows the type of each class. `st1` is a hard disk."
+  - The class of a claim is immutable. Select Undo, and apply a claim with that class and $(size).
 solution:
   files:
     claim.yaml: |

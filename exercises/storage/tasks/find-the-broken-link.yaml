@@ -62,11 +62,11 @@ goals:
   - field: {kind: PersistentVolumeClaim, name: uploads, path: status.phase, equals: Bound}
   - field: {kind: Pod, name: uploads, path: spec.volumes, includes: {persistentVolumeClaim: {claimName: uploads}}}
   - field: {kind: StorageClass, name: $(name), path: provisioner, equals: ebs.csi.aws.com}
-hints:
-- Which provisioner is the claim waiting for, and which one is installed?
-- >-
-  The provisioner of a class is immutable. There is no data yet, so `kubectl delete -f uploads.yaml` is safe. Then apply the corrected
-  file.
+  hints:
+  - Which provisioner is the claim waiting for, and which one is installed?
+  - >-
+    The provisioner of a class is immutable. There is no data yet, so `kubectl delete -f uploads.yaml` is safe. Then apply the
+    corrected file.
 solution:
   files:
     uploads.yaml: |

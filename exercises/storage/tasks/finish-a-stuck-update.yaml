@@ -127,6 +127,10 @@ goals:
       selector: app=$(name)
       where: {"spec.containers[0].image": "redis:8.0", status.phase: Running}
       equals: 1
+  hints:
+  - "`kubectl events --types=Warning` says what the new Pod waits for."
+  - &hint-1 The disk can be attached to one node at a time, so the old Pod must stop first.
+  - &hint-2 Change the strategy to `Recreate`, and remove the `rollingUpdate` block.
 - goal: The next update also finishes, even if its Pod lands on the other node.
   after: [1]
   feedback: In which order does the Deployment stop and start Pods?
@@ -137,9 +141,9 @@ goals:
   expect:
   - count: {kind: Pod, selector: app=$(name), equals: 1}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 1}
-hints:
-- The disk can be attached to one node at a time, so the old Pod must stop first.
-- Change the strategy to `Recreate`, and remove the `rollingUpdate` block.
+  hints:
+  - *hint-1
+  - *hint-2
 solution:
   files:
     $(name).yaml: |

@@ -86,6 +86,10 @@ goals:
   - shell: kubectl exec deploy/orders -- cat /data/orders.txt 2>&1 || true
   expect:
   - output: {contains: 8214 orders}
+  hints:
+  - Compare the node affinity in `kubectl describe pv` with `kubectl get nodes --show-labels`.
+  - The disk cannot move, so the Pod must come to its zone.
+  - &hint-1 "Select `$(label): new` instead of one host name. The scheduler takes the zone of the disk into account by itself."
 - goal: The scheduler has placed it on a new node.
   after: [1]
   feedback: "`kubectl get nodes --show-labels` shows the zone and the generation."
@@ -96,9 +100,9 @@ goals:
       where: {spec.nodeName: n3}
       equals: 1
   - field: {kind: Deployment, name: orders, path: spec.template.spec.nodeName, absent: true}
-hints:
-- The disk cannot move, so the Pod must come to its zone.
-- "Select `$(label): new` instead of one host name. The scheduler takes the zone of the disk into account by itself."
+  hints:
+  - "`kubectl get nodes --show-labels` shows which nodes are new."
+  - *hint-1
 solution:
   files:
     orders.yaml: |

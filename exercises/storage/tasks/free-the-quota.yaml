@@ -82,11 +82,14 @@ goals:
   feedback: Read the events of the StatefulSet, and then list the claims.
   expect:
   - field: {kind: StatefulSet, name: $(name), path: status.readyReplicas, equals: 3}
+  hints:
+  - Read the events in `kubectl describe statefulset $(name)`.
+  - "`kubectl describe pvc` has a line `Used By` for each claim."
+  - A StatefulSet that was deleted long ago has left a claim behind.
 - goal: No claim that a Pod uses has been deleted.
   after: [1]
   expect:
   - field: {kind: PersistentVolumeClaim, name: scratch, path: metadata.deletionTimestamp, absent: true}
-hints:
-- "`kubectl describe pvc` has a line `Used By` for each claim."
-- A StatefulSet that was deleted long ago has left a claim behind.
+  hints:
+  - Select Undo, and delete only a claim whose `Used By` in `kubectl describe pvc` is `<none>`.
 solution: kubectl delete pvc data-trial-0

@@ -48,6 +48,9 @@ goals:
       name_matches: .*-$(name)-[01]
       where: {status.capacity.storage: $(size)}
       equals: 2
+  hints:
+  - A StatefulSet can create one claim for each replica from a template.
+  - Remove `volumes`, and add `volumeClaimTemplates` with the same indentation as `template`.
 - goal: A file in `/data` survives the replacement of its Pod.
   after: [1]
   feedback: The name in `volumeMounts` must be that of the claim template.
@@ -59,6 +62,8 @@ goals:
       kubectl exec $(name)-1 -- cat /data/check 2>&1 || true
   expect:
   - output: {contains: indexed}
+  hints:
+  - The entry in `volumeMounts` must have the name of the claim template, and the path `/data`.
 - goal: Scaling down deletes the claim of the removed replica, so that it costs nothing.
   after: [1]
   feedback: By default, a StatefulSet keeps all claims.
@@ -67,9 +72,9 @@ goals:
   - run: 1m
   expect:
   - count: {kind: PersistentVolumeClaim, name_matches: .*-$(name)-1, equals: 0}
-hints:
-- Remove `volumes`, and add `volumeClaimTemplates` with the same indentation as `template`.
-- For the last goal, set `whenScaled` in `persistentVolumeClaimRetentionPolicy`.
+  hints:
+  - Read `kubectl explain statefulset.spec.persistentVolumeClaimRetentionPolicy`.
+  - "Set `whenScaled: Delete` there."
 solution:
   files:
     $(name).yaml: |

@@ -56,6 +56,10 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - field: {kind: PersistentVolumeClaim, name: $(name)-data, path: status.phase, equals: Bound}
+  hints:
+  - Read the events in `kubectl describe pvc`, also after each fix.
+  - The class and the access modes of a claim are immutable, so run `kubectl delete -f $(name).yaml` before you apply each fix.
+  - Use the class `fast-storage`, and the access mode `ReadWriteOnce`.
 - goal: What Redis writes to `/data` is stored on the volume.
   after: [1]
   feedback: This error causes no event. Read the `Mounts` in `kubectl describe pod $(name)`.
@@ -66,6 +70,9 @@ goals:
         | [.volumes[]? | select(.name == $mounts[-1])][0].persistentVolumeClaim.claimName // "no claim is mounted at /data"'
   expect:
   - output: {stdout: $(name)-data}
+  hints:
+  - Read `Mounts` in `kubectl describe pod $(name)`.
+  - Correct `mountPath`, delete the Pod, and apply the file.
 - goal: The disk would survive the deletion of its claim.
   after: [1]
   feedback: Which object holds the reclaim policy of an existing volume?
@@ -74,19 +81,18 @@ goals:
       kind: PersistentVolume
       where: {spec.claimRef.name: $(name)-data, status.phase: Bound, spec.persistentVolumeReclaimPolicy: Retain}
       equals: 1
+  hints:
+  - Read `RECLAIM POLICY` in `kubectl get pv`.
+  - "Set `persistentVolumeReclaimPolicy: Retain` with `kubectl edit pv`."
 - goal: The volume has 10Gi, and it can be expanded again.
   after: [1]
   feedback: The class must allow expansion, and the claim must ask for the size.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name)-data, path: status.capacity.storage, equals: 10Gi}
   - field: {kind: StorageClass, name: fast-storage, path: allowVolumeExpansion, equals: true}
-hints:
-- >-
-  The class and the access modes of a claim are immutable, so run `kubectl delete -f $(name).yaml` before you apply each fix.
-- "The file has three errors: the class name, an access mode that a disk does not support, and the mount path."
-- >-
-  The last two goals take three `kubectl patch` commands, for the PV, the class and the claim. The cheat sheet on the next page lists
-  them.
+  hints:
+  - Read `ALLOWVOLUMEEXPANSION` in `kubectl get storageclass`.
+  - "Set `allowVolumeExpansion: true` in the class, and then request 10Gi in the claim."
 solution:
   files:
     $(name).yaml: |

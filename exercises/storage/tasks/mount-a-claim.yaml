@@ -59,6 +59,11 @@ goals:
       kubectl exec deploy/$(name) -- cat /srv/$(claim)/check.jpg 2>&1 || true
   expect:
   - output: {contains: sunset}
+  hints:
+  - "Two blocks are missing: `volumes` next to `containers`, and `volumeMounts` inside the container. The name of the volume links them."
+  - >-
+    Copy both from `orders-pod.yaml` in the lesson, and change the path and the name of the claim. In a Deployment, they are indented
+    by four more spaces.
 - goal: The files are stored in the claim `$(claim)`.
   after: [1]
   do:
@@ -68,12 +73,8 @@ goals:
         | [.volumes[]? | select(.name == $mounts[-1])][0].persistentVolumeClaim.claimName // "no claim is mounted there"'
   expect:
   - output: {stdout: $(claim)}
-hints:
-- >-
-  Two blocks are missing: `volumes` next to `containers`, and `volumeMounts` inside the container. The name of the volume links them.
-- >-
-  Copy both from `orders-pod.yaml` in the lesson, and change the path and the name of the claim. In a Deployment, they are indented
-  by four more spaces.
+  hints:
+  - "The volume must be a `persistentVolumeClaim` with `claimName: $(claim)`."
 solution:
   files:
     $(name).yaml: |

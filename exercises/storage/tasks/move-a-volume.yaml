@@ -80,9 +80,9 @@ goals:
   - shell: kubectl exec -n $(name) reader -- cat /data/invoices.txt 2>&1 || true
   expect:
   - output: {contains: 2025-0417}
-hints:
-- The `claimRef` of the PV names the old claim by namespace, name and UID. Two of them are now wrong.
-- Set `claimRef.namespace` to `$(name)` and remove `claimRef.uid`. Only then apply the claim.
+  hints:
+  - The `claimRef` of the PV names the old claim by namespace, name and UID. Two of them are now wrong.
+  - Set `claimRef.namespace` to `$(name)` and remove `claimRef.uid`. Only then apply the claim.
 solution: |-
   PV=$(kubectl get pv -o name)
   kubectl patch $PV -p '{"spec":{"claimRef":{"namespace":"$(name)","uid":null}}}'

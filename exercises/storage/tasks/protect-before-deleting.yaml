@@ -47,6 +47,9 @@ goals:
       kind: PersistentVolume
       where: {spec.claimRef.name: invoices}
       equals: 1
+  hints:
+  - Change the reclaim policy of one PV before you delete the namespace. The column `VOLUME` has its name.
+  - Use `kubectl patch pv` as in the lesson, or `kubectl edit pv NAME`.
 - goal: The disk of the thumbnails has been deleted with its volume.
   after: [1]
   feedback: With `Retain`, you continue to pay for the disk.
@@ -55,9 +58,8 @@ goals:
       kind: PersistentVolume
       where: {spec.claimRef.name: thumbnails}
       equals: 0
-hints:
-- Change the reclaim policy of one PV before you delete the namespace. The column `VOLUME` has its name.
-- Use `kubectl patch pv` as in the lesson, or `kubectl edit pv NAME`.
+  hints:
+  - Read `RECLAIM POLICY` in `kubectl get pv`. Only the volume of the invoices needs `Retain`.
 solution: |-
   PV=$(kubectl get pvc invoices -n $(name) -o jsonpath='{.spec.volumeName}')
   kubectl patch pv $PV -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'

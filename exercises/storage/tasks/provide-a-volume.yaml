@@ -38,9 +38,9 @@ goals:
   feedback: Go through the five conditions with `kubectl get pvc $(name) -o yaml`. Three of them fail at first.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: status.phase, equals: Bound}
-hints:
-- Compare the access modes, the selector and the unit of the size.
-- "`8G` is 8,000,000,000 bytes, which is less than `8Gi`. The PV also needs a label in its `metadata`."
+  hints:
+  - Compare the access modes, the selector and the unit of the size.
+  - "`8G` is 8,000,000,000 bytes, which is less than `8Gi`. The PV also needs a label in its `metadata`."
 solution:
   files:
     volume.yaml: |

@@ -30,6 +30,9 @@ goals:
   - field: {kind: StorageClass, name: encrypted, path: provisioner, equals: ebs.csi.aws.com}
   - field: {kind: StorageClass, name: encrypted, path: parameters.type, equals: gp3}
   - field: {kind: StorageClass, name: encrypted, path: parameters.encrypted, equals: "true"}
+  hints:
+  - Adapt `fast-storage` from the lesson.
+  - 'Its `parameters` need `type: gp3` and `encrypted: "true"`.'
 - goal: A new claim that names no class gets this one.
   after: [1]
   feedback: "`kubectl get storageclass` marks the default class."
@@ -44,15 +47,18 @@ goals:
           requests: {storage: 1Gi}
   expect:
   - field: {kind: PersistentVolumeClaim, name: goal-check, path: spec.storageClassName, equals: encrypted}
+  hints:
+  - An annotation marks the default class. Look at the present one with `kubectl describe storageclass`.
+  - Annotate your class with `storageclass.kubernetes.io/is-default-class=true`.
 - goal: It is the only default class.
   after: [2]
   do:
   - kubectl: get storageclass $(old) --ignore-not-found
   expect:
   - output: {not_contains: (default)}
-hints:
-- Adapt `fast-storage` from the lesson, and then annotate it.
-- A hyphen after the key removes an annotation, as in `kubectl annotate storageclass NAME KEY-`.
+  hints:
+  - "`kubectl get storageclass` marks each default class."
+  - A hyphen after the key removes an annotation, as in `kubectl annotate storageclass NAME KEY-`.
 solution:
   files:
     class.yaml: |

@@ -143,6 +143,10 @@ goals:
   feedback: Some Pods do not run. Is each volume created before or after the node of its Pod is known?
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 6}
+  hints:
+  - With the current class, the provisioner chooses a zone before the scheduler has chosen a node.
+  - &hint-1 One field of a StorageClass decides when a volume is created.
+  - &hint-2 "Set `volumeBindingMode: WaitForFirstConsumer`."
 - id: no-unused-volume
   points: 3
   goal: No volume is created for a claim that no Pod uses.
@@ -152,10 +156,9 @@ goals:
   feedback: A volume was created for a claim that no Pod uses.
   expect:
   - count: {kind: PersistentVolume, equals: 6}
-hints:
-- With the current class, the provisioner chooses a zone before the scheduler has chosen a node.
-- One field of a StorageClass decides when a volume is created.
-- 'Set `volumeBindingMode: WaitForFirstConsumer`.'
+  hints:
+  - *hint-1
+  - *hint-2
 
 solution: |
   apiVersion: storage.k8s.io/v1

@@ -69,6 +69,9 @@ goals:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
   - exists: {kind: DaemonSet, name: $(app)}
+  hints:
+  - Check whether any node has the label in the node selector. Then see with `kubectl get pods -o wide` which nodes are left out.
+  - Remove the `nodeSelector`.
 - id: control-plane
   points: 3
   goal: It runs on the control plane node `n2`.
@@ -78,6 +81,9 @@ goals:
   feedback: The DaemonSet does not run on n2. The control plane taint is not tolerated automatically.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
+  hints:
+  - Read the taints in `kubectl describe node n2`.
+  - "Tolerate `node-role.kubernetes.io/control-plane` with `operator: Exists`."
 - id: custom-taint
   points: 3
   goal: It runs on `n4`.
@@ -87,6 +93,9 @@ goals:
   feedback: The DaemonSet does not run on n4. Custom taints are not tolerated automatically.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n4, status.phase: Running}, equals: 1}
+  hints:
+  - Read the taints in `kubectl describe node n4`.
+  - "Tolerate `$(key)` with `operator: Exists`."
 - id: quarantine
   points: 4
   goal: It does not run on `n5`, and its Pod is evicted from any node that gets the taint `quarantine:NoExecute` later.
@@ -103,10 +112,8 @@ goals:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n2}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n4}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
-hints:
-- Check whether any node has the label in the node selector. Then see with `kubectl get pods -o wide` which nodes are left out.
-- The Pods of a DaemonSet tolerate a cordon automatically, but not the taints of `n2` and `n4`.
-- "Remove the `nodeSelector`. Add one toleration for `node-role.kubernetes.io/control-plane` and one for `$(key)`, both with `operator: Exists`."
+  hints:
+  - A toleration without a key matches every taint. Give each one a `key`.
 
 solution: |
   apiVersion: apps/v1

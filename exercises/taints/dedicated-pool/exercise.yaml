@@ -80,6 +80,12 @@ goals:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: $(nodes.3)}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: $(nodes.0), status.phase: Running}, equals: 2}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: $(nodes.1), status.phase: Running}, equals: 2}
+  hints:
+  - >-
+    You need two settings on the nodes and two in the Pod template. One pair keeps other Pods away, and the other keeps your Pods on
+    the pool.
+  - Give the nodes a `NoSchedule` taint and a label. Add `tolerations` and `nodeSelector` to `spec.template.spec`.
+  - Run `kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoSchedule` and `kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)`.
 - id: replicas
   points: 1
   goal: The Deployment has two running replicas.
@@ -89,6 +95,8 @@ goals:
   feedback: The number of running replicas is not two.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 2}
+  hints:
+  - The events of a Pending Pod say whether a taint, the selector or the CPU request is in the way.
 - id: excludes-others
   points: 5
   goal: New Pods of other applications are never scheduled on the two nodes.
@@ -110,6 +118,9 @@ goals:
   - count: {kind: Pod, selector: app=stranger, where: {spec.nodeName: $(nodes.0)}, equals: 0}
   - count: {kind: Pod, selector: app=stranger, where: {spec.nodeName: $(nodes.1)}, equals: 0}
   - count: {kind: Pod, selector: app=stranger, where: {spec.nodeName: $(nodes.2), status.phase: Running}, equals: 4}
+  hints:
+  - A label does not keep other Pods away.
+  - Give both nodes a `NoSchedule` taint that only `$(app)` tolerates.
 - id: monitor
   points: 3
   goal: The Pod `monitor`, which already runs on `$(nodes.0)`, keeps running.
@@ -118,10 +129,8 @@ goals:
   feedback: The Pod `monitor` was evicted. Choose an effect that does not affect running Pods.
   expect:
   - exists: {kind: Pod, name: monitor}
-hints:
-- You need two settings on the nodes and two in the Pod template. One pair keeps other Pods away, and the other keeps your Pods on the pool.
-- Give the nodes a `NoSchedule` taint and a label. Add `tolerations` and `nodeSelector` to `spec.template.spec`.
-- Run `kubectl taint nodes $(nodes.0) $(nodes.1) pool=$(pool):NoSchedule` and `kubectl label nodes $(nodes.0) $(nodes.1) pool=$(pool)`.
+  hints:
+  - "`NoExecute` evicts running Pods. Select Undo, and use `NoSchedule`."
 
 solution:
   nodes: |

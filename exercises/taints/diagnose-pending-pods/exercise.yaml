@@ -121,6 +121,12 @@ goals:
       text: Its node does not have the label that it selects.
       do: [{kubectl: label node n1 --overwrite pool=a}, {run: 1m}]
       expect: [{scheduled: {pod: first}}]
+  hints: &hints
+  - Compare the Pod's `Tolerations`, `Node-Selectors` and `Requests` with the node's `Taints`, `Labels` and `Allocated resources`.
+  - The event counts each node once, for the first filter that rejects it. Taints are checked before labels, and labels before resources.
+  - >-
+    Check that every taint is tolerated, that the values are identical, that the label key is identical, and that the CPU requests fit
+    into 4 cores.
 - id: second
   points: 4
   question: Why is `second` Pending?
@@ -153,6 +159,7 @@ goals:
       text: Its node does not have the label that it selects.
       do: [{kubectl: label node n2 --overwrite pool=b}, {run: 1m}]
       expect: [{scheduled: {pod: second}}]
+  hints: *hints
 - id: third
   points: 4
   question: Why is `third` Pending?
@@ -185,10 +192,7 @@ goals:
       text: Its node does not have the label that it selects.
       do: [{kubectl: label node n3 --overwrite pool=c}, {run: 1m}]
       expect: [{scheduled: {pod: third}}]
-hints:
-- Compare the Pod's `Tolerations`, `Node-Selectors` and `Requests` with the node's `Taints`, `Labels` and `Allocated resources`.
-- The event counts each node once, for the first filter that rejects it. Taints are checked before labels, and labels before resources.
-- Check that every taint is tolerated, that the values are identical, that the label key is identical, and that the CPU requests fit into 4 cores.
+  hints: *hints
 
 solution: |
   first: $(cases.0.answer)

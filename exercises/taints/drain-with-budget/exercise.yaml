@@ -60,6 +60,12 @@ goals:
   expect:
   - count: {kind: Pod, where: {spec.nodeName: n1, "spec.containers[0].image": "registry.example/$(app):8.2"}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 3}
+  hints:
+  - &hint-1 "`kubectl drain` cordons a node and evicts its Pods. Without a PodDisruptionBudget, it evicts all of them at once."
+  - Create the budget first. If `kubectl drain` stops with an error, the message names the flag that you need.
+  - >-
+    Run `kubectl create pdb $(app) --selector=app=$(app) --min-available=2`. Then drain the node with `--ignore-daemonsets` and
+    `--delete-emptydir-data`.
 - id: available
   points: 4
   goal: At least two replicas were ready at every moment.
@@ -67,6 +73,9 @@ goals:
   feedback: Fewer than two replicas were ready at some moment. Only evictions through the Eviction API respect a PodDisruptionBudget.
   expect:
   - ready_pods: {selector: app=$(app), at_least: 2}
+  hints:
+  - *hint-1
+  - Select Undo, and create a budget with `--min-available=2` before the drain.
 - id: cordoned
   points: 3
   goal: "`n1` accepts no new Pods."
@@ -81,6 +90,8 @@ goals:
       spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "registry.example/visitor:1.0"}]}
   expect:
   - unschedulable: {pod: visitor}
+  hints:
+  - "`kubectl get nodes` must show `SchedulingDisabled` for `n1`. Do not uncordon it."
 - id: no-side-effects
   points: 3
   goal: The `agent` Pod on `n1` keeps running, and the other nodes still accept Pods.
@@ -103,10 +114,8 @@ goals:
   - scheduled: {pod: visitor-2, node: n2}
   - scheduled: {pod: visitor-3, node: n3}
   - replicas: {kind: Deployment, name: $(app), equals: 3}
-hints:
-- "`kubectl drain` cordons a node and evicts its Pods. Without a PodDisruptionBudget, it evicts all of them at once."
-- Create the budget first. If `kubectl drain` stops with an error, the message names the flag that you need.
-- Run `kubectl create pdb $(app) --selector=app=$(app) --min-available=2`. Then drain the node with `--ignore-daemonsets` and `--delete-emptydir-data`.
+  hints:
+  - Drain only `n1`. With `--ignore-daemonsets`, the agent stays.
 
 solution: |
   kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2

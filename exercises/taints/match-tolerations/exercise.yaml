@@ -77,6 +77,12 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: a, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: a, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: a}}]}
+  hints: &hints
+  - A Pod can be scheduled on a node only if each of the node's taints is matched by one of its tolerations.
+  - >-
+    The keys must be equal or the key omitted, the effects equal or the effect omitted, and the values equal unless the operator is
+    `Exists`.
+  - A cordoned node has the taint `node.kubernetes.io/unschedulable:NoSchedule`.
 - id: pod-b
   points: 2
   question: "Pod `b` has the toleration `{key: $(key), effect: NoSchedule}`."
@@ -87,6 +93,7 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: b, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: b, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: b}}]}
+  hints: *hints
 - id: pod-c
   points: 2
   question: "Pod `c` has the toleration `{key: $(key), operator: Exists, effect: NoSchedule}`."
@@ -97,6 +104,7 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: c, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: c, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: c}}]}
+  hints: *hints
 - id: pod-d
   points: 2
   question: "Pod `d` selects `$(nodes.2)` and has the tolerations `{key: $(key), value: $(taint.value)}` and `{key: team, operator: Exists}`."
@@ -107,6 +115,7 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: d, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: d, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: d}}]}
+  hints: *hints
 - id: pod-e
   points: 2
   question: "Pod `e` has the toleration `{key: $(key), value: $(taint.other), effect: NoSchedule}`."
@@ -117,6 +126,7 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: e, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: e, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: e}}]}
+  hints: *hints
 - id: pod-f
   points: 2
   question: "Pod `f` selects `$(nodes.0)` and has the toleration `{operator: Exists, effect: NoSchedule}`."
@@ -127,10 +137,7 @@ goals:
     n2: {text: It runs on n2., expect: [{scheduled: {pod: f, node: n2}}]}
     n3: {text: It runs on n3., expect: [{scheduled: {pod: f, node: n3}}]}
     pending: {text: It stays Pending., expect: [{unschedulable: {pod: f}}]}
-hints:
-- A Pod can be scheduled on a node only if each of the node's taints is matched by one of its tolerations.
-- The keys must be equal or the key omitted, the effects equal or the effect omitted, and the values equal unless the operator is `Exists`.
-- A cordoned node has the taint `node.kubernetes.io/unschedulable:NoSchedule`.
+  hints: *hints
 
 solution: |
   pod-a: pending

@@ -97,6 +97,12 @@ goals:
       name: $(slow)
       path: spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
       absent: true
+  hints:
+  - &hint-1 A failed node gets a `NoExecute` taint. By default, a Pod tolerates it for 300 seconds.
+  - &hint-2 >-
+    The keys are `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`. Each needs a toleration with `effect: NoExecute`
+    and `tolerationSeconds`.
+  - For `$(slow)`, use a value between $(outage.seconds) and 900.
 - id: slow-stays-not-ready
   points: 2
   goal: It also stays if `n1` is not ready for that long.
@@ -124,6 +130,8 @@ goals:
       where: {spec.nodeName: n1, metadata.deletionTimestamp: null, status.phase: Running}
       equals: 1
   - count: {kind: Pod, selector: app=$(slow), equals: 1}
+  hints:
+  - Give `$(slow)` the same toleration for `node.kubernetes.io/not-ready`.
 - id: slow-replaced-unreachable
   points: 1
   goal: A replacement runs on `n2` once `n1` has been unreachable for 15 minutes.
@@ -140,6 +148,8 @@ goals:
   - run: 15m5s
   expect:
   - count: {kind: Pod, selector: app=$(slow), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
+  hints:
+  - The toleration of `$(slow)` for `unreachable` needs a `tolerationSeconds` below 900.
 - id: slow-replaced-not-ready
   points: 1
   goal: The same holds once `n1` has been not ready for 15 minutes.
@@ -156,6 +166,8 @@ goals:
   - run: 15m5s
   expect:
   - count: {kind: Pod, selector: app=$(slow), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
+  hints:
+  - The toleration of `$(slow)` for `not-ready` needs a `tolerationSeconds` below 900.
 - id: fast-replaced-unreachable
   points: 4
   goal: The Pod of `$(fast)` is not restricted either, and a replacement runs on `n2` once `n1` has been unreachable for 30 seconds.
@@ -177,6 +189,10 @@ goals:
       name: $(fast)
       path: spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
       absent: true
+  hints:
+  - *hint-1
+  - *hint-2
+  - "For `$(fast)`, use `tolerationSeconds: 20`."
 - id: fast-replaced-not-ready
   points: 2
   goal: The same holds once `n1` has been not ready for 30 seconds.
@@ -193,6 +209,8 @@ goals:
   - run: 36s
   expect:
   - count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
+  hints:
+  - Give `$(fast)` the same toleration for `node.kubernetes.io/not-ready`.
 - id: fast-stays
   points: 2
   goal: The Pod of `$(fast)` stays on `n1` during either failure for up to 10 seconds.
@@ -228,10 +246,8 @@ goals:
   - run: 1m
   expect:
   - count: {kind: Pod, selector: app=$(fast), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
-hints:
-- A failed node gets a `NoExecute` taint. By default, a Pod tolerates it for 300 seconds.
-- "The keys are `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`. Each needs a toleration with `effect: NoExecute` and `tolerationSeconds`."
-- "Use `tolerationSeconds: 20` for `$(fast)`, and a value between $(outage.seconds) and 900 for `$(slow)`."
+  hints:
+  - Both tolerations of `$(fast)` must last longer than 10 seconds.
 
 solution: |
   apiVersion: apps/v1

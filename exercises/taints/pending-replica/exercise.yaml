@@ -78,6 +78,10 @@ goals:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), equals: 3}
+  hints:
+  - Compare the taint of `n3` with the toleration by key, value and effect.
+  - A taint without a value has the empty string as its value, which does not equal `"true"`.
+  - "In the toleration, use `operator: Exists` and remove `value`."
 - id: anti-affinity
   points: 2
   goal: Two replicas never share a node.
@@ -89,6 +93,8 @@ goals:
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3}, equals: 1}
+  hints:
+  - Keep the required anti-affinity rule of the original file.
 - id: avoids-broken-node
   points: 3
   goal: No replica runs on `n4`, even if you scale up.
@@ -100,10 +106,8 @@ goals:
   - kubectl: scale deployment $(app) --replicas=4
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n4}, equals: 0}
-hints:
-- Compare the taint of `n3` with the toleration by key, value and effect.
-- A taint without a value has the empty string as its value, which does not equal `"true"`.
-- "In the toleration, use `operator: Exists` and remove `value`."
+  hints:
+  - "A toleration without a key also matches `broken`. Keep `key: $(key)`."
 
 solution: |
   apiVersion: apps/v1

@@ -107,6 +107,12 @@ goals:
       do: [{run: 59s}, {check: [{exists: {kind: Pod, name: a}}]}, {run: 2s}]
       expect: [{absent: {kind: Pod, name: a}}]
     stays: {text: It keeps running., do: [{run: 1h}], expect: [{exists: {kind: Pod, name: a}}]}
+  hints: &hints
+  - Only `NoExecute` affects running Pods.
+  - First decide whether the toleration matches the taint by key, value and effect.
+  - >-
+    Without a match, the Pod is evicted immediately. With a match, it stays for `tolerationSeconds`, or indefinitely if that field is
+    not set.
 - id: pod-b
   points: 2
   question: Pod `b` has the toleration `$(cases.1.text)`.
@@ -119,6 +125,7 @@ goals:
       do: [{run: 59s}, {check: [{exists: {kind: Pod, name: b}}]}, {run: 2s}]
       expect: [{absent: {kind: Pod, name: b}}]
     stays: {text: It keeps running., do: [{run: 1h}], expect: [{exists: {kind: Pod, name: b}}]}
+  hints: *hints
 - id: pod-c
   points: 2
   question: Pod `c` has the toleration `$(cases.2.text)`.
@@ -131,6 +138,7 @@ goals:
       do: [{run: 59s}, {check: [{exists: {kind: Pod, name: c}}]}, {run: 2s}]
       expect: [{absent: {kind: Pod, name: c}}]
     stays: {text: It keeps running., do: [{run: 1h}], expect: [{exists: {kind: Pod, name: c}}]}
+  hints: *hints
 - id: pod-d
   points: 2
   question: Pod `d` has the toleration `$(cases.3.text)`.
@@ -143,6 +151,7 @@ goals:
       do: [{run: 59s}, {check: [{exists: {kind: Pod, name: d}}]}, {run: 2s}]
       expect: [{absent: {kind: Pod, name: d}}]
     stays: {text: It keeps running., do: [{run: 1h}], expect: [{exists: {kind: Pod, name: d}}]}
+  hints: *hints
 - id: pod-e
   points: 2
   question: Pod `e` has only the default tolerations.
@@ -155,10 +164,7 @@ goals:
       do: [{run: 299s}, {check: [{exists: {kind: Pod, name: e}}]}, {run: 2s}]
       expect: [{absent: {kind: Pod, name: e}}]
     stays: {text: It keeps running., do: [{run: 1h}], expect: [{exists: {kind: Pod, name: e}}]}
-hints:
-- Only `NoExecute` affects running Pods.
-- First decide whether the toleration matches the taint by key, value and effect.
-- Without a match, the Pod is evicted immediately. With a match, it stays for `tolerationSeconds`, or indefinitely if that field is not set.
+  hints: *hints
 
 solution: |
   pod-a: $(cases.0.answer)

@@ -28,6 +28,9 @@ goals:
       name: $(node)
       path: spec.taints
       includes: {key: gpu, value: "true", effect: NoSchedule}
+  hints:
+  - Add the taint first. Otherwise, new Pods can land on `$(node)` again.
+  - The command has the form `kubectl taint nodes NODE KEY=VALUE:EFFECT`.
 - goal: All four `$(name)` Pods run on `cpu-1`.
   after: [1]
   feedback: The taint applies only when a Pod is scheduled.
@@ -37,9 +40,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: cpu-1, status.phase: Running}
       equals: 4
-hints:
-- Add the taint first. Otherwise, new Pods can land on `$(node)` again.
-- Then replace the Pods with `kubectl rollout restart`.
+  hints:
+  - Look at `kubectl get pods -o wide`. `NoSchedule` does not move running Pods.
+  - Replace the Pods with `kubectl rollout restart`.
 solution: |-
   kubectl taint nodes $(node) gpu=true:NoSchedule
   kubectl rollout restart deployment/$(name)

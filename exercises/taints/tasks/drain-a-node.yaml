@@ -45,6 +45,8 @@ goals:
 - goal: "`n1` accepts no new Pods."
   expect:
   - field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}
+  hints:
+  - A drain begins by cordoning the node. Try `kubectl drain n1 --ignore-daemonsets --timeout=60s`.
 - goal: Only the DaemonSet's Pod is left on `n1`.
   feedback: Run `kubectl get pdb`. What would have to change for one disruption to be allowed?
   expect:
@@ -53,12 +55,16 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: n1}
       equals: 0
+  hints:
+  - Read `ALLOWED DISRUPTIONS` in `kubectl get pdb`.
+  - &hint-1 The only replica cannot be evicted while one must stay available.
+  - Scale `$(name)` to two replicas. Then drain the node with `--ignore-daemonsets`.
 - goal: The budget of `$(name)` is met and allows a disruption, so the next drain will finish too.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, greater_than: 0}
-hints:
-- The only replica cannot be evicted while one must stay available.
-- Scale `$(name)` to two replicas. Then drain the node with `--ignore-daemonsets`.
+  hints:
+  - *hint-1
+  - Keep `$(name)` at two replicas.
 solution: |-
   kubectl scale deployment $(name) --replicas=2
   kubectl drain n1 --ignore-daemonsets

@@ -51,6 +51,11 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: n2, status.phase: Running}
       equals: 1
+  hints:
+  - >-
+    Your own toleration for a key replaces the default one. It needs `key`, `operator: Exists`, `effect: NoExecute` and
+    `tolerationSeconds`.
+  - Write two, for `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`, with about 20 seconds each.
 - goal: The same holds if `n1` reports that it is not ready.
   after: [1]
   feedback: This failure has its own taint.
@@ -70,6 +75,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: n2, status.phase: Running}
       equals: 1
+  hints:
+  - A node that is not ready gets another taint than an unreachable one.
+  - Add the same toleration for `node.kubernetes.io/not-ready`.
 - goal: An interruption of ten seconds does not evict the Pod.
   after: [1]
   do:
@@ -88,10 +96,8 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: n2}
       equals: 0
-hints:
-- >-
-  Your own toleration for a key replaces the default one. It needs `key`, `operator: Exists`, `effect: NoExecute` and `tolerationSeconds`.
-- Write two, for `node.kubernetes.io/unreachable` and `node.kubernetes.io/not-ready`, with about 20 seconds each.
+  hints:
+  - "`tolerationSeconds` must be longer than the interruption. Use about 20."
 solution:
   files:
     $(name).yaml: |

@@ -41,15 +41,17 @@ goals:
       kubectl get pod $(name) -o json | jq 'del(.spec.nodeName, .spec.ephemeralContainers)' | kubectl replace --force -f -
   expect:
   - scheduled: {pod: $(name), node: gpu-1}
+  hints:
+  - "`kubectl describe node gpu-1 | grep -A 2 Taints` prints all three. Comparisons are case-sensitive."
+  - Without `operator`, a toleration uses `Equal`, and a missing value does not equal `true`.
 - goal: It would still be kept off a node with any other taint.
   after: [1]
   do:
   - shell: kubectl get pod $(name) -o jsonpath='{range .spec.tolerations[*]}key={.key};{end}'
   expect:
   - output: {not_contains: key=;}
-hints:
-- "`kubectl describe node gpu-1 | grep -A 2 Taints` prints all three. Comparisons are case-sensitive."
-- Without `operator`, a toleration uses `Equal`, and a missing value does not equal `true`.
+  hints:
+  - A toleration without a key matches every taint. Give each one a `key`.
 solution:
   files:
     $(name).yaml: |

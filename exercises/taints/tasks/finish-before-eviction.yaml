@@ -44,6 +44,9 @@ goals:
       where: {status.phase: Running}
       equals: 1
   - field: {kind: Deployment, name: uploads, path: status.readyReplicas, equals: 1}
+  hints:
+  - A `NoExecute` taint evicts a Pod at once, unless the Pod tolerates it.
+  - Add a toleration like that of the Pod `limited` to the Pod template. The limit is in seconds.
 - goal: After five minutes, it has been evicted.
   after: [1]
   do:
@@ -56,8 +59,9 @@ goals:
       selector: app=uploads
       where: {spec.nodeName: n1}
       equals: 0
-hints:
-- Add a toleration like that of the Pod `limited` to the Pod template. The limit is in seconds.
+  hints:
+  - A toleration without a time limit lasts forever.
+  - Set `tolerationSeconds` to a value between 180 and 300.
 solution:
   files:
     uploads.yaml: |

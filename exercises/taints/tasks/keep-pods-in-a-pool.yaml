@@ -61,6 +61,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: general-2}
       equals: 0
+  hints:
+  - A node selector matches labels, not taints. The secure nodes have no label in common that the others lack.
+  - &hint-1 Give both nodes a label of your choice with `kubectl label nodes`, and add a `nodeSelector` with that label to the Pod template.
 - goal: If `secure-1` is closed for new Pods, replacements run on `secure-2`, and the other way around.
   after: [1]
   feedback: The Pods must be able to use both secure nodes, and no others.
@@ -84,6 +87,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: secure-1}
       equals: 4
+  hints:
+  - Does your selector match both secure nodes? Try it with `kubectl get nodes -l`.
+  - *hint-1
 - goal: If both are closed, replacements wait.
   after: [2]
   do:
@@ -92,10 +98,9 @@ goals:
   - run: 30s
   expect:
   - count: {kind: Pod, selector: app=$(name), where: {status.phase: Running}, equals: 0}
-hints:
-- A node selector matches labels, not taints. The secure nodes have no label in common that the others lack.
-- >-
-  Give both nodes a label of your choice with `kubectl label nodes`, and add a `nodeSelector` with that label to the Pod template.
+  hints:
+  - A toleration or a preference still allows other nodes.
+  - *hint-1
 solution:
   files:
     $(name).yaml: |

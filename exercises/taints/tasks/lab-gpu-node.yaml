@@ -88,6 +88,9 @@ goals:
       path: spec.taints
       excludes: {effect: PreferNoSchedule}
   - field: {kind: Node, name: gpu-1, path: spec.unschedulable, absent: true}
+  hints:
+  - Look at the tolerations of `agent` before you choose a key for the taint.
+  - Use the key that `agent` tolerates. After a `NoSchedule` taint, restart `web`.
 - goal: The scheduler places all `$(name)` Pods on `gpu-1`, also when there are more of them.
   feedback: The Pods need permission to use the node, and a reason to stay off the others.
   do:
@@ -100,6 +103,9 @@ goals:
       where: {spec.nodeName: gpu-1, status.phase: Running}
       equals: 6
   - field: {kind: Deployment, name: $(name), path: spec.template.spec.nodeName, absent: true}
+  hints:
+  - A toleration allows a node, but does not attract Pods to it.
+  - Give the node a label, and give `$(name)` a toleration and a node selector.
 - goal: "`agent` runs on all three nodes, also after its Pods are replaced."
   after: [1]
   feedback: Read the tolerations in `kubectl get daemonset agent -o yaml`.
@@ -112,9 +118,9 @@ goals:
       selector: app=agent
       where: {status.phase: Running}
       equals: 3
-hints:
-- The node needs a taint and a label. `$(name)` needs a toleration and a node selector.
-- Use the key that `agent` tolerates. After a `NoSchedule` taint, restart `web`.
+  hints:
+  - Compare your taint with the tolerations in `kubectl get daemonset agent -o yaml`.
+  - Replace your taint with one that `agent` tolerates.
 solution:
   files:
     $(name).yaml: |

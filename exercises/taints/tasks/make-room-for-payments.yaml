@@ -84,6 +84,11 @@ goals:
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 1}
   - field: {kind: Deployment, name: reports, path: status.readyReplicas, equals: 1}
+  hints:
+  - &hint-1 Create a PriorityClass whose value lies between those of `batch` and `database`.
+  - >-
+    Add `priorityClassName` to the Pod template, with the same indentation as `containers`. The value of a class cannot be changed;
+    delete the class and create it again.
 - goal: With four replicas, `$(name)` would displace all `reports` Pods, but never the database `orders`.
   after: [1]
   feedback: "`$(name)` must be less important than the database."
@@ -93,11 +98,9 @@ goals:
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}
   - field: {kind: Deployment, name: orders, path: status.readyReplicas, equals: 1}
-hints:
-- Create a PriorityClass whose value lies between those of `batch` and `database`.
-- >-
-  Add `priorityClassName` to the Pod template, with the same indentation as `containers`. The value of a class cannot be changed; delete
-  the class and create it again.
+  hints:
+  - Compare the values in `kubectl get priorityclasses`. A Pod can displace every Pod with a lower one.
+  - *hint-1
 solution:
   files:
     $(name).yaml: |

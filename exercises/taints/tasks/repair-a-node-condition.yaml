@@ -34,6 +34,9 @@ goals:
       [ -z "$(kubectl get node n3 -o jsonpath='{.spec.taints[*].key}')" ] && echo no taint || echo still tainted
   expect:
   - output: {stdout: no taint}
+  hints:
+  - Read the taints in `kubectl describe nodes`. Built-in ones begin with `node.kubernetes.io/`.
+  - "`kubectl taint nodes NODE KEY-` removes the other one."
 - goal: The file `problem.txt` names the condition that is wrong with the other node, and no other condition.
   feedback: "`kubectl describe node` has a table of conditions."
   do:
@@ -41,9 +44,9 @@ goals:
       grep -qiE 'disk.?pressure' problem.txt 2>/dev/null && ! grep -qiE 'memory|pid|network|ready' problem.txt && echo the right condition || echo another condition or none
   expect:
   - output: {stdout: the right condition}
-hints:
-- Built-in taints begin with `node.kubernetes.io/`. They return if you remove them, as long as their cause remains.
-- "`kubectl taint nodes NODE KEY-` removes a taint, and `echo TEXT > problem.txt` writes the file."
+  hints:
+  - Read `Conditions` in `kubectl describe node` for the node with the built-in taint.
+  - Write the type of the condition with `echo TYPE > problem.txt`.
 solution: |-
   kubectl taint nodes n3 $(key)-
   echo DiskPressure > problem.txt

@@ -63,6 +63,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: b-1}
       equals: 1
+  hints:
+  - Nodes with the same value of the label in `topologyKey` count as one place.
+  - Use the `topologyKey` `topology.kubernetes.io/zone`.
 - goal: Two replicas can never share a zone, even if the other zone is unavailable.
   after: [1]
   feedback: The placement must follow from a rule, not from luck.
@@ -76,8 +79,9 @@ goals:
       selector: app=$(name)
       where: {status.phase: Running}
       equals: 1
-hints:
-- Nodes with the same value of the label in `topologyKey` count as one place.
+  hints:
+  - The scheduler ignores a preferred rule if it cannot be met.
+  - Put the rule under `requiredDuringSchedulingIgnoredDuringExecution`.
 solution:
   files:
     $(name).yaml: |

@@ -49,6 +49,9 @@ goals:
       where: {spec.nodeName: gpu-1, status.phase: Running}
       equals: 1
   - field: {kind: Deployment, name: upscaler, path: spec.template.spec.nodeName, absent: true}
+  hints:
+  - "`kubectl describe node gpu-1 | grep Taints` prints the taint as `KEY=VALUE:EFFECT`."
+  - Add `tolerations` to the Pod template, with the same indentation as `containers`, and apply the file.
 - goal: The node keeps its taint.
   after: [1]
   expect:
@@ -57,6 +60,8 @@ goals:
       name: gpu-1
       path: spec.taints
       includes: {key: $(key)}
+  hints:
+  - The taint belongs to the other team. Select Undo, and change the Pod template instead.
 - goal: Any other taint would still keep the Pod off the node.
   after: [1]
   do:
@@ -64,9 +69,8 @@ goals:
   - kubectl: delete pods -l app=upscaler
   expect:
   - count: {kind: Pod, selector: app=upscaler, where: {spec.nodeName: gpu-1}, equals: 0}
-hints:
-- "`kubectl describe node gpu-1 | grep Taints` prints the taint as `KEY=VALUE:EFFECT`."
-- Add `tolerations` to the Pod template, with the same indentation as `containers`, and apply the file.
+  hints:
+  - A toleration without a key matches every taint. Give yours the key of this one.
 solution:
   files:
     upscaler.yaml: |

@@ -62,6 +62,9 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: vault}
       equals: 0
+  hints: &hints
+  - One operator matches a key with any value.
+  - With `Exists`, the toleration must not have a `value`. Keep the `key`.
 - goal: A node of a team that does not exist yet would also get one.
   after: [1]
   do:
@@ -74,9 +77,7 @@ goals:
       selector: app=$(name)
       where: {spec.nodeName: n2}
       equals: 1
-hints:
-- One operator matches a key with any value.
-- With `Exists`, the toleration must not have a `value`. Keep the `key`.
+  hints: *hints
 solution:
   files:
     $(name).yaml: |

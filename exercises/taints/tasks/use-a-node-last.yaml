@@ -45,6 +45,9 @@ goals:
       selector: app=render
       where: {spec.nodeName: owned}
       equals: 2
+  hints:
+  - One of the three effects only lowers the score of a node. Choose any key.
+  - Taint the other node with the effect `PreferNoSchedule`.
 - goal: With four replicas, all four run.
   after: [1]
   do:
@@ -52,8 +55,9 @@ goals:
   - run: 20s
   expect:
   - field: {kind: Deployment, name: render, path: status.readyReplicas, equals: 4}
-hints:
-- One of the three effects only lowers the score of a node. Choose any key.
+  hints:
+  - "`NoSchedule` keeps Pods away even if there is no room elsewhere."
+  - Replace your taint with one that has the effect `PreferNoSchedule`.
 solution: kubectl taint nodes $(name) expensive:PreferNoSchedule
 wrong_answers:
 - answer: kubectl taint nodes $(name) expensive:NoSchedule

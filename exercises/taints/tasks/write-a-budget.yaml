@@ -16,13 +16,17 @@ goals:
   feedback: Compare its selector with the labels of the Pods.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.expectedPods, equals: 5}
+  hints:
+  - Adapt `budget.yaml` from the lesson, or read `kubectl create pdb --help`.
+  - Its selector must match the labels in `kubectl get pods --show-labels`.
 - goal: It allows as many disruptions as are safe, and no more.
   after: [1]
   feedback: Read the column `ALLOWED DISRUPTIONS` of `kubectl get pdb`.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, equals: 2}
-hints:
-- Adapt `budget.yaml` from the lesson, or read `kubectl create pdb --help`.
+  hints:
+  - Read `ALLOWED DISRUPTIONS` in `kubectl get pdb`.
+  - Set `minAvailable` to the number of Pods that the task says must keep running.
 solution:
   files:
     budget.yaml: |

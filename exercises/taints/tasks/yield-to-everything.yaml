@@ -66,6 +66,9 @@ goals:
   - run: 1m
   expect:
   - field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 3}
+  hints:
+  - Instead of raising everything else, lower `$(name)`.
+  - Give it a PriorityClass with a negative value.
 - goal: While `web` has one replica, three `$(name)` Pods run, and each still reserves a core.
   after: [1]
   do:
@@ -78,9 +81,8 @@ goals:
       where: {status.phase: Running}
       equals: 3
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].resources.requests.cpu", equals: "1"}
-hints:
-- Instead of raising everything else, lower `$(name)`.
-- Give it a PriorityClass with a negative value.
+  hints:
+  - Keep the replicas and the requests of `$(name)` as they were. Only its priority changes.
 solution:
   files:
     $(name).yaml: |

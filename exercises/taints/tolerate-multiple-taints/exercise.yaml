@@ -60,6 +60,12 @@ goals:
   expect:
   - scheduled: {pod: $(app), node: n2}
   - event: {kind: Pod, name: $(app), reason: Scheduled}
+  hints:
+  - Each of the node's taints needs a matching toleration.
+  - A toleration without an operator uses `Equal`, and an omitted value is the empty string.
+  - >-
+    Write two tolerations: one with the key `$(key)`, the value `"$(value)"` and the effect `NoSchedule`, and one with the key `team`,
+    the value `$(team)` and the effect `NoExecute`.
 - id: not-evicted
   points: 3
   goal: The Pod can stay there indefinitely.
@@ -73,6 +79,8 @@ goals:
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready}
   - output: {matches: ""}
+  hints:
+  - "`tolerationSeconds` limits how long a Pod stays. Leave it out."
 - id: specific
   points: 3
   goal: It does not tolerate taints with any other key.
@@ -91,10 +99,8 @@ goals:
   - answer: {}
   expect:
   - unschedulable: {pod: $(app)}
-hints:
-- Each of the node's taints needs a matching toleration.
-- A toleration without an operator uses `Equal`, and an omitted value is the empty string.
-- 'Write two tolerations: one with the key `$(key)`, the value `"$(value)"` and the effect `NoSchedule`, and one with the key `team`, the value `$(team)` and the effect `NoExecute`.'
+  hints:
+  - A toleration without a key matches every taint. Give each one a `key`.
 
 solution: |
   apiVersion: v1

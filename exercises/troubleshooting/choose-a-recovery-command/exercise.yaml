@@ -67,6 +67,12 @@ goals:
       misconception: Uncordoning a node fixes every problem that keeps Pods from running.
       do: [{kubectl: $(faults.0.command)}, {kubectl: {command: "uncordon n2", may_fail: true}}, {run: 1m}]
       expect: *running
+  hints: &hints
+  - For each question, name the object and the field that changed.
+  - >-
+    `rollout undo` and `rollout restart` change only the Pod template. `spec.replicas` is not part of it, and a node is a different
+    object.
+  - "`kubectl drain` also cordons the node. `kubectl uncordon` does not remove taints that you added yourself."
 - id: second
   points: 3
   question: "The colleague ran `kubectl $(faults.1.command)`. Which command brings both replicas back?"
@@ -98,6 +104,7 @@ goals:
       misconception: Uncordoning a node fixes every problem that keeps Pods from running.
       do: [{kubectl: $(faults.1.command)}, {kubectl: {command: "uncordon n2", may_fail: true}}, {run: 1m}]
       expect: *running
+  hints: *hints
 - id: third
   points: 3
   question: "The colleague ran `kubectl $(faults.2.command)`. Which command brings both replicas back?"
@@ -129,10 +136,7 @@ goals:
       misconception: Uncordoning a node fixes every problem that keeps Pods from running.
       do: [{kubectl: $(faults.2.command)}, {kubectl: {command: "uncordon n2", may_fail: true}}, {run: 1m}]
       expect: *running
-hints:
-- For each question, name the object and the field that changed.
-- "`rollout undo` and `rollout restart` change only the Pod template. `spec.replicas` is not part of it, and a node is a different object."
-- "`kubectl drain` also cordons the node. `kubectl uncordon` does not remove taints that you added yourself."
+  hints: *hints
 
 solution: |
   first: $(faults.0.fix)

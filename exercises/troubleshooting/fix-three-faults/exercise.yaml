@@ -85,12 +85,18 @@ goals:
   - output: {exit: 0}
   - field: {kind: Service, name: shop, path: spec.selector.app, equals: shop}
   - count: {kind: Pod, selector: app=shop, where: {status.phase: Running}, equals: 2}
+  hints:
+  - Compare `kubectl describe service shop` with the labels and the port of its Pods.
+  - Run `kubectl $(service.fix)`.
 - id: search
   points: 4
   goal: The two Pods of `search` run on `n2`, the only node with the label `pool=fast`.
   explanation: Both Pods of `search` run on `n2`.
   feedback: The two Pods of `search` do not both run on `n2`. Read their events.
   expect: [{count: {kind: Pod, selector: app=search, where: {spec.nodeName: n2, status.phase: Running}, equals: 2}}]
+  hints:
+  - Compare the events of the `search` Pods with `kubectl describe node n2`.
+  - Run `kubectl $(node.fix)`.
 - id: prints
   points: 4
   goal: The Deployment `prints` has one running Pod, with the same image as yesterday.
@@ -99,10 +105,9 @@ goals:
   expect:
   - count: {kind: Pod, selector: app=prints, where: {status.phase: Running}, equals: 1}
   - field: {kind: Deployment, name: prints, path: "spec.template.spec.containers[0].image", equals: "registry.example/prints:7"}
-hints:
-- "Begin with `kubectl get pods -o wide`, `kubectl get endpointslices` and `kubectl get nodes --show-labels`."
-- The first fault concerns a Service and its Pods, the second a node, and the third an image.
-- "Run `kubectl $(service.fix)` and `kubectl $(node.fix)`, and roll back `prints`."
+  hints:
+  - "`kubectl get replicasets -o wide` shows the present image and the earlier one."
+  - Roll back `prints` with `kubectl rollout undo`.
 
 solution: |
   kubectl $(service.fix)

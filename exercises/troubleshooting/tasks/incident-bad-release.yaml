@@ -34,13 +34,16 @@ goals:
 - goal: "`$(name)` runs the last version that worked."
   feedback: "`kubectl rollout undo` goes back by one revision unless you name another."
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "registry.example/$(name):41"}}]
+  hints:
+  - "`kubectl rollout history deployment/$(name)` lists the revisions, and `--revision=1` shows one of them."
+  - Pass the revision before both releases to `kubectl rollout undo` with `--to-revision`.
 - goal: It has three ready replicas.
   after: [1]
   feedback: A revision does not include the number of replicas.
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 3}}]
-hints:
-- "`kubectl rollout history deployment/$(name)` lists the revisions, and `--revision=1` shows one of them."
-- Undo with `--to-revision`, and then scale.
+  hints:
+  - A rollback changes only the Pod template.
+  - Set the number of replicas with `kubectl scale`.
 solution: |
   kubectl rollout undo deployment/$(name) --to-revision=1
   kubectl scale deployment $(name) --replicas=3

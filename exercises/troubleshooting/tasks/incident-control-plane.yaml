@@ -13,13 +13,14 @@ goals:
 - goal: Both Pods of `web` are ready.
   feedback: The Pods have no events at all. Which component should have reported first?
   expect: [{field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 2}}]
+  hints: &hints
+  - Count the control plane's components in `kubectl get pods -n kube-system`.
+  - The kubelet runs a static Pod only while its manifest is in `/etc/kubernetes/manifests`. Look for it with `ls /root`.
 - goal: Other new Pods start too.
   after: [1]
   do: [{kubectl: "run check --image=nginx:1.27"}, {run: 30s}]
   expect: [{condition: {kind: Pod, name: check, type: Ready}}]
-hints:
-- Count the control plane's components in `kubectl get pods -n kube-system`.
-- The kubelet runs a static Pod only while its manifest is in `/etc/kubernetes/manifests`. Look for it with `ls /root`.
+  hints: *hints
 solution: |
   mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/
   sleep 30

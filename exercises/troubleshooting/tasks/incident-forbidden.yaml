@@ -14,6 +14,9 @@ goals:
 - goal: The ServiceAccount can list the Pods in `default`.
   feedback: Reproduce it with `kubectl auth can-i` and `--as`. If the Role is correct, what connects it to the account?
   expect: [{can_i: {user: "system:serviceaccount:ci:$(name)", verb: list, resource: pods, namespace: default, allowed: true}}]
+  hints:
+  - Read the subject in `kubectl describe rolebinding $(name)`.
+  - A ServiceAccount is identified by its name and its namespace. Correct the binding with `kubectl edit`.
 - goal: It has no more permissions than the Role grants, and nobody else gains any.
   after: [1]
   expect:
@@ -22,9 +25,8 @@ goals:
       - subject: service account ci/$(name)
         namespaces: [default]
         rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
-hints:
-- Read the subject in `kubectl describe rolebinding $(name)`.
-- A ServiceAccount is identified by its name and its namespace. Correct the binding with `kubectl edit`.
+  hints:
+  - "`kubectl get rolebindings -o wide` lists every subject. Bind only the existing Role, and only to this ServiceAccount."
 solution: |
   kubectl patch rolebinding $(name) --type=json -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "ci"}]'
 wrong_answers:

@@ -36,13 +36,15 @@ goals:
   feedback: Does the Service have ready endpoints? If not, the Pods' events say why.
   do: [{shell: "kubectl exec client -- curl -sSf -m 5 http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
+  hints:
+  - Look at the column `READY` of `kubectl get pods`, and then at `kubectl events --types=Warning`.
+  - Compare the port of the readiness probe with the port of the container, in `kubectl edit deployment $(name)`.
 - goal: The Pods still get traffic only after an HTTP request for `/` has succeeded.
   after: [1]
   feedback: A fix must keep the purpose of the object.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].readinessProbe.httpGet.path", equals: /}}]
-hints:
-- Look at the column `READY` of `kubectl get pods`, and then at `kubectl events --types=Warning`.
-- Compare the port of the readiness probe with the port of the container, in `kubectl edit deployment $(name)`.
+  hints:
+  - Keep the readiness probe, with an `httpGet` for `/`.
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "readinessProbe": {"httpGet": {"port": 80}}}]}}}}'
 wrong_answers:

@@ -30,14 +30,17 @@ goals:
 - goal: "`invoices` has a ready Pod."
   feedback: Each message names the next object to look at. Begin with the Pod's events.
   expect: [{field: {kind: Deployment, name: invoices, path: status.readyReplicas, equals: 1}}]
+  hints:
+  - Compare the name in the event with `kubectl get pvc`, letter by letter.
+  - &hint-1 Correct `claimName` with `kubectl edit deployment invoices`.
 - goal: That Pod uses the volume `invoices-disk`.
   after: [1]
   feedback: A Pod with a new, empty volume also runs. Which claim is bound to the volume?
   expect:
   - field: {kind: Deployment, name: invoices, path: spec.template.spec.volumes, includes: {name: data, persistentVolumeClaim: {claimName: invoices-data}}}
   - field: {kind: PersistentVolumeClaim, name: invoices-data, path: spec.volumeName, equals: invoices-disk}
-hints:
-- Compare the name in the event with `kubectl get pvc`, letter by letter.
-- Correct `claimName` with `kubectl edit deployment invoices`.
+  hints:
+  - "`kubectl get pvc` shows which claim is bound to that volume."
+  - *hint-1
 solution: |
   kubectl patch deployment invoices -p '{"spec": {"template": {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "invoices-data"}}]}}}}'

@@ -28,6 +28,9 @@ goals:
   feedback: A timeout suggests dropped packets. On which port do they arrive at the Pod?
   do: [{shell: "kubectl exec checkout -- curl -sS -m 5 -o /dev/null -w 'status %{http_code}' http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: status 200}}]
+  hints:
+  - Compare `kubectl describe service $(name)` with `kubectl describe networkpolicy $(name)`.
+  - A policy sees the port of the Pod, not the port of the Service.
 - goal: No other Pod can connect to `$(name)`, and no port that it does not use has been opened.
   after: [1]
   feedback: Keep the purpose of the policy.
@@ -36,9 +39,8 @@ goals:
       permitted:
       - podSelector: {matchLabels: {app: $(name)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: checkout}}}], ports: [{port: 80}, {port: 8080}]}]
-hints:
-- Compare `kubectl describe service $(name)` with `kubectl describe networkpolicy $(name)`.
-- A policy sees the port of the Pod, not the port of the Service.
+  hints:
+  - Keep the policy and its peer. Replace the wrong port instead of adding one.
 solution: |
   kubectl patch networkpolicy $(name) --type=json -p '[{"op": "replace", "path": "/spec/ingress/0/ports/0/port", "value": 8080}]'
 wrong_answers:

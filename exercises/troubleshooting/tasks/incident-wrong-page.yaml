@@ -21,13 +21,15 @@ goals:
   do:
   - shell: kubectl get endpointslices -l kubernetes.io/service-name=$(name) -o jsonpath='{.items[*].endpoints[*].targetRef.name}'
   expect: [{output: {matches: '$(name)-\S+ $(name)-\S+'}}]
+  hints:
+  - A Service sends requests to every ready Pod that matches its selector. Try `kubectl get pods --show-labels`.
+  - Change the label `app` of the Pod that does not belong there, with `kubectl label --overwrite`.
 - goal: No Pod that belongs to somebody else has been deleted.
   after: [1]
   feedback: Somebody may still need that Pod. Select Undo, and find a smaller change.
   expect: [{exists: {kind: Pod, name: $(other)}}]
-hints:
-- A Service sends requests to every ready Pod that matches its selector. Try `kubectl get pods --show-labels`.
-- Change the label `app` of the Pod that does not belong there, with `kubectl label --overwrite`.
+  hints:
+  - Select Undo. A Pod leaves a Service as soon as the selector no longer matches its labels.
 solution: kubectl label pod $(other) app=$(other) --overwrite
 wrong_answers:
 - {answer: kubectl delete pod $(other), fails: [2], misconception: Deleting the cause is always a safe fix.}

@@ -12,17 +12,21 @@ goals:
 - goal: "`before.yaml` contains the volume as it is now."
   do: [{shell: cat before.yaml 2>&1 || true}]
   expect: [{output: {contains: ["name: $(name)", "persistentVolumeReclaimPolicy: Delete"]}}]
+  hints:
+  - Save the object with `kubectl get pv $(name) -o yaml`. It shows you the name of the field.
 - goal: "`after.yaml` contains the volume as it would be after the change."
   feedback: With `-o yaml`, a dry run prints the resulting object.
   do: [{shell: cat after.yaml 2>&1 || true}]
   expect: [{output: {contains: ["name: $(name)", "persistentVolumeReclaimPolicy: Retain"]}}]
+  hints:
+  - A dry run prints the result of a change without storing it.
+  - Add `--dry-run=server -o yaml > after.yaml` to a `kubectl patch` command.
 - goal: The volume itself is unchanged.
   after: [2]
   feedback: "`kubectl get pv` shows the reclaim policy. Undo takes back a change."
   expect: [{field: {kind: PersistentVolume, name: $(name), path: spec.persistentVolumeReclaimPolicy, equals: Delete}}]
-hints:
-- Save the object with `kubectl get pv $(name) -o yaml`. It shows you the name of the field.
-- Add `--dry-run=server -o yaml > after.yaml` to a `kubectl patch` command.
+  hints:
+  - Without `--dry-run`, a patch changes the volume. Select Undo.
 takeaway: "**Solved.** `diff before.yaml after.yaml` shows your colleague exactly what will change."
 solution: |
   kubectl get pv $(name) -o yaml > before.yaml

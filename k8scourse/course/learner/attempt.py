@@ -21,11 +21,11 @@ from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
 from k8scourse.course.learner.hints import Hint, Hints, current_hints
-from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.learner.practice_exam import find_practice_exam
 from k8scourse.course.learner.progress import Progress, progress_key
 from k8scourse.course.learner.project_files import FILES_SUFFIX, carried_files, project_files, read_files, valid_files
 from k8scourse.course.learner.review_schedule import record_solution
+from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.handout import Handout

@@ -14,7 +14,14 @@ from k8scourse.course.tasks.digests import requirements_digest
 from k8scourse.course.tasks.faults import faults_for, for_variant
 from k8scourse.course.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.course.tasks.solution import Solution, goal_id, goal_ids
-from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, AssignedVariant, Variant, choose_variant, substitute_variables
+from k8scourse.course.tasks.variants import (
+    FAULT,
+    SELF_STUDY,
+    AssignedVariant,
+    Variant,
+    choose_variant,
+    substitute_variables,
+)
 from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
@@ -308,8 +315,8 @@ def _variant(task: Task, seed: str) -> Variant:
     if not task.has_notebook:
         # The lesson always has the first value, and a review never has it.
         variables = {name: values[:1] if seed == SELF_STUDY else values[1:] for name, values in variables.items()}
-    if FAULT in variables:
-        variables = {**variables, FAULT: faults_for(task.raw["variables"][FAULT], seed)}
+        if FAULT in variables:
+            variables[FAULT] = faults_for(task.raw["variables"][FAULT], seed)
     drawn = choose_variant(variables, task.id, seed)
     if seed not in task.assigned:
         return drawn
