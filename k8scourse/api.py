@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from k8scourse.cluster.base import BaseCluster
@@ -15,6 +16,7 @@ if TYPE_CHECKING:
     from k8scourse.analysis.access.permissions import Permission
     from k8scourse.analysis.explain.explanation import Explanation
     from k8scourse.analysis.policies.connections import ConnectionCheck
+    from k8scourse.kube.terminal.workstation import Program
     from k8scourse.views.drawing.picture import Picture
 
 
@@ -32,6 +34,14 @@ class Cluster(BaseCluster):
         >>> cluster
         <Cluster 2026-01-01T00:00:00Z nodes=3 pods=2 seed=0>
     """
+
+    def _extra_programs(self) -> dict[str, Program]:
+        if self.view.consensus is None:
+            return {}
+        from k8scourse.views.consensus.commands import run_program
+
+        name = "raft" if self.view.raft else "etcd"
+        return {name: partial(run_program, self, name)}
 
     def explain(self, target: Manifest | DeniedRequest, *, namespace: str = DEFAULT_NAMESPACE) -> Explanation:
         """Explain the state of an object, the effect of a manifest, or a Forbidden error.

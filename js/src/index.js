@@ -18,6 +18,5 @@ export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);
 export { renderAnnotations as annotations } from "./annotations.js";
 export { renderPicture as picture } from "./picture/index.js";
-export { renderRaft as raft } from "./raft.js";
 export { renderRequest as request } from "./request.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";

@@ -1,19 +1,15 @@
 import { button, element } from "./dom.js";
 
 const STEP_MILLISECONDS = 1200;
-/** An endless simulation pauses after this many steps, in case it was left running. */
-const MAX_STEPS = 300;
 
 /**
  * Playback controls: play, step, speed and a scrubber. Playback never starts by itself.
  * @param {object} options
  * @param {string} options.label the scrubber's accessible name
  * @param {(index: number) => any} options.seek shows a position; playback waits for its result
- * @param {boolean} [options.endless] whether seeking past the end creates a new step
  * @param {() => number} [options.restart] where playback starts when it is at the end
- * @param {() => void} [options.paused]
  */
-export function player({ label, seek, endless = false, restart = () => 0, paused = () => {} }) {
+export function player({ label, seek, restart = () => 0 }) {
   const range = element("input", { type: "range", min: 0, max: 0, className: "k8s-range", "aria-label": label });
   const position = element("span", { className: "k8s-hint k8s-position" });
   const speed = element(
@@ -22,19 +18,18 @@ export function player({ label, seek, endless = false, restart = () => 0, paused
     ...[0.5, 1, 2, 4].map((value) => element("option", { value, selected: value === 1 }, `${value}×`)),
   );
   let playback = null;
-  const atEnd = () => !endless && range.value === range.max;
+  const atEnd = () => range.value === range.max;
   const duration = () => (playback ? STEP_MILLISECONDS / Number(speed.value) : 0);
   const pause = () => {
     playback = null;
     play.textContent = atEnd() ? "Replay" : "Play";
-    paused();
   };
   const start = async () => {
     const current = (playback = {});
     play.textContent = "Pause";
-    for (let count = 0; playback === current; count++) {
+    while (playback === current) {
       await seek(atEnd() ? restart() : range.valueAsNumber + 1);
-      if (atEnd() || count === MAX_STEPS) return pause();
+      if (atEnd()) return pause();
       await new Promise((resolve) => setTimeout(resolve, duration()));
     }
   };
@@ -50,7 +45,6 @@ export function player({ label, seek, endless = false, restart = () => 0, paused
   return {
     node: element("div", { className: "k8s-toolbar k8s-player" }, play, back, step, speed, range, position),
     pause,
-    duration,
     update(index, last, text) {
       Object.assign(range, { max: last, value: index });
       range.setAttribute("aria-valuetext", (position.textContent = text));

@@ -826,7 +826,12 @@ class BaseCluster:
         internals, access = self.internals, self._shell_access(user, groups)
         internals.workstation = internals.workstation or Workstation(access)
         internals.workstation.connect(access)
+        internals.workstation.extra_programs.update(self._extra_programs())
         return internals.workstation
+
+    def _extra_programs(self) -> Mapping[str, Program]:
+        """Return the programs that a subclass adds to the shell."""
+        return {}
 
     def _shell_access(
         self, user: str = SUPERUSER, groups: tuple[str, ...] | None = None, guard: Guard | None = None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.addons.addon import Addon, find
 from k8scourse.kube.controllers import node_ttl
@@ -12,13 +12,15 @@ from k8scourse.kube.images.behavior import declared_image
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
-from k8scourse.kube.machinery.status import not_simulated
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.kube.machinery.version import GIT_VERSION
 from k8scourse.kube.machinery.well_known import HOSTNAME_LABEL
 from k8scourse.kube.networking.policies.behavior import PluginBehavior, parse_behavior
 from k8scourse.kube.networking.url import parse_url
 from k8scourse.shop.images import shop_images
+
+if TYPE_CHECKING:
+    from k8scourse.kube.etcd.raft.invariants import CheckedGroup
 
 COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
 DEFAULT_CLOCK = "2026-01-01T00:00:00Z"
@@ -31,7 +33,6 @@ DEFAULT_ALLOCATABLE: Mapping[str, Any] = {
     "pods": "110",
 }
 
-_UNSUPPORTED_KEYS = ("raft",)
 ATTACH_DETACH = "volumes.kubernetes.io/controller-managed-attach-detach"
 """The annotation with which a kubelet delegates volume attachment to the controller."""
 _CONFIG_KEYS = (
@@ -52,7 +53,7 @@ _CONFIG_KEYS = (
     "stop_delays",
     "unknown_programs_end",
     "visitors",
-    *_UNSUPPORTED_KEYS,
+    "raft",
 )
 _NODE_KEYS = ("name", "labels", "taints", "unschedulable", "allocatable", "conditions", "address", "podCIDR")
 _CONDITIONS: Mapping[str, tuple[str, str, str]] = {
@@ -113,23 +114,25 @@ class ClusterConfig:
     etcd_quota: int = 0
     """The backend quota in bytes, or 0 for the default."""
     visitors: VisitorsConfig | None = None
+    raft: CheckedGroup | None = None
+    """The initial state of a Raft group that is stepped by hand. Such a cluster has nothing else."""
 
 
 def check_config_keys(config: Mapping[str, Any]) -> None:
-    """Raise ValueError for an unknown key, and ApiError for one that is not simulated."""
-    for key, value in config.items():
+    """Raise ValueError for an unknown key."""
+    for key in config:
         if key not in _CONFIG_KEYS:
             raise ValueError(
                 f"unknown key {key!r} in the cluster configuration; valid keys are {', '.join(_CONFIG_KEYS)}"
             )
-        if key in _UNSUPPORTED_KEYS and value:
-            raise not_simulated(f"cluster.{key}")
 
 
 def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
     """Parse a cluster configuration; raise ValueError if it is invalid and ApiError if a part is not simulated."""
     check_config_keys(config)
     clock = parse_time(config.get("clock", DEFAULT_CLOCK))
+    if config.get("raft"):
+        return ClusterConfig(nodes=[], clock=clock, components=(), raft=_raft(config["raft"]))
     components = tuple(config.get("components", COMPONENTS))
     for name in components:
         if name not in COMPONENTS:
@@ -166,6 +169,16 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
         etcd_quota=etcd.get("quota_bytes", 0),
         visitors=_visitors(config["visitors"]) if "visitors" in config else None,
     )
+
+
+def _raft(entry: Any) -> CheckedGroup:
+    from k8scourse.kube.etcd.raft.invariants import CheckedGroup, build_group  # Most clusters never need Raft.
+
+    if isinstance(entry, CheckedGroup):
+        return entry.fork()
+    if not isinstance(entry, Mapping) or not isinstance(entry.get("nodes"), list):
+        raise ValueError(f"raft must list its nodes, as in {{nodes: [1, 2, 3]}}, got {entry!r}")
+    return build_group(entry)
 
 
 def _images(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any] | Image]:

@@ -51,6 +51,7 @@ from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
     from k8scourse.cluster.visitors import Visit, Visitors
+    from k8scourse.kube.etcd.raft.group import Group
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
     from k8scourse.kube.kubectl.kube_config import KubeConfig
     from k8scourse.kube.networking.policies.network import ClusterNetwork
@@ -80,6 +81,7 @@ class ControlPlane:
         self.lock = YieldingLock()
         self._listeners: list[Listener] = []
         self.visitors: Visitors | None = None
+        self.raft = config.raft and config.raft.fork()
         self._settling = True
         self._heartbeats = Heartbeats()
         self._disks = Disks()
@@ -327,6 +329,17 @@ class ControlPlane:
         return self._image_builder
 
     @property
+    def consensus(self) -> Group | None:
+        """The configured Raft group, or else that of etcd if it has several members."""
+        return self.raft or (self.etcd.group if self.etcd.is_replicated else None)
+
+    @property
+    def side_revisions(self) -> tuple[int, int]:
+        """Counters for what changes without a write to the store: built images, and Raft."""
+        group = self.consensus
+        return self.images_revision, group.revision if group else 0
+
+    @property
     def has_built_images(self) -> bool:
         """Whether images were built for this cluster."""
         return self._image_builder is not None
@@ -400,6 +413,7 @@ class ControlPlane:
         clone.lock = YieldingLock()
         clone._listeners = []
         clone.visitors = self.visitors and self.visitors.fork()
+        clone.raft = self.raft and self.raft.fork()
         clone.initial_revision = self.initial_revision
         clone._settling = self._settling
         clone._heartbeats = self._heartbeats.fork()

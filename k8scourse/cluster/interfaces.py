@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from k8scourse.kube.client.component import Component
     from k8scourse.kube.client.informers import Informers
     from k8scourse.kube.client.watches import Watch
+    from k8scourse.kube.etcd.raft.group import Group
+    from k8scourse.kube.etcd.raft.invariants import CheckedGroup
     from k8scourse.kube.etcd.store import Store
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
     from k8scourse.kube.kinds.registry import Registry
@@ -95,6 +97,21 @@ class ClusterView(Protocol):
     @property
     def watches(self) -> Iterable[Watch]:
         """The active watches from `Cluster.watch`."""
+        ...
+
+    @property
+    def raft(self) -> CheckedGroup | None:
+        """The Raft group that is stepped by hand, if the configuration has one."""
+        ...
+
+    @property
+    def consensus(self) -> Group | None:
+        """The configured Raft group, or else that of etcd if it has several members."""
+        ...
+
+    @property
+    def side_revisions(self) -> tuple[int, int]:
+        """Counters for what changes without a write to the store: built images, and Raft."""
         ...
 
     @property

@@ -40,7 +40,6 @@ from k8scourse.kube.networking.objects import INGRESSES
 from k8scourse.kube.networking.url import parse_url
 from k8scourse.scenario.backend import ConnectionResult, DnsResult, KindNotServedError
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
-from k8scourse.scenario.raft import build_group
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.values import show
 
@@ -62,7 +61,6 @@ class ClusterBackend:
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
-        self.raft: CheckedGroup | None = None
         self.managed_fields = True
         """Whether reads include `metadata.managedFields`, which takes longer to compute than the read itself."""
         self._only_stored = (
@@ -74,10 +72,6 @@ class ClusterBackend:
     @classmethod
     def from_config(cls, config: Mapping[str, Any]) -> ClusterBackend:
         """Create a backend from a scenario's cluster configuration. Raises NotSimulated for unsupported features."""
-        if config.get("raft"):  # a standalone Raft group
-            made = cls(Cluster.from_config({"components": [], "nodes": 0}))
-            made.raft = build_group(config["raft"])
-            return made
         try:
             return cls(Cluster.from_config({**_SCENARIO_DEFAULTS, **config}))
         except ApiError as error:
@@ -89,8 +83,11 @@ class ClusterBackend:
         clone = type(self)(self.cluster.fork())
         clone._writes.copy_from(self._writes)
         clone.managed_fields = self.managed_fields
-        clone.raft = self.raft.fork() if self.raft is not None else None
         return clone
+
+    @property
+    def raft(self) -> CheckedGroup | None:
+        return self.cluster.view.raft
 
     @property
     def etcd(self) -> Etcd:

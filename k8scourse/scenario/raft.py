@@ -32,20 +32,6 @@ Argument = Mapping[str, Any]
 
 _ROLES = {FOLLOWER: "follower", PRE_CANDIDATE: "pre_candidate", CANDIDATE: "candidate", LEADER: "leader"}
 _JOINT = {"auto": AUTO, "implicit": JOINT_IMPLICIT, "explicit": JOINT_EXPLICIT}
-_OPTIONS = {"election_ticks": "election_tick", "heartbeat_ticks": "heartbeat_tick"}
-_DEFAULTS = {"pre_vote": True, "check_quorum": True, "step_down_on_removal": True}
-"""etcd's defaults since 3.5."""
-
-
-def build_group(config: Mapping[str, Any]) -> CheckedGroup:
-    """Build the group described by `cluster.raft`. It raises InvariantViolationError if an invariant is violated."""
-    given: Mapping[str, Any] = config.get("options") or {}
-    options: dict[str, Any] = {_OPTIONS.get(name, name): value for name, value in given.items()}
-    disks = {
-        int(node): Disk(state["term"], state.get("vote") or 0, tuple(state["log"]), state.get("commit", 0))
-        for node, state in (config.get("state") or {}).items()
-    }
-    return CheckedGroup(config["nodes"], config.get("learners") or (), disks=disks, options={**_DEFAULTS, **options})
 
 
 def _group(context: ScenarioContext) -> CheckedGroup:

@@ -154,7 +154,7 @@ class Session:
 
     def _state(self) -> object:
         """Return a value that differs after a command that can be undone."""
-        return self.cluster.revision, self.cluster.now, self.cluster.view.images_revision, self.files.version
+        return self.cluster.revision, self.cluster.now, self.cluster.view.side_revisions, self.files.version
 
     def _finish_command(self, command: Step) -> str:
         """Return text to print after a command has ended."""

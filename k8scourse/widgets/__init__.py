@@ -18,10 +18,12 @@ if TYPE_CHECKING:
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
     from k8scourse.widgets.layer_explorer import LayerExplorer
-    from k8scourse.widgets.live_picture import LivePicture, ObjectGraph, RoleGraph
+    from k8scourse.widgets.layer_stack import LayerStack
+    from k8scourse.widgets.live_picture import LivePicture, MetadataView, ObjectGraph, RoleGraph
     from k8scourse.widgets.manifest_editor import ManifestEditor
     from k8scourse.widgets.match_table import MatchTable
     from k8scourse.widgets.policy_editor import PolicyEditor
+    from k8scourse.widgets.policy_graph import PolicyGraph
     from k8scourse.widgets.raft_visualizer import RaftVisualizer
     from k8scourse.widgets.reach_matrix import ReachMatrix
     from k8scourse.widgets.request_tracer import RequestTracer
@@ -44,11 +46,14 @@ __all__ = [
     "EscalationGraph",
     "EtcdPerformance",
     "LayerExplorer",
+    "LayerStack",
     "LivePicture",
     "ManifestEditor",
     "MatchTable",
+    "MetadataView",
     "ObjectGraph",
     "PolicyEditor",
+    "PolicyGraph",
     "PracticeExam",
     "RaftVisualizer",
     "ReachMatrix",
@@ -80,6 +85,9 @@ _EXPORTS = {
     "ManifestEditor": "k8scourse.widgets.manifest_editor",
     "MatchTable": "k8scourse.widgets.match_table",
     "ObjectGraph": "k8scourse.widgets.live_picture",
+    "MetadataView": "k8scourse.widgets.live_picture",
+    "LayerStack": "k8scourse.widgets.layer_stack",
+    "PolicyGraph": "k8scourse.widgets.policy_graph",
     "RoleGraph": "k8scourse.widgets.live_picture",
     "PolicyEditor": "k8scourse.widgets.policy_editor",
     "PracticeExam": "k8scourse.widgets.task_workbench",

@@ -58,6 +58,11 @@ class AccessMatrix(CellExplorer):
         where = f"namespace {self._matrix.namespace}" if self._matrix.namespace else "whole cluster"
         return f"<AccessMatrix {where}, {pluralize(len(self._matrix.subjects), 'subject')}>"
 
+    @property
+    def has_subjects(self) -> bool:
+        """Whether there is anyone to show."""
+        return bool(self._matrix.subjects)
+
     def refresh(self) -> None:
         form = self._form_values
         self._matrix = access.matrix(self.cluster, *self._who, namespace=form["namespace"])

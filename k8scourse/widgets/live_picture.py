@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from copy import deepcopy
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 import traitlets
@@ -14,6 +13,7 @@ from k8scourse.views.drawing.markup import Glyph, Html, element, glyph
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.events import enumeration
+from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
@@ -69,16 +69,23 @@ class LivePicture(CourseWidget):
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._step_count = 0
         self._trouble = ""
+        self._has_looked = False
         super().__init__(cluster)
 
     def __repr__(self) -> str:
         nodes, pods = (len(self.cluster.view.informers.list(resource)) for resource in ("nodes", "pods"))
         return f"<LivePicture {pluralize(nodes, 'node')}, {pluralize(pods, 'pod')}>"
 
+    def state(self) -> object:
+        return super().state(), self.cluster.view.side_revisions
+
     def refresh(self) -> None:
         cluster = self.cluster
         # After Undo or a restore, the history is no longer the one that was shown.
         is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
+        if not (is_continued and self._has_looked):
+            list(self._stage.observe(cluster))  # What is already there is no news.
+        self._has_looked = True
         steps = steps_since(cluster, self._revision, self._stage, told=len(self.story)) if is_continued else []
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
@@ -87,13 +94,18 @@ class LivePicture(CourseWidget):
         self._store = cluster.view.store
         self._revision = cluster.revision
         objects = self._stage.objects_of(cluster)
+        for news in self._stage.observe(cluster):
+            if news.is_command:
+                story = []
+            frame = self._frame(self._scene_of(objects, cluster.now), None)
+            story.append(self._numbered(frame, news.caption, news.keys))
         self._scene = self._scene_of(objects, cluster.now)
         present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
         story += self._news_from_visitors(present)
         self._health = self._health_checks()
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**present, "health": self._health}
+            self.present = {**present, "health": self._health, "invitation": self._stage.invitation}
             self.html = self.static_html()
 
     def show_preview(self, path: str) -> None:
@@ -102,7 +114,7 @@ class LivePicture(CourseWidget):
         Args:
             path: A file in the cluster's workspace, or "" to end the preview.
         """
-        self.preview = self._preview_of(path) if path else {}
+        self.preview = self._preview_of(path) if path and self._stage.has_preview else {}
 
     def describe(self) -> str:
         """Return the picture as plain text."""
@@ -115,7 +127,7 @@ class LivePicture(CourseWidget):
         return {"details": self._details}
 
     def _details(self, message: Message) -> Message:
-        return {"html": details(self.cluster, str(message["key"]), self._stage)}
+        return {"html": details(self.cluster, str(message["key"]), self._stage, self._scene)}
 
     def _frames(self, steps: list[Step]) -> list[Message]:
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
@@ -141,15 +153,16 @@ class LivePicture(CourseWidget):
             return []
         return [self._numbered(frame, self._trouble or "The **visitors** get the page again.", [])]
 
-    def _numbered(self, frame: Message, caption: str, keys: list[str]) -> Message:
+    def _numbered(self, frame: Message, caption: str, keys: Sequence[str]) -> Message:
         self._step_count += 1
-        return {**frame, "number": self._step_count, "caption": caption_html(caption), "keys": keys}
+        return {**frame, "number": self._step_count, "caption": caption_html(caption), "keys": list(keys)}
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
         return self._stage.scene(objects, queues_at(self.cluster, objects, time))
 
     def _frame(self, scene: Scene, traffic: Message | None) -> Message:
-        return {"scene": Drawing(is_interactive=True).html(self._stage.with_room(scene)), "traffic": traffic}
+        html = Drawing(is_interactive=True).html(self._stage.with_room(scene))
+        return {"scene": html, "traffic": traffic, "flows": [flow._asdict() for flow in scene.flows]}
 
     def _preview_of(self, path: str) -> Message:
         fork = self.cluster.fork()
@@ -167,9 +180,10 @@ class LivePicture(CourseWidget):
                 changes.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
         if not changes:
             return {}
-        # The copy keeps Pods that never come to exist from taking places and colors.
-        scene = deepcopy(self._stage).scene(self._stage.objects_of(fork), {})
-        drawing = Drawing(is_interactive=True, previewed={write.key for write in writes})
+        stage = self._stage.fork()
+        affected = [key for news in stage.observe(fork) for key in news.keys]
+        scene = stage.scene(stage.objects_of(fork), {})
+        drawing = Drawing(is_interactive=True, previewed={*affected, *(write.key for write in writes)})
         return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
 
     def _health_checks(self) -> Html:
@@ -182,8 +196,8 @@ class LivePicture(CourseWidget):
         return element("div", items, class_="k8s-lp-health")
 
 
-class _RelationPicture(LivePicture):
-    """A live picture of references between objects, in which visitors have no place."""
+class ChapterPicture(LivePicture):
+    """A live picture of one topic, in which visitors have no place."""
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {pluralize(sum(map(len, self._scene.levels)), 'object')}>"
@@ -192,7 +206,7 @@ class _RelationPicture(LivePicture):
         return None
 
 
-class ObjectGraph(_RelationPicture):
+class ObjectGraph(ChapterPicture):
     """Shows which object owns which, and plays how a deletion spreads. It takes the arguments of `LivePicture`.
 
     Example:
@@ -206,7 +220,7 @@ class ObjectGraph(_RelationPicture):
     _stage_type = OwnerStage
 
 
-class RoleGraph(_RelationPicture):
+class RoleGraph(ChapterPicture):
     """Shows which binding gives which role to whom, and where. It takes the arguments of `LivePicture`.
 
     Example:
@@ -219,3 +233,17 @@ class RoleGraph(_RelationPicture):
     """
 
     _stage_type = RoleStage
+
+
+class MetadataView(ChapterPicture):
+    """Shows the labels and annotations of each object. It takes the arguments of `LivePicture`.
+
+    Example:
+        >>> cluster = Cluster()
+        >>> _ = cluster.kubectl("create deployment web --image=nginx:1.27")
+        >>> _ = cluster.kubectl("annotate deployment web example.com/owner=storefront")
+        >>> MetadataView(cluster)
+        <MetadataView 3 objects>
+    """
+
+    _stage_type = MetadataStage

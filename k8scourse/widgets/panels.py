@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 import traitlets
 
+from k8scourse import widgets
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import element
 from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
-from k8scourse.widgets.live_picture import LivePicture, ObjectGraph, RoleGraph
+from k8scourse.widgets.live_picture import LivePicture
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -27,7 +29,7 @@ class Placeholder(CourseWidget):
     title = traitlets.Unicode("Picture").tag(sync=True)
 
     def __init__(self, cluster: Cluster, text: str) -> None:
-        super().__init__(cluster, html=element("p", text, class_="k8s-hint"))
+        super().__init__(cluster, html=element("p", text, class_="k8s-lp-hint"))
 
     def refresh(self) -> None:
         pass
@@ -91,18 +93,13 @@ class PanelTabs:
 
 
 def _state(cluster: Cluster) -> object:
-    return cluster, cluster.revision, cluster.view.images_revision, cluster.view.visitors and cluster.now
+    return cluster, cluster.revision, cluster.view.side_revisions, cluster.view.visitors and cluster.now
 
 
 def _namespace_of_last_binding(cluster: Cluster) -> str | None:
     bindings = cluster.view.informers.list("rolebindings.rbac.authorization.k8s.io")
     own = [binding["metadata"] for binding in bindings if not is_system(binding)]
     return max(own, key=lambda metadata: int(metadata["resourceVersion"]))["namespace"] if own else None
-
-
-def _last_image(cluster: Cluster) -> str:
-    names = cluster.control.image_builder.names if cluster.view.images_revision else ()
-    return names[-1] if names else ""
 
 
 def _last_autoscaler(cluster: Cluster) -> tuple[str, str] | None:
@@ -113,28 +110,32 @@ def _last_autoscaler(cluster: Cluster) -> tuple[str, str] | None:
     return None
 
 
-_SUBJECTS = {"Permissions": _namespace_of_last_binding, "Layers": _last_image, "Scaling": _last_autoscaler}
+_SUBJECTS = {"Permissions": _namespace_of_last_binding, "Scaling": _last_autoscaler}
 
 
-# The other pictures are imported when they are first shown.
+# The pictures are imported when they are first shown.
 
 
-def _connections(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.policy_graph import PolicyGraph
+@dataclass(frozen=True)
+class LivePanel:
+    """Creates the subclass of `LivePicture` that has the given name."""
 
-    return PolicyGraph(cluster)
+    name: str
+    has_history: bool = True
+    hides_causes: bool = False
+
+    def __call__(self, cluster: Cluster) -> CourseWidget:
+        return getattr(widgets, self.name)(cluster, has_history=self.has_history, hides_causes=self.hides_causes)
 
 
 def _permissions(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.access_matrix import AccessMatrix
 
-    return AccessMatrix(cluster, namespace=_namespace_of_last_binding(cluster))
-
-
-def _storage(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.storage_map import StorageMap
-
-    return StorageMap(cluster)
+    matrix = AccessMatrix(cluster, namespace=_namespace_of_last_binding(cluster))
+    if matrix.has_subjects:
+        return matrix
+    matrix.close()
+    return Placeholder(cluster, "Once you bind a role, this table shows who may do what.")
 
 
 def _scaling(cluster: Cluster) -> CourseWidget:
@@ -146,20 +147,6 @@ def _scaling(cluster: Cluster) -> CourseWidget:
     return Placeholder(cluster, "The autoscaler's decisions appear here once a ScaledObject or an HPA exists.")
 
 
-def _layers(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.layer_explorer import LayerExplorer
-
-    if not _last_image(cluster):
-        return Placeholder(cluster, "The layers of an image appear here after you build it.")
-    return LayerExplorer(cluster, _last_image(cluster))
-
-
-def _traffic(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.traffic_split import TrafficSplit
-
-    return TrafficSplit(cluster)
-
-
 def _shop(cluster: Cluster) -> CourseWidget:
     from k8scourse.widgets.storefront import Storefront
 
@@ -167,15 +154,17 @@ def _shop(cluster: Cluster) -> CourseWidget:
 
 
 PANELS: Mapping[str, Panel] = {
-    "Cluster": LivePicture,
-    "Connections": _connections,
-    "Roles": RoleGraph,
+    "Cluster": LivePanel("LivePicture"),
+    "Metadata": LivePanel("MetadataView"),
+    "Raft": LivePanel("RaftVisualizer"),
+    "Connections": LivePanel("PolicyGraph"),
+    "Roles": LivePanel("RoleGraph"),
     "Permissions": _permissions,
-    "Storage": _storage,
+    "Storage": LivePanel("StorageMap"),
     "Scaling": _scaling,
-    "Layers": _layers,
-    "Owners": ObjectGraph,
-    "Traffic": _traffic,
+    "Layers": LivePanel("LayerStack"),
+    "Owners": LivePanel("ObjectGraph"),
+    "Traffic": LivePanel("TrafficSplit"),
     "Shop": _shop,
 }
 """The pictures by title, as named under `panels` in a task."""

@@ -2,17 +2,29 @@
 
 from __future__ import annotations
 
-import traitlets
-
-from k8scourse.views.policies import connection_graph
-from k8scourse.widgets.base import CourseWidget
+from k8scourse.views.live.connections import ConnectionStage
+from k8scourse.widgets.live_picture import ChapterPicture
 
 
-class PolicyGraph(CourseWidget):
-    """Draws each workload as a client and as a server, with an arrow for each connection."""
+class PolicyGraph(ChapterPicture):
+    """Shows which workload can connect to which. It takes the arguments of `LivePicture`.
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
-    title = traitlets.Unicode("Connections").tag(sync=True)
+    Example:
+        >>> cluster = Cluster()
+        >>> for app in ("web", "api", "db"):
+        ...     _ = cluster.kubectl(f"run {app} --image=nginx --labels=app={app}")
+        >>> _ = cluster.apply('''apiVersion: networking.k8s.io/v1
+        ... kind: NetworkPolicy
+        ... metadata: {name: only-api}
+        ... spec:
+        ...   podSelector: {matchLabels: {app: db}}
+        ...   ingress: [from: [podSelector: {matchLabels: {app: api}}]]
+        ... ''')
+        >>> PolicyGraph(cluster)
+        <PolicyGraph 2 blocked>
+    """
 
-    def refresh(self) -> None:
-        self.html = connection_graph.to_html(connection_graph.connection_graph(self.cluster, self.cluster, "", ""))
+    _stage_type = ConnectionStage
+
+    def __repr__(self) -> str:
+        return f"<PolicyGraph {sum(not flow.answered for flow in self._scene.flows)} blocked>"

@@ -1,21 +1,17 @@
-"""A widget that shows zones, nodes, volumes, and pods, refreshed after each cell."""
+"""A live picture of Pods, claims, volumes and StorageClasses."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.drawing.markup import Html, element, view
-from k8scourse.views.storage.graph import storage_graph
-from k8scourse.views.storage.storage_map import map_data, to_html, to_text
-from k8scourse.widgets.explorer import Explorer
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
+from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
+from k8scourse.views.live.storage import StorageStage
+from k8scourse.widgets.live_picture import ChapterPicture
 
 
-class StorageMap(Explorer):
+class StorageMap(ChapterPicture):
     """Shows where volumes are located, which pods use them, and which pods are waiting for one.
+
+    It takes the arguments of `LivePicture`.
 
     Example:
         >>> cluster = Cluster()
@@ -39,36 +35,11 @@ class StorageMap(Explorer):
         ...   volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
         ... ''')
         >>> StorageMap(cluster)
-        <StorageMap 1 volume, 0 pods wait>
+        <StorageMap 1 claim, 1 volume>
     """
 
-    def __init__(self, cluster: Cluster) -> None:
-        """Create the map.
-
-        Args:
-            cluster: The cluster to show.
-        """
-        super().__init__(cluster, {})
+    _stage_type = StorageStage
 
     def __repr__(self) -> str:
-        return f"<StorageMap {self._sizes()}>"
-
-    def _sizes(self) -> str:
-        volumes = sum(len(place["volumes"]) for place in self._data["places"])
-        waiting = len(self._data["waiting"])
-        return f"{pluralize(volumes, 'volume')}, {pluralize(waiting, 'pod')} {'waits' if waiting == 1 else 'wait'}"
-
-    def refresh(self) -> None:
-        self._data = map_data(self.cluster)
-        with self.hold_sync():
-            self.title = "Storage map"
-            self.summary = f"{self._sizes()}."
-            figure = storage_graph(self.cluster, self._data).figure(Html(to_html({**self._data, "waiting": []})))
-            waiting = [
-                element("div", f"{one['pod']}: {one['why']}", class_="k8s-detail") for one in self._data["waiting"]
-            ]
-            self.html = view("storage", "Storage graph", figure, waiting)
-
-    def describe(self) -> str:
-        """Return the map as plain text."""
-        return to_text(self._data)
+        counts = [len(self.cluster.view.informers.list(resource)) for resource in (CLAIMS, VOLUMES)]
+        return f"<StorageMap {pluralize(counts[0], 'claim')}, {pluralize(counts[1], 'volume')}>"

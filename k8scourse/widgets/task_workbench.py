@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from dataclasses import asdict
-from functools import partial
+from dataclasses import asdict, replace
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
@@ -19,8 +18,7 @@ from k8scourse.course.tasks.project import EARLIER
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.widgets.base import Message
-from k8scourse.widgets.live_picture import LivePicture
-from k8scourse.widgets.panels import PANELS
+from k8scourse.widgets.panels import PANELS, LivePanel
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
 _IDLE_FACTOR = 5
@@ -80,9 +78,9 @@ class TaskWorkbench(BaseWorkbench):
         panels = {title: PANELS[title] for title in self._panel_titles() if title in PANELS}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
         for title, panel in panels.items():
-            if isinstance(panel, type) and issubclass(panel, LivePicture):
+            if isinstance(panel, LivePanel):
                 # The commands that set the task up are not the learner's, and may plant its fault.
-                panels[title] = partial(panel, has_history=False, hides_causes=hides_causes)
+                panels[title] = replace(panel, has_history=False, hides_causes=hides_causes)
         super().__init__(attempt, panels, attempt.key)
 
     def __repr__(self) -> str:

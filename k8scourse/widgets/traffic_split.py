@@ -2,20 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-import traitlets
-
-from k8scourse.analysis.traffic import route_probes, send
-from k8scourse.views.networking.traffic_split import traffic_split
-from k8scourse.widgets.base import CourseWidget
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
+from k8scourse.views.live.split import SplitStage
+from k8scourse.widgets.live_picture import ChapterPicture
 
 
-class TrafficSplit(CourseWidget):
+class TrafficSplit(ChapterPicture):
     """Sends 100 requests for each match of the cluster's HTTPRoutes, and shows which workload answered each.
+
+    It takes the arguments of `LivePicture`.
 
     Example:
         >>> cluster = Cluster(addons=["gateway-api"])
@@ -48,24 +42,8 @@ class TrafficSplit(CourseWidget):
         <TrafficSplit http://shop.example/: 90% stable, 10% canary>
     """
 
-    _renderer = traitlets.Unicode("view").tag(sync=True)
-    title = traitlets.Unicode("Traffic split").tag(sync=True)
-
-    def __init__(self, cluster: Cluster) -> None:
-        """Create the widget.
-
-        Args:
-            cluster: The cluster to send the requests in. Its objects do not change.
-        """
-        super().__init__(cluster)
+    _stage_type = SplitStage
 
     def __repr__(self) -> str:
-        return f"<TrafficSplit {'; '.join(self._text.splitlines())}>"
-
-    def refresh(self) -> None:
-        picture = traffic_split([(probe, send(self.cluster, probe)) for probe in route_probes(self.cluster)])
-        self._text, self.html = str(picture), picture._repr_html_()
-
-    def describe(self) -> str:
-        """Return the shares as plain text."""
-        return self._text
+        shares = [f"{card.label}: {card.status}" for level in self._scene.levels[:1] for card in level]
+        return f"<TrafficSplit {'; '.join(shares) or 'no routes'}>"

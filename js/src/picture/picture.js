@@ -45,9 +45,12 @@ export class Picture {
     root.prepend(this.health, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
+      if (this.#runCommandOf(target)) return;
       const key = /** @type {Element} */ (target).closest("button")?.dataset.key ?? "";
       void this.#select(key === this.#selected ? "" : key);
     };
+    this.stage.dom.onpointerover = ({ target }) =>
+      this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
     root.onkeydown = (event) => this.#onKey(event);
     this.update = () => this.#update();
     for (const name of EVENTS) model.on(name, this.update);
@@ -62,6 +65,15 @@ export class Picture {
     this.visitors.stop();
     this.stage.observer.disconnect();
     this.channel.close();
+  }
+
+  /** A workbench types the command of a click into its terminal, which records it. Returns whether there is one. */
+  #runCommandOf(target) {
+    const line = target.closest("[data-command]")?.dataset.command;
+    if (!line) return false;
+    const event = new CustomEvent("k8scourse:run", { detail: line, bubbles: true, cancelable: true });
+    if (this.root.dispatchEvent(event)) void this.channel.ask("command", { line });
+    return true;
   }
 
   get #index() {
@@ -112,13 +124,13 @@ export class Picture {
     const present = this.model.get("present");
     const preview = this.model.get("preview");
     const isPreview = Boolean(preview.scene) && !this.#timer;
-    const { scene, traffic } = isPast ? step : present;
-    const requests = traffic?.requests ?? [];
+    const { scene, traffic, flows } = isPast ? step : present;
+    const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
 
     this.visitors.show(traffic);
     this.stage.entrances = traffic?.entrances ?? [];
     this.stage.show(isPreview ? preview.scene : scene);
-    this.visitors.send(isPreview ? [] : requests, this.stage);
+    this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
     const failing = requests.filter((request) => !request.answered).map((request) => request.path.at(-1));
     for (const node of this.stage.objects) {
       node.classList.toggle("k8s-lp-active", isPast && step.keys.includes(node.dataset.key));
@@ -126,8 +138,7 @@ export class Picture {
     }
     this.#markSelection();
 
-    const hint = "Each change plays here. Select an object to learn more about it.";
-    replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? hint));
+    replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? present.invitation));
     replaceHtml(this.health, present.health);
     this.root.classList.toggle("k8s-lp-previewing", isPreview);
     this.root.dataset.playing = String(Boolean(this.#timer));
@@ -154,6 +165,7 @@ export class Picture {
 
   async #select(key) {
     this.#selected = key;
+    this.stage.emphasize(key);
     this.#markSelection();
     const response = key && (await this.channel.ask("details", { key }, 60000));
     if (key !== this.#selected) return;
@@ -171,6 +183,7 @@ export class Picture {
 
   #onKey(event) {
     if (event.key === "Escape") this.#closeDetails();
+    if (["Enter", " "].includes(event.key) && this.#runCommandOf(event.target)) event.preventDefault();
     const objects = this.stage.objects;
     const index = objects.indexOf(event.target);
     if (index < 0 || !(event.key in MOVES)) return;

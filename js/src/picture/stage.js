@@ -5,6 +5,7 @@ import morphdom from "morphdom";
 import { element } from "../dom.js";
 
 const MOVE_MS = 450;
+const MESSAGE_MS = 650;
 /** Below this scale the text is too small to read, so the picture scrolls instead. */
 const MIN_SCALE = 0.66;
 const MAX_SCALE = 1.15;
@@ -22,6 +23,7 @@ export class Stage {
   #html = "";
   #columns = 1;
   #scale = 1;
+  #blocked = new Set();
   /** @type {Map<string, {x: number, y: number, width: number, height: number, row: object}>} */
   #boxes = new Map();
   /** The keys of the objects that visitors connect to. */
@@ -43,7 +45,7 @@ export class Stage {
 
   /** @returns {HTMLElement[]} the objects of the scene */
   get objects() {
-    return [...this.scene.querySelectorAll("button")];
+    return [...this.scene.querySelectorAll("button")].filter((button) => button.dataset.key);
   }
 
   /** @param {string} html a scene from the kernel, which escapes all text */
@@ -61,11 +63,22 @@ export class Stage {
     const transform = `translate(${canvasBefore.left - left}px, ${canvasBefore.top - top}px) scale(${scaleBefore})`;
     arrive(this.canvas, { transform });
     this.#move(before);
+    for (const node of this.scene.querySelectorAll("[data-keyframes]")) {
+      node.animate(JSON.parse(node.getAttribute("data-keyframes")), { duration: MESSAGE_MS, easing: "ease-in-out" });
+    }
+  }
+
+  /** Dims the lines that do not touch an object. With "" or an object that has no lines, it shows all of them. */
+  emphasize(key) {
+    const paths = this.wires.selectAll("path");
+    const hasLines = paths.data().some((link) => link.includes(key));
+    paths.attr("data-dimmed", (link) => (hasLines && !link.includes(key) ? "" : null));
   }
 
   /** Returns an SVG path through the objects that are drawn, or "" if there is none to go to. */
   pathThrough(keys) {
     const boxes = keys.map((key) => this.#boxes.get(key)).filter(Boolean);
+    if (boxes.length === 2 && this.#blocked.has(keys.join(" "))) boxes[1] = barrierOf(boxes[1]);
     const parts = boxes.slice(1).map((box, index) => wire(boxes[index], box, [...this.#boxes.values()]));
     return parts.join("").replace(/(?!^)M/g, "L");
   }
@@ -143,16 +156,28 @@ export class Stage {
       }
     }
     const drawn = links.filter(([from, to]) => this.#boxes.has(from) && this.#boxes.has(to));
-    const shape = ([from, to]) => this.pathThrough([from, to]);
+    const blocked = drawn.filter(([, , kind]) => kind === "blocked");
+    this.#blocked = new Set(blocked.map(([from, to]) => `${from} ${to}`));
+    drawn.push(...blocked.map(([from, to]) => [from, to, "cross"]));
+    const shape = ([from, to, kind]) =>
+      kind === "cross" ? cross(barrierOf(this.#boxes.get(to))) : this.pathThrough([from, to]);
     const paths = this.wires
       .selectAll("path")
-      .data(drawn, ([from, to]) => `${from} ${to}`)
+      .data(drawn, ([from, to, kind]) => `${from} ${to} ${kind === "cross"}`)
       .join((enter) => enter.append("path").attr("d", shape).attr("stroke-opacity", 0))
       .attr("class", ([, , kind]) => kind);
     const changing = duration && !prefersStillness() ? paths.transition().duration(duration) : paths.interrupt();
     changing.attr("d", shape).attr("stroke-opacity", 1);
   }
 }
+
+/** The point in front of a box at which blocked lines end, apart from the lines that arrive. */
+function barrierOf(box) {
+  const point = { x: box.row.x - 20, y: box.y + box.height / 2 + 9, width: 0, height: 0 };
+  return { ...point, row: point };
+}
+
+const cross = ({ x, y }) => `M${x - 4},${y - 4}l8,8m0,-8l-8,8`;
 
 /** Animates a node from a style to its present one. */
 function arrive(node, style) {

@@ -61,7 +61,7 @@ export class Visitors {
   #sendNext(stage) {
     if (this.#remaining-- <= 0) return this.stop();
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
-    const route = stage.pathThrough(["visitors", ...path]);
+    const route = stage.pathThrough(path);
     // Failed requests would pile up at the place where they stop.
     const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failed")].some((dot) => dot.dataset.route === route);
     if (!route || isBlocked) return;

@@ -98,6 +98,10 @@ class Workbench {
     this.answer = element("details", { className: "k8s-wb-answer", hidden: true });
     root.replaceChildren(this.connectionNotice, this.notices, this.#layout(initial), this.answer);
     root.addEventListener("k8scourse:load", (event) => this.editor.replace(event.detail));
+    root.addEventListener("k8scourse:run", (event) => {
+      event.preventDefault();
+      this.terminal.run(event.detail);
+    });
 
     this.background = new Background(root, this.connection, {
       isBusy: () => this.terminal.isBusy,

@@ -21,7 +21,6 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
-from k8scourse.scenario.raft import build_group
 from k8scourse.scenario.response import ActionResponse
 
 if TYPE_CHECKING:
@@ -45,10 +44,6 @@ class AnswerBackend(ClusterBackend):
     @classmethod
     def with_max_steps(cls, config: Mapping[str, Any], max_steps: int) -> Self:
         """Create a backend from a cluster configuration, with the same limit on steps and on writes."""
-        if config.get("raft"):  # A standalone Raft group.
-            backend = cls(Cluster.from_config({"components": [], "nodes": 0}, max_steps=max_steps))
-            backend.raft = build_group(config["raft"])
-            return backend
         backend = cls(Cluster.from_config(config, max_steps=max_steps))
         backend.cluster.limit_steps(max_steps)
         return backend

@@ -13,14 +13,11 @@ from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.writes import WriteTracker
 from k8scourse.course.tasks.restrictions import ETCD, KUBERNETES, RAFT, Restrictions
 from k8scourse.kube.apiserver.request import Request, Response
-from k8scourse.kube.etcd.errors import EtcdError
-from k8scourse.kube.etcd.raft.steps import StepError, run_step
 from k8scourse.kube.kubectl import Output
 from k8scourse.kube.machinery.status import forbidden
 from k8scourse.kube.shell.machine import ProgramResult
 
 if TYPE_CHECKING:
-    from k8scourse.api import Cluster
     from k8scourse.kube.terminal.guard import EtcdCommand
     from k8scourse.kube.terminal.workstation import Program
 
@@ -51,10 +48,7 @@ class AnswerGuard:
         self.activity = 0
         self.program_runs = 0
         self.has_immutable_rejection = False
-        self.programs: dict[str, Program] = {
-            ETCD: partial(self._run_program, ETCD, partial(_run_etcd, backend.cluster)),
-            RAFT: partial(self._run_program, RAFT, self._raft),
-        }
+        self.programs: dict[str, Program] = {name: partial(self._run_program, name) for name in (ETCD, RAFT)}
 
     def _deny(self, action: str, rule: str, *, is_destructive: bool = True) -> str:
         # A denied request changes nothing. It costs points only if it would have destroyed something, and if the
@@ -112,43 +106,14 @@ class AnswerGuard:
             self.tracker.record_etcd_write(revision)
         return output
 
-    def _run_program(self, api: str, run: Callable[[list[str]], str], words: list[str]) -> ProgramResult:
+    def _run_program(self, api: str, words: list[str]) -> ProgramResult:
+        from k8scourse.views.consensus.commands import run_program
+
         self.activity += 1
         self.program_runs += 1
         if api not in self.restrictions.apis:
             return ProgramResult(1, errors=f"error: {self._deny(f'run {api}', self.restrictions.api_rule)}\n")
-        try:
-            return ProgramResult(0, run(words))
-        except (StepError, EtcdError, ValueError) as error:
-            return ProgramResult(1, errors=f"error: {error}\n")
-
-    def _raft(self, words: list[str]) -> str:
-        """Run a step, and return the state of the group."""
-        from k8scourse.views.consensus import RaftLab
-
-        if self._backend.raft is None:
-            raise StepError("there is no Raft group in this task")
-        if words in ([], ["help"], ["--help"]):
-            return f"Usage: raft status, or raft STEP\n{RaftLab.help()}\n"
-        if words != ["status"]:
-            run_step(self._backend.raft, " ".join(words))
-        return f"{RaftLab(group=self._backend.raft)!r}\n"
-
-
-def _run_etcd(cluster: Cluster, words: list[str]) -> str:
-    """Run `etcd stop N`, `etcd start N`, or, after a restore, `etcd start --data-dir=DIR`."""
-    verb, *rest = " ".join(words).replace("--data-dir=", "--data-dir ").split() or [""]
-    numbers = [int(word) for word in rest if word.isdecimal()]
-    if verb == "start" and len(rest) == 2 and rest[0] == "--data-dir":
-        cluster.start_etcd_from(rest[1])
-    elif verb in ("start", "stop") and numbers and all(number in cluster.etcd.members for number in numbers):
-        (cluster.etcd.start if verb == "start" else cluster.etcd.stop)(*numbers)
-        cluster.control.settle()
-    else:
-        members = ", ".join(map(str, cluster.etcd.members))
-        usage = "`etcd stop N`, `etcd start N` or `etcd start --data-dir=DIR`"
-        raise StepError(f"write {usage}; the members are {members}")
-    return ""
+        return run_program(self._backend.cluster, api, words)
 
 
 def _verb(request: Request) -> str:

@@ -122,6 +122,7 @@ class Replication(Group):
 
     def wait(self) -> int:
         """Tick until the group is stable and return the number of ticks."""
+        self.announce()
         for ticks in range(_MAX_ELECTION_TICKS):
             if self.is_settled:
                 return ticks

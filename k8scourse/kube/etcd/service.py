@@ -552,6 +552,12 @@ class Etcd:
         self.group.partition([list(side) for side in sides])
         self.elect()
 
+    def cut(self, first: int, second: int) -> None:
+        """Cut the link between two members, in both directions."""
+        self.group.cut(first, second)
+        self.group.cut(second, first)
+        self.elect()
+
     def heal(self) -> None:
         """Remove all network partitions."""
         self.group.heal()

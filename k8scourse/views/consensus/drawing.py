@@ -2,29 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Sequence
 from itertools import permutations
 from typing import Any
 
 from k8scourse.kube.etcd.raft.group import Group, Member
+from k8scourse.kube.etcd.raft.reasons import explain_uncommitted
 from k8scourse.kube.etcd.raft.types import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE, ConfChange, Entry, Message
-from k8scourse.views.consensus.ring import MESSAGE_STYLES, ROLE_TONES, ring
-from k8scourse.views.drawing.markup import Html, element, muted_paragraph, paragraphs, rows_table, view
+from k8scourse.views.consensus.ring import RAFT, Data, Terms, ring
+from k8scourse.views.drawing.markup import Html, element, paragraphs, view
 
 _ROLES = {FOLLOWER: "follower", PRE_CANDIDATE: "pre-candidate", CANDIDATE: "candidate", LEADER: "leader"}
 _ROLE_SYMBOLS = {"leader": "★", "candidate": "▲", "pre-candidate": "△", "follower": "●", "learner": "○", "down": "✕"}
 _MESSAGE_NAMES = {"Vote": "RequestVote", "App": "AppendEntries", "Snap": "InstallSnapshot", "Prop": "Forwarded write"}
 _MAX_SHOWN = 12
 """The maximum number of log entries or messages shown."""
+_LOG_COLUMNS = 6
 
-Data = Mapping[str, Any]
 
+def as_data(group: Group, reasons: Iterable[str] = (), arriving: Sequence[Message] | None = None) -> dict[str, Any]:
+    """Return the group's state as plain data, with the latest entries of each log.
 
-def as_data(group: Group, reasons: Iterable[str] = ()) -> dict[str, Any]:
-    """Return the group's state as plain data. Each log entry is {index, term, value, committed}."""
+    The messages are those that are *arriving*, or else those that wait for their delivery.
+    """
+    voters = max(group.members.values(), key=lambda member: member.applied).conf_state.voters
     return {
         "nodes": [{**_node(member), "stalled": member.id in group.stalled} for member in group.members.values()],
-        "messages": [_message(message) for message in group.in_flight],
+        "messages": [_message(message) for message in (group.in_flight if arriving is None else arriving)],
+        "waiting": arriving is None and bool(group.in_flight),
+        "voters": len(voters),
+        "quorum": len(voters) // 2 + 1,
+        "uncommitted": list(filter(None, (explain_uncommitted(member.raft) for member in group.live))),
         "groups": [sorted(side) for side in group.groups],
         "cuts": [[a, b] for a, b in permutations(group.members, 2) if not group.linked(a, b)],
         "reasons": list(reasons),
@@ -38,6 +46,7 @@ def _node(member: Member) -> dict[str, Any]:
     role = _ROLES[member.raft.role] if up else "down"
     if role == "follower" and member.id in member.conf_state.learners:
         role = "learner"
+    first = max(log.first_index, committed - _MAX_SHOWN + 1)
     timer = None
     if role not in ("down", "leader", "learner"):
         timeout = member.raft.randomized_election_timeout
@@ -48,7 +57,7 @@ def _node(member: Member) -> dict[str, Any]:
         "node": member.id,
         "role": role,
         "term": member.raft.term if up else member.storage.hard_state.term,
-        "log": [_entry(entry, committed) for entry in log.entries(log.first_index, log.last_index + 1)],
+        "log": [_entry(entry, committed) for entry in log.entries(first, log.last_index + 1)],
         "first": log.first_index,
         "values": list(member.values),
     }
@@ -56,7 +65,13 @@ def _node(member: Member) -> dict[str, Any]:
 
 def _entry(entry: Entry, committed: int) -> dict[str, Any]:
     value = "" if entry.data is None else "membership" if isinstance(entry.data, ConfChange) else str(entry.data)
-    return {"index": entry.index, "term": entry.term, "value": value, "committed": entry.index <= committed}
+    return {
+        "index": entry.index,
+        "term": entry.term,
+        "value": value,
+        "is_empty": entry.data is None,
+        "committed": entry.index <= committed,
+    }
 
 
 def _message(message: Message) -> dict[str, Any]:
@@ -73,6 +88,7 @@ def _message(message: Message) -> dict[str, Any]:
         "term": message.term,
         "text": ", ".join(words),
         "name": name,
+        "entries": len(message.entries),
         "response": response,
         "rejected": message.reject,
     }
@@ -102,84 +118,55 @@ def _format_entry(entry: Data) -> str:
     return f"{entry['term']}:{entry['value'] or '-'}"
 
 
-def to_html(data: Data, *, controls: bool = False) -> Html:
-    """Render the ring and the logs. If *controls* is true, add step buttons for a widget to handle."""
-    titles = ("Node", "Term", "Commit", "Log", *(["Action"] if controls else []))
-    logs = rows_table(
-        [element("th", title, scope="col") for title in titles],
-        [_row(node, controls) for node in data["nodes"]],
-        caption="Entries are term:value. A solid border means committed.",
-        class_="k8s-raft",
-    )
-    legend = [
-        element("span", element("strong", letter or "•"), f" {name}", class_=f"k8s-{tone}")
-        for name, (letter, tone) in MESSAGE_STYLES.items()
-    ]
-    legend.append(element("span", "Hollow: response. Arc: election timer.", class_="k8s-soft"))
-    partitions = " | ".join(", ".join(map(str, side)) for side in data["groups"])
-    notes = [
-        element("div", legend, class_="k8s-legend"),
-        muted_paragraph("Click a node to crash it, a message to drop it, or a link to cut it.") if controls else None,
-        element("p", f"Network partitions: {partitions}") if partitions else None,
-        _reasons(data) if data["reasons"] else None,
-    ]
-    parts = [
-        ring(data, controls),
-        element("div", notes, class_="k8s-raft-notes"),
-        element("div", logs, _message_list(data, controls), class_="k8s-raft-logs"),
-    ]
-    return view("consensus", "Raft group", element("div", parts, class_="k8s-raft-layout"), style="raft")
+def to_html(data: Data) -> Html:
+    """Render a still picture of the group, with the reasons for the last step."""
+    return view("consensus", "Raft group", figure(data, RAFT, False), paragraphs(data["reasons"]), style="chapters")
 
 
-def _reasons(data: Data) -> Html:
-    """Render the explanation of the last step. It can scroll, so it takes the keyboard focus."""
-    attributes = {"role": "group", "aria_label": "What happened", "tabindex": 0, "data_key": "reasons"}
-    return element("div", paragraphs(data["reasons"]), class_="k8s-detail", **attributes)
-
-
-def _message_list(data: Data, controls: bool) -> Html:
-    items = [
+def figure(data: Data, terms: Terms, is_interactive: bool) -> Html:
+    """Render the ring, and beside it the logs, in which entries with the same index are below each other."""
+    last = max((entry["index"] for node in data["nodes"] for entry in node["log"]), default=0)
+    first = max(1, last - _LOG_COLUMNS + 1)
+    rows = [_log(node, range(first, first + _LOG_COLUMNS), terms) for node in data["nodes"]]
+    legend = [element("span", "committed", data_committed="true"), element("span", "not yet", data_committed="false")]
+    logs = element(
+        "div",
         element(
-            "li",
-            [_button("Deliver", f"arrive {number}"), " ", _button("Drop", f"lose {number}")] if controls else None,
-            f" {one['from']} → {one['to']}: {one['text']}, term {one['term']}",
-        )
-        for number, one in enumerate(data["messages"][:_MAX_SHOWN], 1)
-    ]
-    summary = element("summary", f"Messages in flight: {len(data['messages'])}", data_key="messages summary")
-    return element("details", summary, element("ul", items, class_="k8s-raft-messages"), data_key="messages")
-
-
-def _button(label: str, step: str) -> Html:
-    return element("button", label, type="button", class_="k8s-button", data_step=step, data_key=step, title=step)
-
-
-def _step_buttons(node: Data) -> list[Html | str]:
-    number = node["node"]
-    if node["role"] == "down":
-        return [_button("Restart", f"restart {number}")]
-    write = _button("Write", f"propose {number} x{len(node['log'])}")
-    return [write if node["role"] == "leader" else _button("Campaign", f"campaign {number}")]
-
-
-def _row(node: Data, controls: bool) -> Html:
-    log = node["log"][-_MAX_SHOWN:]
-    entries = [
-        element(
-            "li",
-            _format_entry(entry),
-            None if entry["committed"] else element("span", ", not committed", class_="k8s-word"),
-            class_="k8s-committed" if entry["committed"] else None,
-            title=f"entry {entry['index']} of term {entry['term']}, {'' if entry['committed'] else 'not '}committed",
-        )
-        for entry in log
-    ]
-    role = node["role"]
-    return element(
-        "tr",
-        element("th", f"{node['node']} {role}", scope="row", class_=f"k8s-{ROLE_TONES.get(role, 'plain')}"),
-        element("td", node["term"]),
-        element("td", node["commit"]),
-        element("td", element("ol", entries, start=str(log[0]["index"]) if log else None)),
-        element("td", _step_buttons(node)) if controls else None,
+            "div", element("b", "Logs"), f"The quorum is {data['quorum']} of {data['voters']}", class_="k8s-raft-bar"
+        ),
+        rows,
+        element("div", f"Each entry is {terms.entry}", legend, class_="k8s-raft-bar"),
+        class_="k8s-raft-logs",
     )
+    buttons = []
+    for label, command in _commands(data, terms).items() if is_interactive else ():
+        buttons.append(element("button", label, type="button", title=command, data_command=command, data_uid=label))
+    side = element("div", logs, element("div", buttons, class_="k8s-raft-buttons"))
+    return element("div", ring(data, terms, is_interactive), side, class_="k8s-raft")
+
+
+def _commands(data: Data, terms: Terms) -> dict[str, str]:
+    commands = {}
+    if terms is RAFT:
+        commands["Wait 2 s"] = "raft run 20"
+        commands["One round"] = "raft step"
+        leaders = [node for node in data["nodes"] if node["role"] == "leader"]
+        if leader := max(leaders, key=lambda node: node["term"], default=None):
+            index = leader["log"][-1]["index"] if leader["log"] else leader["commit"]
+            commands["Write"] = f"raft propose {leader['node']} x{index}; raft settle"
+    if data["cuts"]:
+        commands["Restore links"] = terms.heal
+    return commands
+
+
+def _log(node: Data, indexes: range, terms: Terms) -> Html:
+    entries = {entry["index"]: entry for entry in node["log"]}
+    cells = []
+    for index in indexes:
+        if (entry := entries.get(index)) is None:
+            cells.append(element("span"))
+            continue
+        text = _format_entry(entry) if terms is RAFT else f"{entry['term']}:{index}"
+        title = f"Entry {index}, {text}, {'' if entry['committed'] else 'not '}committed"
+        cells.append(element("span", text, role="img", title=title, data_committed=str(entry["committed"]).lower()))
+    return element("div", element("b", node["node"]), cells, class_="k8s-raft-log", data_role=node["role"])

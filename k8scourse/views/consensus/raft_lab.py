@@ -8,15 +8,13 @@ from typing import Any
 
 from k8scourse.kube.etcd.raft.core import Raft
 from k8scourse.kube.etcd.raft.group import Disk, Group
-from k8scourse.kube.etcd.raft.invariants import CheckedGroup, InvariantViolationError
+from k8scourse.kube.etcd.raft.invariants import ETCD_OPTIONS, CheckedGroup, InvariantViolationError
 from k8scourse.kube.etcd.raft.mutants import MUTANTS
 from k8scourse.kube.etcd.raft.reasons import explain_uncommitted, reason
 from k8scourse.kube.etcd.raft.scripts.conversion import load, save
 from k8scourse.kube.etcd.raft.scripts.script import ScriptError
 from k8scourse.kube.etcd.raft.steps import STEPS, run_step
 from k8scourse.views.consensus import drawing
-
-ETCD_OPTIONS: Mapping[str, Any] = {"pre_vote": True, "check_quorum": True, "step_down_on_removal": True}
 
 
 class RaftLab:

@@ -5,117 +5,133 @@ from __future__ import annotations
 import cmath
 import json
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from itertools import combinations
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8scourse.views.drawing.markup import Html, element
 
 Data = Mapping[str, Any]
 
-_RING, _MEMBER = 142, 37
+_RING = 118
+_MEMBER = 35
 """Radii in pixels. Points are complex numbers relative to the center of the ring."""
-ROLE_TONES = {"leader": "done", "candidate": "warn", "pre-candidate": "atom", "down": "bad"}
-MESSAGE_STYLES = {
-    "RequestVote": ("V", "warn"),
-    "PreVote": ("P", "atom"),
-    "AppendEntries": ("A", "done"),
-    "Heartbeat": ("", "plain"),
-}
+_LABELS = {"RequestVote": "vote?", "PreVote": "pre-vote?", "Heartbeat": "♥", "Forwarded write": "write"}
 
 
-def ring(data: Data, controls: bool) -> Html:
-    """Render the ring. With *controls*, each member, link and message carries the step that a click runs."""
+class Terms(NamedTuple):
+    """What a member is called, and the commands that a click runs."""
+
+    noun: str
+    entry: str
+    stop: str
+    start: str
+    cut: str
+    heal: str
+
+    def names(self, numbers: Iterable[int]) -> str:
+        """Return words for a caption, such as "**Nodes 1 and 2**"."""
+        *others, last = map(str, sorted(set(numbers)))
+        return f"**{self.noun}s {', '.join(others)} and {last}**" if others else f"**{self.noun} {last}**"
+
+
+RAFT = Terms("Node", "term:value", "raft crash", "raft restart", "raft cut {0} {1}; raft cut {1} {0}", "raft heal")
+ETCD = Terms("Member", "term:index", "etcd stop", "etcd start", "etcd cut {0} {1}", "etcd heal")
+
+
+def ring(data: Data, terms: Terms, is_interactive: bool) -> Html:
+    """Render the ring. If it is interactive, members, links and waiting messages carry the command of a click."""
+
+    def action(label: str, command: str, *shapes: Html, **attributes: str) -> Html:
+        if not is_interactive:
+            return element("g", shapes, **attributes)
+        title = element("title", label)
+        return element("g", title, shapes, role="button", tabindex=0, data_command=command, **attributes)
+
     turn = cmath.tau / len(data["nodes"])
     points = {node["node"]: -1j * cmath.rect(_RING, turn * index) for index, node in enumerate(data["nodes"])}
-    parts: list[Html] = []
+    links = []
     for a, b in combinations(points, 2):
-        cut = [a, b] in data["cuts"] or [b, a] in data["cuts"]
         path = f"M{points[a].real:.0f} {points[a].imag:.0f}L{points[b].real:.0f} {points[b].imag:.0f}"
-        label, step = ("Restore all links", "heal") if cut else (f"Cut link {a}–{b}", f"cut {a} {b}\ncut {b} {a}")
-        lines = element("path", d=path, class_="k8s-hit"), element("path", d=path)
-        parts.append(_action(controls, label, step, *lines, class_="k8s-link" + " k8s-cut" * cut))
+        lines = element("path", d=path, class_="k8s-raft-hit"), element("path", d=path)
+        if [a, b] in data["cuts"] or [b, a] in data["cuts"]:
+            links.append(action(f"Link {a}–{b} is cut. Restore all links", terms.heal, *lines, class_="k8s-raft-cut"))
+        else:
+            links.append(action(f"Cut the link {a}–{b}", terms.cut.format(a, b), *lines, class_="k8s-raft-link"))
+    members = []
+    for node in data["nodes"]:
+        number = node["node"]
+        verb, command = ("Start", terms.start) if node["role"] == "down" else ("Stop", terms.stop)
+        label = f"{verb} {terms.noun.lower()} {number} ({node['role']}, term {node['term']})"
+        place = f"transform:{_translate(points[number])}"
+        members.append(action(label, f"{command} {number}", *_member(node), data_role=node["role"], style=place))
+    messages = []
     queued: Counter[tuple[int, int]] = Counter()
     for number, message in enumerate(data["messages"], 1):
         link = message["from"], message["to"]
-        if link[1] in points:
-            shape = _message(message, points[link[0]], points[link[1]], queued[link], list(link) in data["cuts"])
-            parts.append(
-                _action(controls, f"Drop {message['text']} from {link[0]} to {link[1]}", f"lose {number}", shape)
-            )
+        if points.keys() >= set(link) and queued[link] < 2:
+            shape = _message(message, points[link[0]], points[link[1]], queued[link], data)
+            label = f"Drop {message['text']} from {link[0]} to {link[1]}"
+            messages.append(action(label, f"raft lose {number}", shape) if data["waiting"] else shape)
             queued[link] += 1
-    parts += [_member(node, points[node["node"]], controls) for node in data["nodes"]]
-    height = max(point.imag for point in points.values()) + 238
+    edge = _RING + _MEMBER + 7
+    height = round(max(point.imag for point in points.values()) + edge + _MEMBER + 7)
     return element(
         "svg",
-        parts,
-        viewBox=f"-190 -190 380 {height:.0f}",
-        class_="k8s-ring",
-        role="group" if controls else "img",
-        aria_label="Nodes and messages",
+        [element("g", layer) for layer in (links, members, messages)],
+        viewBox=f"{-edge} {-edge} {2 * edge} {height}",
+        width=2 * edge,
+        height=height,
+        role="group" if is_interactive else "img",
+        aria_label=f"{terms.noun}s and messages",
     )
-
-
-def _action(controls: bool, label: str, step: str, *shapes: Html, **attributes: str) -> Html:
-    if not controls:
-        return element("g", shapes, **attributes)
-    attributes.setdefault("data_key", step)
-    return element("g", element("title", label), shapes, role="button", tabindex=0, data_step=step, **attributes)
 
 
 def _translate(point: complex) -> str:
     return f"translate({point.real:.0f}px,{point.imag:.0f}px)"
 
 
-def _member(node: Data, point: complex, controls: bool) -> Html:
-    number, role = node["node"], node["role"]
+def _member(node: Data) -> list[Html]:
+    role = {"down": "✕ stopped", "leader": "★ leader", "pre-candidate": "pre-cand."}.get(node["role"], node["role"])
     shapes = [
-        element("circle", r=_MEMBER, class_="k8s-body"),
-        element("text", number, y=-11, font_size=17, font_weight=700),
+        element("circle", r=_MEMBER, class_="k8s-raft-body"),
+        element("text", node["node"], y=-10, font_size=17, font_weight=700),
         element("text", role, y=5),
         element("text", "stalled" if node["stalled"] else f"term {node['term']}", y=19),
     ]
     if node["timer"]:
         left, timeout = node["timer"]
-        dashes = [f"{ticks} {timeout}" for ticks in (left, max(0, left - 1))]
-        frames = json.dumps({"strokeDasharray": dashes})
-        shapes.append(
-            element(
-                "circle",
-                r=_MEMBER + 4,
-                class_="k8s-timer",
-                pathLength=timeout,
-                stroke_dasharray=dashes[0],
-                data_keyframes=frames,
-            )
-        )
-    label, step = ("Restart", "restart") if role == "down" else ("Crash", "crash")
-    return _action(
-        controls,
-        f"{label} node {number}",
-        f"{step} {number}",
-        *shapes,
-        class_=f"k8s-member k8s-raft-{role} k8s-{ROLE_TONES.get(role, 'plain')}",
-        style=f"transform:{_translate(point)}",
-        data_key=f"member {number}",
-    )
+        dashes = f"stroke-dasharray:{left / timeout:.2f} 1"
+        shapes.append(element("circle", r=_MEMBER + 3, class_="k8s-raft-timer", pathLength=1, style=dashes))
+    return shapes
 
 
-def _message(message: Data, start: complex, end: complex, ahead: int, lost: bool) -> Html:
+def _message(message: Data, start: complex, end: complex, ahead: int, data: Data) -> Html:
     direction = (end - start) / (abs(end - start) or 1)
-    offset = direction * (10j - 21 * min(ahead, 2))  # Each direction has a lane, in which messages form a queue.
+    offset = direction * (8j - 22 * ahead)  # Each direction has a lane, in which messages form a queue.
     middle = (start + end) / 2 + offset
-    frames = [start + direction * _MEMBER + offset, middle if lost else end - direction * 20 + offset]
-    letter, tone = MESSAGE_STYLES.get(message["name"], (message["name"][0], "plain"))
-    radius = 9 if letter else 4
-    angle = cmath.phase(direction) * 360 / cmath.tau
+    is_cut = [message["from"], message["to"]] in data["cuts"]
+    is_unheard = any(node["node"] == message["to"] and node["role"] == "down" for node in data["nodes"])
+    stop = middle if is_cut else end - direction * (_MEMBER + 10) + offset
+    frames = [_translate(start + direction * _MEMBER + offset), _translate(stop)]
+    if message["response"]:
+        label = "no" if message["rejected"] else "ok"
+    elif message["name"] == "AppendEntries":
+        label = "entry" if message["entries"] else "commit"
+    else:
+        label = _LABELS.get(message["name"], message["name"])
+    tone = "good" if message["response"] else "plain"
+    if message["rejected"]:
+        tone = "bad"
+    if is_cut or is_unheard:
+        tone = "lost"
+    width = 12 + 6 * len(label)
     return element(
         "g",
-        element("circle", r=12, fill="transparent"),
-        element("path", d=f"M{radius} -4l6 4-6 4z", transform=f"rotate({angle:.0f})"),
-        element("circle", r=radius, class_="k8s-body"),
-        element("text", "×" if message["rejected"] else letter, y=4),
-        class_=f"k8s-message k8s-{'bad' if message['rejected'] else tone}{' k8s-response' * message['response']}",
-        style=f"transform:{_translate(middle)}",
-        data_keyframes=json.dumps({"transform": [_translate(point) for point in frames]}),
+        element("rect", x=-width // 2, y=-9, width=width, height=18, rx=9),
+        element("text", label, y=4),
+        class_="k8s-raft-message",
+        data_tone=tone,
+        style=f"transform:{_translate(middle if data['waiting'] else stop)}",
+        data_keyframes=None if data["waiting"] else json.dumps({"transform": frames}),
     )

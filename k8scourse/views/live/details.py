@@ -13,14 +13,19 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs
 from k8scourse.views.live.drawing import node_verdicts
-from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.scene import Scene, Stage
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 
-def details(cluster: BaseCluster, key: str, stage: Stage) -> Html:
+def details(cluster: BaseCluster, key: str, stage: Stage, scene: Scene) -> Html:
     """Describe the present state of the object Kind/namespace/name. If causes are hidden, only say where to look."""
+    for group in scene.cards:
+        for card in (group, *(group.members or ())):
+            if card and card.key == key and card.command:
+                title = element("b", f"{card.kind} {card.label}")
+                return fragment(title, paragraphs(card.details), element("code", card.command))
     if key.startswith(("User//", "Group//")):
         return _subject_details(*key.split("//", 1))
     obj = stage.objects_of(cluster).get(key)

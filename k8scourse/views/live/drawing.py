@@ -6,12 +6,11 @@ import json
 import re
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
-from itertools import chain
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.scheduling.node_filtering import filter_reasons_by_node
 from k8scourse.kube.machinery.status import not_found
-from k8scourse.views.drawing.markup import Child, Html, element, prose, view
+from k8scourse.views.drawing.markup import Child, Html, element, prose, style_sheet, view
 from k8scourse.views.drawing.picture import Picture
 from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage
 from k8scourse.views.live.story import queues_at
@@ -20,7 +19,11 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _COLORS = 6
-_SHORT_KINDS = {"HorizontalPodAutoscaler": "Autoscaler", "PersistentVolumeClaim": "Volume claim"}
+_SHORT_KINDS = {
+    "HorizontalPodAutoscaler": "Autoscaler",
+    "PersistentVolumeClaim": "Volume claim",
+    "PersistentVolume": "Volume",
+}
 
 
 def caption_html(caption: str) -> Html:
@@ -53,8 +56,16 @@ class Drawing:
                 children.append(element("div", cards, class_=f"k8s-lp-column k8s-lp-{name}", data_uid=name))
         for depth, level in enumerate(scene.levels):
             if level:
-                children.append(element("div", self._cards(level), class_="k8s-lp-column k8s-lp-level", data_uid=depth))
-        return element("div", children or element("span", scene.hint, class_="k8s-soft"), class_="k8s-lp-scene")
+                title = element("b", scene.titles[depth], class_="k8s-lp-title") if scene.titles else None
+                cards = self._cards(level)
+                children.append(element("div", title, cards, class_="k8s-lp-column k8s-lp-level", data_uid=depth))
+        if scene.figure:
+            children.append(scene.figure.draw(self.is_interactive))
+        if scene.legend and self.is_interactive:
+            items = [element("span", text, data_style=style) for style, text in scene.legend.items()]
+            children.append(element("div", items, class_="k8s-lp-legend", data_uid="legend"))
+        content = children or element("span", scene.hint, class_="k8s-lp-hint")
+        return element("div", content, class_="k8s-lp-scene", data_style=scene.style or None)
 
     def _cards(self, cards: Sequence[Card | None]) -> list[Html]:
         if len(cards) > MAX_CARDS:
@@ -73,18 +84,23 @@ class Drawing:
             badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
         notes = [element("span", note, class_="k8s-lp-note") for note in card.notes]
         content: Child = (
-            element("span", kind, class_="k8s-lp-kind") if kind != "Pod" else None,
+            element("span", kind, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
             element("b", card.label),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
             element("span", card.status, class_="k8s-lp-status") if card.status else None,
+            [element("span", tag, class_="k8s-lp-tag") for tag in card.tags],
             notes,
             element("span", card.relation, class_="k8s-lp-kind") if card.relation and not self.is_interactive else None,
         )
+        is_group = card.members is not None
+        is_button = self.is_interactive and not card.key.startswith("/")  # Such a key only names a group.
+        shape = "pod" if card.kind == "Pod" and card.badges else "box"
         drawn = element(
-            "button" if self.is_interactive else "div",
+            "button" if is_button else "div",
             content,
-            class_="k8s-lp-head" if card.kind == "Node" else "k8s-lp-pod" if card.kind == "Pod" else "k8s-lp-box",
-            type="button" if self.is_interactive else None,
+            class_="k8s-lp-head" if is_group else f"k8s-lp-{shape}",
+            type="button" if is_button else None,
+            style=None if card.meter is None else f"--meter:{card.meter:.1%}",
             title=_describe(card),
             data_uid=card.uid,
             data_key=card.key,
@@ -92,33 +108,33 @@ class Drawing:
             data_links=json.dumps(card.links) if card.links and self.is_interactive else None,
             data_preview="true" if card.key in self.previewed else None,
         )
-        if card.kind != "Node":
+        if card.members is None:
             return drawn
-        pods = element("div", self._cards(card.pods), class_="k8s-lp-pods")
+        pods = element("div", self._cards(card.members), class_="k8s-lp-pods")
         return element("div", drawn, pods, class_="k8s-lp-node", data_uid=f"{card.uid}-pods", data_state=card.state)
 
 
 def _describe(card: Card) -> str:
-    name = card.label if " " in card.label else card.key.partition("/")[2].removeprefix("default/").lstrip("/")
-    return f"{card.kind} {name}: {', '.join(filter(None, [card.status, *card.notes, card.relation]))}".removesuffix(
-        ": "
-    )
+    name = card.label
+    if card.key.startswith(f"{card.kind}/") and " " not in name and not card.command:
+        name = card.key.partition("/")[2].removeprefix("default/").lstrip("/")
+    facts = ", ".join(filter(None, [card.status, *card.tags, *card.notes, card.relation]))
+    return f"{card.kind} {name}: {facts}".removesuffix(": ").strip()
 
 
 def to_text(scene: Scene) -> str:
     """Return one line for each object, with the Pods below their nodes."""
-    lines = []
-    for card in chain(
-        scene.routes, scene.services, scene.nodes, scene.unscheduled, scene.owners, scene.data, *scene.levels
-    ):
+    lines = [scene.figure.text] if scene.figure else []
+    for card in scene.cards:
         lines.append(_describe(card))
-        lines += [f"  {_describe(pod)}" for pod in card.pods if pod]
+        lines += [f"  {_describe(pod)}" for pod in card.members or () if pod]
     return "\n".join(lines)
 
 
 def still_html(scene: Scene, *more: Child) -> Html:
     """Render a scene with its style sheet, for a page without a kernel."""
-    return view("still", "Cluster", Drawing().html(scene), more, style="live")
+    sheet = element("style", Html(style_sheet("chapters"))) if scene.style else None
+    return view("still", "Cluster", sheet, Drawing().html(scene), more, style="live")
 
 
 def node_verdicts(reasons: Mapping[str, Sequence[str]]) -> dict[str, str]:

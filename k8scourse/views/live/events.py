@@ -46,6 +46,12 @@ _WARNINGS = {
     "Unhealthy": "probed {}, and the probe failed.",
 }
 """The reasons of Kubernetes Events about failures that change no object."""
+_NAMED_VALUES = {
+    "spec.template.spec.containers[0].image": "the image",
+    "spec.resources.requests.storage": "the requested size",
+    "spec.persistentVolumeReclaimPolicy": "the reclaim policy",
+}
+_MAX_VALUE_LENGTH = 22
 _FAILURES = {
     "ErrImagePull": "cannot pull the image of {}.",
     "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
@@ -91,7 +97,7 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
         return None
     # An eviction first writes only a condition.
     if event is None and not author and old and new and old.get("status") == new.get("status"):
-        return _about(obj, f"{actor} changed {_changed_part(old, new)}{{}}.")
+        return _about(obj, f"{actor} {_change(old, new)}{{}}.")
     return event
 
 
@@ -122,6 +128,8 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         return _about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
         return _about(obj, "The **API server** removed {}, because no finalizer is left.", 1)
+    if new is not None and _is_deletion(old, new) and (finalizers := new["metadata"].get("finalizers")):
+        return _about(obj, f"{actor} deleted {{}}, but the finalizer `{finalizers[0]}` keeps it for now.")
     if new is None or _is_deletion(old, new):
         return _about(obj, f"{actor} deleted {{}}.")
     if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
@@ -135,23 +143,44 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         and get_path(old, "status.phase") != get_path(new, "status.phase") == "Bound"
     ):
         return _about(obj, f"{actor} bound {{}} to a volume.")
+    if obj["kind"] == "PersistentVolume":
+        if get_path(old, "status.phase") != get_path(new, "status.phase") == "Released":
+            return _about(obj, f"{actor} released {{}}, because its claim is gone.")
+        if (size := get_path(new, "spec.capacity.storage")) != get_path(old, "spec.capacity.storage"):
+            return _about(obj, f"{actor} resized {{}} to {size}.")
     return None
 
 
-def _changed_part(old: Object, new: Object) -> str:
+def entry_text(key: str, value: str) -> str:
+    """Return a label or an annotation as key=value, with only the start of a long value."""
+    return f"{key}={value if len(value) <= _MAX_VALUE_LENGTH else value[:_MAX_VALUE_LENGTH].rstrip() + '…'}"
+
+
+def _change(old: Object, new: Object) -> str:
+    """Return the words between the actor and the object, with the new value where it is short."""
+    for path, name in _NAMED_VALUES.items():
+        if (value := get_path(new, path)) and value != get_path(old, path):
+            return f"set {name} `{value}` in "
     parts = {
-        "spec.template.spec.containers[0].image": "the image of ",
         "spec.template": "the Pod template of ",
         "spec.selector": "the selector of ",
         "spec": "",
         "rules": "the rules of ",
         "subjects": "the subjects of ",
         "data": "the data of ",
-        "metadata.labels": "the labels of ",
-        "metadata.annotations": "the annotations of ",
         "metadata.finalizers": "the finalizers of ",
     }
-    return next((words for path, words in parts.items() if get_path(old, path) != get_path(new, path)), "")
+    for path, words in parts.items():
+        if get_path(old, path) != get_path(new, path):
+            return f"changed {words}"
+    for noun in ("label", "annotation"):
+        before, after = (obj["metadata"].get(f"{noun}s") or {} for obj in (old, new))
+        for key in sorted({*before, *after} - {"kubectl.kubernetes.io/last-applied-configuration"}):
+            if key not in after:
+                return f"removed the {noun} `{key}` from "
+            if before.get(key) != after[key]:
+                return f"set the {noun} `{entry_text(key, after[key]).replace('{}', '{ }')}` on "
+    return "changed "
 
 
 def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects) -> Event | None:

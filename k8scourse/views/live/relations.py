@@ -39,7 +39,7 @@ class OwnerStage(Stage):
                 if uid not in cards:
                     cards[uid] = self._object(by_uid[uid]) if uid in by_uid else _lost_owner(reference, obj)
         for uid, owned in dependents.items():
-            cards[uid] = _pointing(cards[uid], "owns", [cards[dependent] for dependent in owned])
+            cards[uid] = pointing(cards[uid], "owns", [cards[dependent] for dependent in owned])
         return Scene(levels=_by_depth(cards, dependents), hint="Objects and their owners appear here.")
 
     def _object(self, obj: Object) -> Card:
@@ -81,7 +81,7 @@ class RoleStage(Stage):
     def needs(self, kind: str) -> bool:
         return kind in (*_BINDINGS, *_ROLES, "ServiceAccount")
 
-    def tells_about(self, kind: str) -> bool:
+    def tells_about(self, kind: str, author: str) -> bool:
         return self.needs(kind)
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
@@ -95,7 +95,7 @@ class RoleStage(Stage):
             role = _role(f"{kind}/{namespace if kind == 'Role' else ''}/{binding['roleRef']['name']}", objects)
             roles[role.key] = role
             scope = f"Applies in {namespace} only" if namespace else "Applies everywhere"
-            bindings.append(_pointing(card_of(binding, "plain", scope), "grants", [role]))
+            bindings.append(pointing(card_of(binding, "plain", scope), "grants", [role]))
             for entry in binding.get("subjects") or ():
                 subject = subject_of(entry, namespace)
                 subjects.setdefault(f"{subject.kind}/{subject.namespace}/{subject.name}", []).append(bindings[-1])
@@ -105,13 +105,13 @@ class RoleStage(Stage):
                 subjects.setdefault(key, [])
             elif obj["kind"] in _ROLES and key not in roles:
                 roles[key] = replace(_role(key, objects), state="pending", status="No binding refers to it")
-        who = [_pointing(_named(key, objects), "is a subject of", cards) for key, cards in subjects.items()]
+        who = [pointing(named(key, objects), "is a subject of", cards) for key, cards in subjects.items()]
         hint = "Only the built-in roles and bindings exist. Yours appear here."
         return Scene(levels=[who, bindings, list(roles.values())], hint=hint)
 
 
-def _named(key: str, objects: Objects) -> Card:
-    """Return the card for what a binding refers to. Users and groups are only names, and never objects."""
+def named(key: str, objects: Objects) -> Card:
+    """Return the card for what an object refers to by name. Users and groups are only names, and never objects."""
     kind, _, name = key.split("/", 2)
     if key in objects or kind in ("User", "Group"):
         return Card(key, key, kind, name)
@@ -121,8 +121,8 @@ def _named(key: str, objects: Objects) -> Card:
 def _role(key: str, objects: Objects) -> Card:
     rules = objects.get(key, {}).get("rules") or []
     if len(rules) > _MAX_RULES:
-        return replace(_named(key, objects), notes=[pluralize(len(rules), "rule")])
-    return replace(_named(key, objects), notes=list(map(_rule_text, rules)))
+        return replace(named(key, objects), notes=[pluralize(len(rules), "rule")])
+    return replace(named(key, objects), notes=list(map(_rule_text, rules)))
 
 
 def _rule_text(rule: Object) -> str:
@@ -139,7 +139,8 @@ def _is_from_a_user(obj: Object) -> bool:
     return not (is_automatic or is_system(obj) or is_default(obj))
 
 
-def _pointing(card: Card, verb: str, targets: list[Card]) -> Card:
+def pointing(card: Card, verb: str, targets: list[Card]) -> Card:
+    """Return the card with a line to each target. *verb* says what the lines mean."""
     if not targets:
         return card
     relation = f"{verb} {enumeration([f'{target.kind} {target.label}' for target in targets])}"

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import count
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
 
 from k8scourse.analysis.snapshot import workload_name
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
@@ -15,8 +16,9 @@ from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.views.drawing.markup import Html
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -33,6 +35,7 @@ DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
 _KINDS = ("Node", "Pod", "Service", "EndpointSlice", *ROUTES, *OWNERS, *SCALERS, *DATA)
 _SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
 _SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
+_QUEUE_PLACES = 20
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
 _DATA_REFERENCES: dict[Path, str] = {
     ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
@@ -68,11 +71,39 @@ class Card:
     notes: Sequence[str] = ()
     badges: Sequence[Badge] = ()
     links: Sequence[tuple[str, str]] = ()
-    """The lines that start here: the key of the other end, and `route`, `idle`, `owns`, `uses` or `refers`."""
+    """The lines that start here: the key of the other end, and a style such as `route`, `owns` or `blocked`."""
     relation: str = ""
     """What the `refers` lines mean, for those who cannot see them."""
-    pods: Sequence[Card | None] = ()
-    """The Pods of a node by their place. A place stays empty until a new Pod takes it."""
+    members: Sequence[Card | None] | None = None
+    """The cards inside a group, such as a node's Pods. A place stays empty until a new Pod takes it."""
+    tags: Sequence[str] = ()
+    meter: float | None = None
+    """The length of a bar, from 0 to 1."""
+    details: Sequence[str] = ()
+    command: str = ""
+    """What a click shows, after `details`, if the card is not one Kubernetes object."""
+
+
+class Flow(NamedTuple):
+    """A request that moves through the cards with the keys in `path`."""
+
+    path: Sequence[str]
+    answered: bool
+
+
+class Figure(NamedTuple):
+    """A drawing that does not consist of cards. The argument of `draw` says whether it can be clicked."""
+
+    draw: Callable[[bool], Html]
+    text: str
+
+
+class News(NamedTuple):
+    """A step that is not a write of an object. A command begins a new story."""
+
+    caption: str
+    keys: Sequence[str] = ()
+    is_command: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +120,20 @@ class Scene:
     """The columns of a scene that shows references between objects instead."""
     hint: str = "The cluster has no nodes."
     """What to say if there is nothing to draw."""
+    titles: Sequence[str] = ()
+    """The headings of the levels."""
+    flows: Sequence[Flow] = ()
+    legend: Mapping[str, str] = field(default_factory=dict)
+    """What each style of line or note means."""
+    figure: Figure | None = None
+    style: str = ""
+    """Selects rules in chapters.css."""
+
+    @property
+    def cards(self) -> list[Card]:
+        """The cards of all columns, without the members of groups."""
+        columns = self.routes, self.services, self.nodes, self.unscheduled, self.owners, self.data, *self.levels
+        return [card for column in columns for card in column]
 
 
 def key_of(obj: Object) -> str:
@@ -97,8 +142,10 @@ def key_of(obj: Object) -> str:
 
 
 def label_of(obj: Object) -> str:
-    """Return an object's name. A Pod's template hash is left out, so that the part that differs remains readable."""
+    """Return an object's name, without a Pod's template hash or most of the UID in a volume's name."""
     template = get_path(obj, "metadata.labels.pod-template-hash") if obj["kind"] == "Pod" else ""
+    if obj["kind"] == "PersistentVolume" and obj["metadata"]["name"] == f"pvc-{get_path(obj, 'spec.claimRef.uid')}":
+        return obj["metadata"]["name"][:10] + "…"
     return obj["metadata"]["name"].replace(f"-{template}-", "-…") if template else obj["metadata"]["name"]
 
 
@@ -141,10 +188,8 @@ def service_name(endpoint_slice: Object) -> str:
 
 def controller_key(obj: Object) -> str:
     """Return the key of an object's controller, or ""."""
-    for owner in obj["metadata"].get("ownerReferences") or ():
-        if owner.get("controller"):
-            return key_beside(obj, owner["kind"], owner["name"])
-    return ""
+    owner = controller_of(obj)
+    return key_beside(obj, owner["kind"], owner["name"]) if owner else ""
 
 
 def key_beside(obj: Object, kind: str, name: str) -> str:
@@ -160,6 +205,8 @@ class Stage:
         hides_causes: Leave out taints, selectors and image tags, which a learner is meant to look up.
     """
 
+    has_preview: ClassVar[bool] = True
+    invitation: ClassVar[str] = "Each change plays here. Select an object to learn more about it."
     hides_causes: bool = False
     _places: dict[str, int] = field(default_factory=dict)
     _room: dict[str, int] = field(default_factory=dict)
@@ -169,9 +216,20 @@ class Stage:
         """Return whether the scenes depend on objects of a kind."""
         return kind in _KINDS
 
-    def tells_about(self, kind: str) -> bool:
-        """Return whether changes to objects of a kind get a caption."""
+    def tells_about(self, kind: str, author: str) -> bool:
+        """Return whether a write by the component *author*, or by a client, gets a caption."""
         return True
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
+        return iter(())
+
+    def fork(self) -> Self:
+        """Return a copy, whose Pods take no places or colors from this stage."""
+        clone = copy(self)
+        clone._room = dict(self._room)
+        clone._colors = dict(self._colors)
+        return clone
 
     def objects_of(self, cluster: BaseCluster) -> dict[str, Object]:
         """Return the present objects that a scene needs. This works while the API server is down."""
@@ -206,7 +264,7 @@ class Stage:
             system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
             seated = self._seat(self._pod_cards(pods, is_grouped), places)
             self._room[key_of(node)] = max(len(seated), self._room.get(key_of(node), 0))
-            scene.nodes.append(replace(self._node(node, pods, system), pods=seated))
+            scene.nodes.append(replace(self._node(node, pods, system), members=seated))
         self._places = places
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
             for obj in sorted(by_kind[kind], key=key_of):
@@ -222,14 +280,17 @@ class Stage:
                     scene.owners.append(self._owner(obj, pods_by_owner.get(key_of(obj), [])))
                 else:
                     scene.owners.append(_scaler(obj, queues.get(key_of(obj)), pods_by_owner.get(key_of(obj), [])))
+                    if key_of(obj) in queues and reads_queue(obj):
+                        scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
         return scene
 
     def with_room(self, scene: Scene) -> Scene:
         """Give each node as many places as it has needed since `forget_room`, so that nodes do not move."""
         nodes = []
         for node in scene.nodes:
-            empty = [None] * (self._room.get(node.key, 0) - len(node.pods))
-            nodes.append(replace(node, pods=[*node.pods, *empty]))
+            pods = node.members or ()
+            empty = [None] * (self._room.get(node.key, 0) - len(pods))
+            nodes.append(replace(node, members=[*pods, *empty]))
         return replace(scene, nodes=nodes)
 
     def forget_room(self) -> None:
@@ -381,16 +442,45 @@ def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
     minimum = spec.get("minReplicas", spec.get("minReplicaCount", 0))
     maximum = spec.get("maxReplicas", spec.get("maxReplicaCount", 100))
     links = [(key_of(pod), "owns") for pod in pods]
-    if target := spec.get("scaleTargetRef"):
-        links.append((key_beside(scaler, target.get("kind", "Deployment"), target["name"]), "owns"))
+    if target := target_key(scaler):
+        links.append((target, "owns"))
     notes = list(_readings(scaler, queue))
     return replace(card_of(scaler, "plain", f"{minimum} to {maximum} Pods"), notes=notes, links=links)
 
 
+def target_key(scaler: Object) -> str:
+    """Return the key of the workload that an autoscaler scales, or "" for a ScaledJob."""
+    target = scaler["spec"].get("scaleTargetRef")
+    return key_beside(scaler, target.get("kind", "Deployment"), target["name"]) if target else ""
+
+
+def reads_queue(scaler: Object) -> bool:
+    """Return whether the first trigger of a KEDA object counts messages."""
+    return get_path(scaler, "spec.triggers[0].type") in ("rabbitmq", "redis", "kafka", "aws-sqs-queue")
+
+
+def _queue(scaler: Object, length: float, pods_by_owner: Mapping[str, list[Object]]) -> Card:
+    settings = scaler["spec"]["triggers"][0].get("metadata") or {}
+    name = next((settings[key] for key in ("queueName", "listName", "topic") if key in settings), "messages")
+    key = key_beside(scaler, "Queue", f"{name} for {label_of(scaler)}")
+    workers = [pod for pod in pods_by_owner.get(target_key(scaler) or key_of(scaler), []) if not is_terminal(pod)]
+    return Card(
+        key,
+        key,
+        "Queue",
+        name,
+        "unready" if length else "plain",
+        f"{length:g} waiting" if length else "Empty",
+        badges=[Badge("", 3, place < length) for place in range(_QUEUE_PLACES)],
+        links=[(key_of(pod), "route" if is_pod_ready(pod) else "idle") for pod in workers[:MAX_CARDS]],
+        details=["This is the length that KEDA read at its last poll. A queue is not a Kubernetes object."],
+        command=f"kubectl describe {scaler['kind'].lower()} {label_of(scaler)} -n {scaler['metadata']['namespace']}",
+    )
+
+
 def _readings(scaler: Object, queue: float | None) -> Iterator[str]:
-    if queue is not None:
-        is_queue = get_path(scaler, "spec.triggers[0].type") in ("rabbitmq", "redis", "kafka", "aws-sqs-queue")
-        yield f"{'queue' if is_queue else 'metric'} at last poll: {queue:g}"
+    if queue is not None and not reads_queue(scaler):
+        yield f"metric at last poll: {queue:g}"
     for metric in get_path(scaler, "status.currentMetrics") or ():
         if percent := get_path(metric, "resource.current.averageUtilization"):
             yield f"{metric['resource']['name']}: {percent}%"

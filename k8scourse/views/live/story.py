@@ -84,7 +84,10 @@ def steps_since(cluster: BaseCluster, revision: int, stage: Stage, *, told: int 
 
     *told* is the number of steps that the story already has. A long one omits details, to keep up with the clock.
     """
-    writes = [write for write in writes_since(cluster, revision) if stage.tells_about(write.key.partition("/")[0])]
+    writes = []
+    for write in writes_since(cluster, revision):
+        if stage.tells_about(write.key.partition("/")[0], write.author):
+            writes.append(write)
     objects = stage.objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 MAX_WORKLOADS = 10
 _WIDTH, _CLIENTS, _SERVERS, _BOX = 320, 96, 140, 20
-"""The widths of the picture and its two columns, and the height of a box. The picture fits a workbench's panel."""
+"""The widths of the picture and its two columns, and the height of a box."""
 _EXTERNAL = "outside"
 
 
@@ -49,6 +49,9 @@ class Arrow(NamedTuple):
     lines: list[int]
     is_unrestricted: bool
     """Whether no policy applies to either side."""
+    egress_policies: list[str]
+    ingress_policies: list[str]
+    """The names of the policies that isolate the client and the server."""
 
 
 class ConnectionGraph(NamedTuple):
@@ -94,7 +97,11 @@ def connection_graph(
             )
             lines = sorted(set(_deciding_lines(after, sides, rows, source)))
             is_unrestricted = verdict.allowed and not any(side.policies or side.findings for side in verdict.sides)
-            graph.arrows.append(Arrow(client, server, verdict.allowed, changed, explanation, lines, is_unrestricted))
+            egress, ingress = ([policy.name for policy in side.policies] for side in verdict.sides)
+            arrow = Arrow(
+                client, server, verdict.allowed, changed, explanation, lines, is_unrestricted, egress, ingress
+            )
+            graph.arrows.append(arrow)
     return graph
 
 

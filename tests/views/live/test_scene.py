@@ -30,7 +30,7 @@ def test_a_new_pod_takes_a_free_place_and_the_others_stay():
 
     def places_after(script):
         cluster.shell(script)
-        return [pod and pod.label for pod in stage.scene(Stage().objects_of(cluster), {}).nodes[0].pods]
+        return [pod and pod.label for pod in stage.scene(Stage().objects_of(cluster), {}).nodes[0].members]
 
     assert places_after("kubectl run a --image=nginx; kubectl run b --image=nginx") == ["a", "b"]
     assert places_after("kubectl delete pod a") == [None, "b"]
@@ -40,7 +40,7 @@ def test_a_new_pod_takes_a_free_place_and_the_others_stay():
 def test_system_pods_are_folded_and_many_replicas_are_grouped():
     cluster = Cluster(nodes=1, addons=["keda"])
     cluster.kubectl("create deployment web --image=nginx --replicas=40")
-    assert [pod.label for pod in Stage().scene(Stage().objects_of(cluster), {}).nodes[0].pods] == ["40 × web"]
+    assert [pod.label for pod in Stage().scene(Stage().objects_of(cluster), {}).nodes[0].members] == ["40 × web"]
 
 
 @pytest.mark.parametrize("cause", ["secret=yes", "app=wbe", "1.99"])

@@ -122,6 +122,9 @@ class Group:
         fsync: bool = True,
     ) -> None:
         self.fsync = fsync
+        self.revision = 0
+        """Counts the calls of `announce`."""
+        self.observer: Callable[[Sequence[Message]], None] | None = None
         self.stalled: set[int] = set()
         self.first_config = ConfState(tuple(sorted(voters)), tuple(sorted(learners)))
         self.options = dict(options or {})
@@ -135,15 +138,22 @@ class Group:
             self.add_member(id_, (disks or {}).get(id_, Disk()))
 
     def fork(self) -> Self:
-        """Return an independent copy without a logger."""
+        """Return an independent copy without a logger or an observer."""
         clone = type(self).__new__(type(self))
         clone.__dict__.update(self.__dict__)
         clone.logger = None
+        clone.observer = None
         clone.members = {id_: member.fork() for id_, member in self.members.items()}
         clone.in_flight = self.in_flight.copy()
         clone.cuts = self.cuts.copy()
         clone.stalled = self.stalled.copy()
         return clone
+
+    def announce(self, messages: Sequence[Message] = ()) -> None:
+        """Tell the observer that the group has changed, or that *messages* are about to arrive."""
+        self.revision += 1
+        if self.observer is not None:
+            self.observer(messages)
 
     def set_logger(self, logger: Logger | None) -> None:
         """Send the members' subsequent log messages to *logger*."""
@@ -191,6 +201,7 @@ class Group:
             self._handle(member)
         while self.in_flight:
             waiting, self.in_flight = self.in_flight, []
+            self.announce(waiting)
             touched: dict[int, Member] = {}
             for message in waiting:
                 member = self._receive(message)
@@ -202,6 +213,7 @@ class Group:
     def deliver(self, sender: int | None = None, receiver: int | None = None) -> int:
         """Deliver the messages from *sender* to *receiver* (None matches any node) and return their count."""
         chosen = self._take(sender, receiver)
+        self.announce(chosen)
         for message in chosen:
             member = self._receive(message)
             if member is not None:
@@ -211,6 +223,7 @@ class Group:
     def deliver_one(self, index: int) -> Message:
         """Deliver the message at *index* in `in_flight`."""
         message = self.in_flight.pop(index)
+        self.announce([message])
         member = self._receive(message)
         if member is not None:
             self._handle(member)

@@ -152,3 +152,4 @@ def run_step(group: Group, line: str) -> None:
     if len(words) < min(needed, 2) or (words and not step.usage):
         raise StepError(f"usage: `{f'{name} {step.usage}'.strip()}`")
     step.act(group, words)
+    group.announce()

@@ -1,0 +1,115 @@
+"""Which workload can connect to which, and how a change to a policy or a label alters that."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from k8scourse.views.live.events import enumeration
+from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage
+from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_LEGEND = {"open": "allowed: no policy applies", "allowed": "allowed by a policy", "blocked": "blocked"}
+
+
+class ConnectionStage(Stage):
+    """Shows each workload twice, as a client and as a server, with a line for each connection."""
+
+    _graph: ConnectionGraph | None = None
+
+    def needs(self, kind: str) -> bool:
+        return False
+
+    def tells_about(self, kind: str, author: str) -> bool:
+        return not author
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        before = self._graph
+        self._graph = graph = connection_graph(cluster, cluster, "", "")
+        if before is None or not graph.arrows:
+            return
+        earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
+        changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
+        for verb, is_allowed in (("blocks", False), ("allows", True)):
+            if arrows := [arrow for arrow in changed if arrow.allowed == is_allowed]:
+                pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
+                keys = [key for arrow in arrows for key in _ends(arrow)]
+                yield News(f"The **network plugin** now {verb} {pairs}.", keys)
+        if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
+            yield News("No policy applies, so the **network plugin** allows every connection.")
+
+    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
+        graph = self._graph
+        if graph is None or not graph.arrows:
+            return Scene(hint="Once Pods are running, this picture shows which can connect to which.")
+        # What a policy decides is what the learner is looking for.
+        moving = [arrow for arrow in graph.arrows if not arrow.is_unrestricted] or graph.arrows
+        kinds = {self._line(arrow) for arrow in graph.arrows}
+        legend = {kind: text for kind, text in _LEGEND.items() if kind in kinds}
+        if self.hides_causes and "open" in legend:
+            legend["open"] = "allowed"
+        if graph.omitted:
+            legend["none"] = f"{graph.omitted} more workloads are not shown"
+        return Scene(
+            levels=[self._column("Client", graph.clients, graph), self._column("Server", graph.servers, graph)],
+            titles=("From", "To"),
+            flows=[Flow(_ends(arrow), arrow.allowed) for arrow in moving],
+            legend=legend,
+            style="connections",
+        )
+
+    def _line(self, arrow: Arrow) -> str:
+        if not arrow.allowed:
+            return "blocked"
+        return "open" if arrow.is_unrestricted or self.hides_causes else "allowed"
+
+    def _column(self, side: str, peers: Sequence[Peer], graph: ConnectionGraph) -> list[Card]:
+        cards = []
+        for namespace, group in groupby(peers, lambda peer: peer.endpoint.namespace):
+            members = [self._peer(side, peer, graph) for peer in group]
+            if namespace in ("", "kube-system"):
+                cards += members
+            else:
+                cards.append(
+                    Card(f"//{side} {namespace}", f"{side} {namespace}", "Namespace", namespace, members=members)
+                )
+        return cards
+
+    def _peer(self, side: str, peer: Peer, graph: ConnectionGraph) -> Card:
+        key = _key(side, peer)
+        is_client = side == "Client"
+        arrows = [arrow for arrow in graph.arrows if key in _ends(arrow)]
+        details = []
+        for arrow in sorted(arrows, key=lambda arrow: (arrow.is_unrestricted, arrow.allowed)):
+            reason = "" if self.hides_causes or arrow.is_unrestricted else arrow.explanation.partition("\n")[0]
+            result = "allowed" if arrow.allowed else "blocked"
+            details.append(f"{arrow.client.name} → {arrow.server.name} is {result}. {reason}")
+        policies = {
+            name for arrow in arrows for name in (arrow.egress_policies if is_client else arrow.ingress_policies)
+        }
+        blocked = [arrow.server.name for arrow in arrows if is_client and not arrow.allowed]
+        scope = f"-n {peer.group}" if peer.endpoint.namespace else "-A"
+        return Card(
+            key,
+            key,
+            side,
+            peer.name,
+            status="" if is_client else f"{peer.port}/{peer.protocol}",
+            notes=[f"isolated by {', '.join(sorted(policies))}"] if policies and not self.hides_causes else (),
+            links=[(_key("Server", arrow.server), self._line(arrow)) for arrow in arrows if is_client],
+            relation=f"cannot reach {', '.join(blocked)}" if blocked else "",
+            details=details,
+            command=f"kubectl describe networkpolicies {scope}",
+        )
+
+
+def _key(side: str, peer: Peer) -> str:
+    return f"{side}//{peer.endpoint}"
+
+
+def _ends(arrow: Arrow) -> tuple[str, str]:
+    return _key("Client", arrow.client), _key("Server", arrow.server)

@@ -1,0 +1,142 @@
+"""The stages and layers of the latest image build, one instruction after the other."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from textwrap import shorten
+from typing import TYPE_CHECKING
+
+from k8scourse.kube.images.builder.builder import Build, CompletedStep
+from k8scourse.kube.images.builder.report import size_text
+from k8scourse.kube.images.builder.run_step import OPAQUE
+from k8scourse.kube.images.builder.stages import Stage as BuildStage
+from k8scourse.kube.shell.tree import File, walk
+from k8scourse.views.images.layers import hidden_bytes
+from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
+from k8scourse.views.live.story import MAX_STEPS
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_MAX_FILES = 5
+
+
+class LayerStage(Stage):
+    """Shows each stage of a build as a column, in the order of the Dockerfile, with a bar for each layer's size."""
+
+    has_preview = False
+    _build: Build | None = None
+    _steps_done = 0
+
+    def needs(self, kind: str) -> bool:
+        return False
+
+    def tells_about(self, kind: str, author: str) -> bool:
+        return False
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        before = self._build
+        self._build = build = cluster.control.image_builder.last if cluster.view.images_revision else None
+        if build is None or build is before:
+            return
+        self._steps_done = 0
+        stages = _stages(build)
+        start = f" from the base image **{stages[0].base.reference}**" if stages else ""
+        yield News(f"**You** started a build{start}.", is_command=True)
+        for done in build.steps[:MAX_STEPS]:
+            self._steps_done += 1
+            text = shorten(done.layer.step.text, 60, placeholder=" …")
+            if done.cached:
+                caption = f"The **builder** took `{text}` from the cache, because its inputs have not changed."
+            elif done.layer.outcome.kind == OPAQUE:
+                caption = f"`{text}` is not simulated, so the size of its layer is unknown."
+            else:
+                caption = f"The **builder** ran `{text}`, which added a layer of {size_text(done.layer.size)}."
+            yield News(caption, [_key(done.layer.step.line)])
+        self._steps_done = len(build.steps) + 1
+        yield News(self._outcome(build))
+
+    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
+        build = self._build
+        if build is None:
+            return Scene(hint="Build an image, and its layers appear here.")
+        stages = _stages(build)
+        largest = max([1, *(done.layer.size for done in build.steps), *map(_base_size, stages)])
+        columns = [[self._stage(build, stage, largest)] for stage in stages]
+        return Scene(levels=columns, hint="The build failed before its first step.", style="layers")
+
+    def _outcome(self, build: Build) -> str:
+        if build.error is not None:
+            place = f" at line {build.error.line}" if build.error.line else ""
+            return f"The **builder** failed{place}, so there is no new image. The terminal has the error."
+        sentence = f"The image **{build.tag or 'without a name'}** adds {size_text(build.size)} to its base."
+        if not self.hides_causes and (wasted := hidden_bytes(build)):
+            return f"{sentence} It still holds {size_text(wasted)} that later layers delete or replace."
+        if any(done.layer not in build.layers for done in build.steps):
+            return f"{sentence} Of the other stages, it has only what was copied."
+        return sentence
+
+    def _stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
+        name = _name(build, stage)
+        command = f"docker history {build.tag}" if build.tag else "docker images"
+        size = _base_size(stage)
+        base = _name(build, stage.parent) if stage.parent else stage.base.reference
+        rows = [
+            Card(
+                f"Layer//base of {name}",
+                f"base of {name}",
+                "Base",
+                f"FROM {base}",
+                status=size_text(size) if size else "",
+                meter=size / largest,
+                details=[stage.base.note or "The stage starts with these files."],
+                command=command,
+            )
+        ]
+        completed = {done.layer.step.line: done for done in build.steps[: self._steps_done]}
+        lines = {id(instruction): instruction.line for instruction in stage.instructions}
+        is_finished = self._steps_done > len(build.steps)
+        for line, step in {step.line: step for step in stage.steps}.items():
+            row = Card(_key(line), _key(line), f"Line {line}:", " ".join(step.text.split()), "pending", command=command)
+            if line in completed:
+                row = self._completed(row, completed[line], largest)
+            elif is_finished and build.error is not None and build.error.line == line:
+                row = replace(row, state="failing", status="failed", details=[str(build.error)])
+            sources = [source for (key, _), source in stage.sources.items() if lines.get(key) == line and source.steps]
+            rows.append(replace(row, links=[(_key(source.steps[-1].line), "refers") for source in sources]))
+        if stage is not build.plan.target or build.error is not None:
+            return Card(f"//{name}", name, "Build stage", name, members=rows)
+        total = size_text(size + build.size) if is_finished and size else ""
+        return Card(f"//{name}", name, "Image", build.tag or "without a name", status=total, members=rows)
+
+    def _completed(self, row: Card, done: CompletedStep, largest: int) -> Card:
+        layer = done.layer
+        files = sorted((-node.size, path) for path, node in walk(layer.files) if isinstance(node, File))
+        details = [f"`{path}`: {size_text(-size)}" for size, path in files[:_MAX_FILES]]
+        if len(files) > _MAX_FILES:
+            details.append(f"{len(files) - _MAX_FILES} smaller files are not listed.")
+        size = "not simulated" if layer.outcome.kind == OPAQUE else size_text(layer.size)
+        return replace(
+            row,
+            state="done" if done.cached else "ready",
+            status=f"cached, {size}" if done.cached else size,
+            meter=layer.size / largest,
+            details=() if self.hides_causes else details,
+        )
+
+
+def _stages(build: Build) -> list[BuildStage]:
+    return [stage for stage in build.plan.needed if not stage.is_image]
+
+
+def _name(build: Build, stage: BuildStage) -> str:
+    return stage.name or f"stage-{[id(other) for other in build.plan.needed].index(id(stage))}"
+
+
+def _base_size(stage: BuildStage) -> int:
+    return stage.base.installed or stage.base.size
+
+
+def _key(line: int) -> str:
+    return f"Layer//{line}"

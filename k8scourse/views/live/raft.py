@@ -1,0 +1,56 @@
+"""The members of etcd, or of a Raft group, with the messages that they exchange."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import partial
+from typing import TYPE_CHECKING
+
+from k8scourse.views.consensus import drawing
+from k8scourse.views.consensus.narration import Recorder, narrate
+from k8scourse.views.consensus.ring import ETCD, RAFT, Data
+from k8scourse.views.live.scene import Figure, News, Objects, Scene, Stage
+from k8scourse.views.live.story import MAX_STEPS
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+
+class RaftStage(Stage):
+    """Plays each round of messages. Raft keeps no history of them, so they are recorded from the first look onward."""
+
+    has_preview = False
+    invitation = "Select a member to stop it, or a link to cut it."
+    _data: Data | None = None
+    _recorder: Recorder | None = None
+    _seen = 0
+    _terms = RAFT
+
+    def needs(self, kind: str) -> bool:
+        return False
+
+    def tells_about(self, kind: str, author: str) -> bool:
+        return False
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        group = cluster.view.consensus
+        if group is None:
+            self._data = None
+            return
+        self._terms = ETCD if cluster.view.raft is None else RAFT
+        recorder = group.observer if isinstance(group.observer, Recorder) else Recorder(group)
+        present = drawing.as_data(group)
+        if recorder is self._recorder and self._data is not None and group.revision != self._seen:
+            moments = [*recorder.since(self._seen), {**present, "messages": []}]
+            for number, (caption, data) in enumerate(narrate(self._data, moments, self._terms, MAX_STEPS)):
+                self._data = data
+                yield News(caption, is_command=number == 0)
+        self._recorder = recorder
+        self._seen = group.revision
+        self._data = present
+
+    def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
+        if self._data is None:
+            return Scene(hint="etcd has one member, so nothing is replicated.")
+        figure = Figure(partial(drawing.figure, self._data, self._terms), drawing.to_text(self._data))
+        return Scene(figure=figure, style="raft")
