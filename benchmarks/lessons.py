@@ -29,6 +29,7 @@ REFERENCE = ("reference.ipynb", "1 + 1", "2")
 """The path of a notebook, the text of its first command, and a part of that command's output."""
 VISITED_LESSONS = 20
 REPEATS = 3
+READING_SECONDS = 20
 
 _SAVE = """async ([path, content]) => {
     const { contents, kernelspecs } = jupyterapp.serviceManager;
@@ -43,6 +44,14 @@ _OPEN = """async (path) => {
     }
     const start = performance.now();
     window.opened = await jupyterapp.commands.execute('docmanager:open', { path });
+    await opened.context.ready;
+    return (performance.now() - start) / 1000;
+}"""
+_NEXT = """async (button, path) => {
+    const start = performance.now();
+    button.click();
+    const find = () => [...jupyterapp.shell.widgets('main')].find(({ context }) => context?.path === path);
+    while (!(window.opened = find())) await new Promise((resolve) => setTimeout(resolve, 5));
     await opened.context.ready;
     return (performance.now() - start) / 1000;
 }"""
@@ -78,11 +87,25 @@ def compare_waiting(page: Page, place: str) -> list[Measurement]:
     page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
     page.evaluate(_SAVE, [REFERENCE[0], notebook_of([REFERENCE[1]])])
     results: list[Measurement] = []
-    for reads_first, name, goal, limit in ((True, "after reading", 1.5, 1.5), (False, "at once", None, None)):
+    for reads_first, name, goal, limit in ((True, "after reading", 1.5, 1.5), (False, "at once from a link", None, None)):
         times = [waiting_time(page, one, reads_first=reads_first) for one in (LESSON, REFERENCE) * (REPEATS + 1)]
         lesson, reference = median(times[2::2]), median(times[3::2])
         results.append(Measurement(f"first output {place}, {name}", lesson, goal, "1 + 1", reference, limit=limit))
     return results
+
+
+def compare_next(page: Page) -> Measurement:
+    """Select Next after reading the page before the lesson, and run the lesson's first command at once."""
+    lesson_times = []
+    reference_times = []
+    for _ in range(REPEATS):
+        page.evaluate(_OPEN, f"notebooks/{START_PAGE}")
+        time.sleep(READING_SECONDS)
+        page.evaluate("() => opened.content.scrollToItem(1e6)")
+        opening = page.get_by_role("button", name="Next:").evaluate(_NEXT, LESSON[0])
+        lesson_times.append(opening + page.evaluate(_RUN, LESSON[1:]))
+        reference_times.append(waiting_time(page, REFERENCE, reads_first=False))
+    return Measurement("from Next to the first output", median(lesson_times), 1.5, "1 + 1", median(reference_times), limit=1.5)
 
 
 def memory_growth(page: Page) -> tuple[float, float]:
@@ -100,7 +123,7 @@ def memory_growth(page: Page) -> tuple[float, float]:
         )
         page.wait_for_selector(".jp-NotebookPanel:visible [data-k8s-task]", state="attached")
         page.wait_for_function("() => jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status === 'idle'")
-        time.sleep(3)  # The previous kernel is stopped in the background.
+        time.sleep(READING_SECONDS)  # The previous kernel stops, and the spare one starts.
         sizes.append(sum(one.memory_info().rss for one in (server, *server.children(recursive=True))) / 1e6)
         page.evaluate("() => jupyterapp.shell.currentWidget.content.scrollToItem(1e6)")
         page.get_by_role("button", name="Next:").click()
@@ -111,7 +134,7 @@ def measure_lab(page: Page, folder: Path) -> list[Measurement]:
     """Measure the waiting times and the memory in JupyterLab."""
     with running_course(folder) as lab:
         page.goto(f"{lab.url}/?token={TOKEN}")
-        waiting = compare_waiting(page, "in JupyterLab")
+        waiting = [*compare_waiting(page, "in JupyterLab"), compare_next(page)]
         first, last = memory_growth(page)
     name = f"memory after {VISITED_LESSONS} lessons"
     return [*waiting, Measurement(name, last, 1.5, "after one", first, limit=1.5, unit="MB")]

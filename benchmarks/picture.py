@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shutil
+from statistics import median
 import sys
 import tempfile
 from pathlib import Path
@@ -10,7 +12,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
 
 from lab_in_browser import running_browser, running_lab
 
-from benchmarks.measure import Measurement, best_of, report
+from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.measure import Measurement, best_of, report, side_by_side
 from k8scourse import Cluster
 
 DEPLOY = "kubectl create deploy web --image=nginx --replicas={}; kubectl expose deploy web --port=80; sleep 10"
@@ -27,6 +30,34 @@ FRAME_SECONDS = """async () => {
     for (; performance.now() - start < 7000; frames++) await new Promise(requestAnimationFrame);
     return 7 / frames;
 }"""
+BASELINE = "ec8842c5"
+COMMANDS = f"""
+import time
+from k8scourse import Cluster, widgets
+visitors = {{"visitors": {{"url": "http://web"}}}} if hasattr(widgets, "LivePicture") else {{}}
+cluster = Cluster(start_delays=True, **visitors)
+cluster.shell("{DEPLOY.format(3)}")
+handlers = widgets.Workbench(cluster).message_handlers()
+waited = 0
+for turn in range(20):
+    for line in ("get pods", f"scale deploy web --replicas={{2 + turn % 3}}", "describe service web"):
+        start = time.process_time()
+        assert "web" in str(handlers["act"]({{"action": ["line", "kubectl " + line]}}))
+        waited += time.process_time() - start
+        handlers["act"]({{"action": ["wait", 3]}})
+        handlers["update"]({{}})
+print(waited / 60)
+"""
+"""The kernel's time from Enter to the response. The picture is drawn between the commands, as in the browser."""
+
+
+def enter_to_output() -> Measurement:
+    """Type the same commands with the picture and visitors, and at the commit before them."""
+    with baseline_checkout(BASELINE) as baseline:
+        shutil.copytree(ROOT / "k8scourse/widgets/static", baseline / "k8scourse/widgets/static")
+        rounds = [side_by_side([sys.executable, "-c", COMMANDS], (ROOT, baseline)) for _ in range(3)]
+    now, before = (median(times) for times in zip(*rounds, strict=True))
+    return Measurement("from Enter to the output", now, 1.2, f"commit {BASELINE}", before, limit=1.2)
 
 
 def idle_day(**config: object) -> float:
@@ -56,7 +87,7 @@ def main() -> int:
     visited = idle_day(visitors={"url": "http://web"})
     day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
     playing, empty = frame_times()
-    return report([day, Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)])
+    return report([day, enter_to_output(), Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)])
 
 
 if __name__ == "__main__":

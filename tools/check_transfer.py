@@ -34,7 +34,7 @@ from k8scourse.course.outline import course_notebooks
 
 ROOT = Path(__file__).resolve().parent.parent
 DIFFERENCES = ROOT / "tests" / "notebooks" / "transfer_differences.yaml"
-SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcdctl|etcdutl|helm) ")
+SIMULATED_ONLY = re.compile(r"(?m)(^|[|(;] *|do |timeout \d+ )\s*(curl|docker|etcdctl|etcdutl|helm|raft) ")
 """The real versions of these programs cannot reach the simulated addresses, members and chart repository."""
 
 _AGE = re.compile(r"\b(\d+[ywdhms])+\b|<invalid>|\d{4}-\d\d-\d\dT[\d:]+Z|\(x\d+ over")
@@ -89,7 +89,9 @@ def _run_python(source: str, variables: dict[str, Any]) -> None:
     """Run a cell that may create or change the cluster. Cells that only show widgets or tasks are skipped."""
     modules = {name: module for name, module in preloaded_names().items() if re.search(rf"\b{name}\b", source)}
     if lesson := re.search(r"(?m)^%lesson (\S+)(.*)", source):
-        variables["cluster"] = new_cluster(lesson[1], **{"start_delays": True, **(yaml.safe_load(lesson[2]) or {})})
+        settings = {"start_delays": True, **(yaml.safe_load(lesson[2]) or {})}
+        settings.pop("panels", None)
+        variables["cluster"] = new_cluster(lesson[1], **settings)
     elif not source.startswith("%") and "k8scourse.widgets" not in modules.values():
         imports = "".join(f"from {module} import {name}\n" for name, module in modules.items())
         with redirect_stdout(StringIO()):
@@ -123,7 +125,7 @@ def compare_shells(notebook: Path) -> Iterator[str]:
                 continue
             if SIMULATED_ONLY.search(body):
                 clusters[1].shell(body)
-                yield "not compared (curl, docker, etcdctl, helm)"
+                yield "not compared (curl, docker, etcdctl, helm, raft)"
                 continue
             results = normalize(f"{output.stdout}\n{output.stderr}"), normalize(shell.run(body))
             for cluster in clusters:

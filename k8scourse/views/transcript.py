@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -16,6 +17,8 @@ if TYPE_CHECKING:
 _BLOCK_STYLE = "margin:4px 0 10px 1ch;font-family:var(--jp-code-font-family,monospace);font-size:13px;line-height:1.4"
 _NOTE_STYLE = "margin:4px 0 4px 1ch;padding-left:1ch;border-left:3px solid #b8860b;font-size:13px"
 _COMMAND_STYLE = "color:var(--jp-content-link-color,inherit)"
+_TABLE_HEADER = re.compile(r"(?!.*MESSAGE)(NAME|[A-Z][A-Z -]+  +[A-Z]|[+|][- ])")
+"""Events wrap like text, because their last column is the one to read."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +44,7 @@ class Transcript:
 
 def _block(command: str, output: Output) -> str:
     """Render one command. Tables scroll so that their columns stay aligned, and other text wraps."""
-    is_table = output.stdout.startswith("NAME")
+    is_table = _TABLE_HEADER.match(output.stdout)
     return element(
         "pre",
         element("b", _prompted(command), style=_COMMAND_STYLE),

@@ -122,12 +122,18 @@ class TaskWorkbench(BaseWorkbench):
         if "panels" in task.raw:
             return task.raw["panels"]
         # An exam is taken with kubectl alone.
-        has_api = "kube-apiserver" in self.attempt.cluster.view.config.components
-        if self._is_timed or not self._has_terminal or not has_api:
+        if self._is_timed or not self._has_terminal:
             return []
+        view = self.attempt.cluster.view
+        if "kube-apiserver" not in view.config.components:
+            return ["Raft"] if view.consensus else []
         if any(part.kind == "dockerfile" for part in task.parts):
             return ["Layers", "Cluster"]
         titles = [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
+        # The chart is empty until the autoscaler has decided something.
+        titles.sort(key=lambda title: title == "Scaling")
+        if task.id.startswith("annotations/") and not self.attempt.instance.is_diagnosis:
+            titles.insert(0, "Metadata")
         # The picture of roles would show where a chain is broken.
         if "Permissions" in titles and not self.attempt.instance.is_diagnosis:
             titles.insert(titles.index("Permissions"), "Roles")

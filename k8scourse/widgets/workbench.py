@@ -6,11 +6,12 @@ import hashlib
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from textwrap import dedent
-from typing import TYPE_CHECKING
 
 import traitlets
 
 from k8scourse.analysis.clock import format_elapsed
+from k8scourse.api import Cluster
+from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import Recording, Sandbox
 from k8scourse.session.session import note
@@ -18,9 +19,6 @@ from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.panels import PANELS, Panel, PanelTabs
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 MAX_LISTED_FILES = 200
 """Keeps the editor usable after a loop that writes thousands of files. `vi` opens any file."""
@@ -87,7 +85,8 @@ class BaseWorkbench(CourseWidget):
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
-        edit = terminal.editor and {"path": terminal.editor.name, "text": terminal.editor.text}
+        editor = terminal.editor
+        edit = editor and {"path": editor.name, "text": editor.text, "is_vi": editor.program in ("vi", "vim")}
         state: Message = {
             "versions": {"files": _version(files), "screen": _version(session.scrollback)},
             "terminal": {"prompt": terminal.prompt, "running": terminal.running, "edit": edit},
@@ -263,6 +262,12 @@ class Terminal(Workbench):
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
+
+
+def warm_up() -> None:
+    """Load what a lesson's first commands need, in a kernel that is waiting for its notebook."""
+    cluster = Cluster(nodes=1, workspace=MemoryWorkspace())
+    cluster.terminal().transcript("kubectl create deployment web --image=nginx\nkubectl get pods")
 
 
 def _version(value: object) -> str:

@@ -125,11 +125,18 @@ class Learner:
         return cell
 
     def expect_notebook(self, heading: str) -> None:
-        """Wait until this notebook is the only one that is open and has a kernel."""
+        """Wait until this notebook is the only one that is open and has a kernel, apart from one spare."""
         expect(self.notebook.get_by_role("heading", name=heading).first).to_be_visible()
         expect(self.page.locator(".jp-NotebookPanel")).to_have_count(1)
-        while len(self.api("GET", "api/sessions")) != 1:
+        while len(self.sessions()) != 1:
             self.page.evaluate("() => new Promise(requestAnimationFrame)")
+
+    def sessions(self) -> list[dict]:
+        """Return the sessions other than the spare one for the next lesson."""
+        path = self.page.evaluate("[...jupyterapp.shell.widgets('main')].find(({ context }) => context).context.path")
+        sessions = self.api("GET", "api/sessions")
+        spares = [session for session in sessions if session["name"] == "Next lesson" and session["path"] != path]
+        return [session for session in sessions if session not in spares[:1]]
 
     def expect_cluster(self, name: str) -> None:
         expect(self.dock.locator(".k8s-wb-owner")).to_contain_text(name)
@@ -197,8 +204,8 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     learner.type("kubectl create configmap before-the-break")
     learner.expect_terminal("configmap/before-the-break created")
     learner.look("06-exercise")
-    (kernel,) = learner.api("GET", "api/kernels")
-    learner.api("DELETE", f"api/kernels/{kernel['id']}")
+    (session,) = learner.sessions()
+    learner.api("DELETE", f"api/kernels/{session['kernel']['id']}")
     reconnect = learner.dock.locator(".k8s-dock-notice").get_by_role("button", name="Reconnect")
     expect(reconnect).to_be_visible()
     learner.look("07-kernel-lost")

@@ -92,9 +92,11 @@ def test_kubectl_edit_and_vi_use_the_editor(bench: WorkbenchPage) -> None:
     expect(bench.log).to_contain_text("configmap/settings edited")
     bench.run("vi notes.txt; cat notes.txt")
     expect(bench.editor).to_be_focused()
-    bench.write("my notes")
-    bench.editor.press("Control+s")
+    bench.page.keyboard.type("imy notes")
+    bench.page.keyboard.press("Escape")
+    bench.page.keyboard.type(":wq\n")
     expect(bench.log).to_contain_text("my notes")
+    bench.run("echo [$(cat notes.txt)]", "[my notes]")
 
 
 def open_task(run_notebook: Callable[..., Page], name: str) -> WorkbenchPage:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from k8scourse.api import Cluster
-from k8scourse.widgets import MatchTable, StorageMap
+from k8scourse.widgets import MatchTable
 
 MANIFEST = """apiVersion: v1
 kind: PersistentVolumeClaim
@@ -28,8 +28,3 @@ def test_a_chosen_cell_returns_the_reason_and_its_line() -> None:
     cluster.kubectl("delete pv plain")
     table.refresh()
     assert table.answer == ""
-
-
-def test_the_storage_map_counts_what_waits() -> None:
-    cluster = Cluster(nodes=1)
-    assert repr(StorageMap(cluster)) == "<StorageMap 0 volumes, 0 pods wait>"

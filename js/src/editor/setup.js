@@ -14,7 +14,7 @@ import {
 } from "@codemirror/view";
 import { theme } from "./theme.js";
 
-export const KEYBOARD_HINT = "Ctrl+Space completes · Ctrl+Enter applies · Esc, Tab leaves";
+export const KEYBOARD_HINT = "Ctrl+Space completes · Esc, Tab leaves";
 
 /**
  * The extensions that all standalone editors use.

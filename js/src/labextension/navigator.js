@@ -4,6 +4,7 @@ import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
 import { PANEL_ID } from "./panel.js";
 import { sourceOf, usesCourse } from "./sources.js";
+import { SpareKernel } from "./spare-kernel.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {INotebookTracker, NotebookPanel} from "@jupyterlab/notebook" */
@@ -18,6 +19,7 @@ export class Navigator {
   #notebooks;
   #course;
   #layout;
+  #spareKernel;
   #opening = Promise.resolve();
   /** The lesson that stays open behind the current one, because the learner is only looking something up. */
   #waiting;
@@ -35,6 +37,7 @@ export class Navigator {
     this.#notebooks = notebooks;
     this.#course = course;
     this.#layout = layout;
+    this.#spareKernel = new SpareKernel(app.serviceManager.sessions);
   }
 
   start() {
@@ -133,6 +136,9 @@ export class Navigator {
   #followCurrent() {
     this.#showDocks();
     this.#course.visit(this.currentPath);
+    if (this.#course.stepAt(this.currentPath)) {
+      this.#spareKernel.prepareAfter(this.#notebooks.currentWidget, this.#course.stepAfter(this.currentPath)?.path);
+    }
     this.#course.changed.emit(undefined);
   }
 

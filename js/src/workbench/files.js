@@ -1,6 +1,7 @@
 import { forEachDiagnostic } from "@codemirror/lint";
 import { Transaction } from "@codemirror/state";
 import { EditorView, keymap, placeholder } from "@codemirror/view";
+import { Vim, vim } from "@replit/codemirror-vim";
 import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
@@ -11,7 +12,26 @@ const SAVE_DELAY_MS = 250;
 /** More files than this do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
 const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
-const MODAL_HINT = "This is an ordinary editor, not vi or nano. Ctrl+S saves and returns to the terminal.";
+const MODAL_HINT = "This is an ordinary editor. Ctrl+S saves and returns to the terminal.";
+const VI_HINT = "vi: press i to type. Esc, then :wq and Enter saves. :q! discards.";
+
+/** The tab of each editor that `vi` has opened. */
+const viTabs = new WeakMap();
+
+function defineViCommand(name, prefix, run) {
+  Vim.defineEx(name, prefix, (editor, { argString }) =>
+    run(viTabs.get(editor.cm6), editor.getValue(), argString === "!", editor),
+  );
+}
+
+defineViCommand("wq", "wq", (tab, text) => tab.finish(text));
+defineViCommand("xit", "x", (tab, text) => tab.finish(text));
+defineViCommand("write", "w", (tab, text) => (tab.written = text));
+defineViCommand("quit", "q", (tab, text, isForced, editor) => {
+  if (isForced || text === (tab.written ?? tab.text)) tab.finish(tab.written ?? null);
+  else editor.openNotification(element("span", {}, "E37: No write since last change (add ! to override)"), {});
+});
+Vim.map("ZZ", ":wq<CR>", "normal");
 
 /** A tabbed editor for the workbench's files. Changes are saved automatically. */
 export class FileEditor {
@@ -88,9 +108,10 @@ export class FileEditor {
   }
 
   /** Opens a temporary tab. Resolves to the saved text, or to null if the user cancels. */
-  async edit({ path, text }) {
+  async edit(file) {
+    const { text } = file;
     const previous = this.#active;
-    const tab = (this.#modal = this.#createTab({ path, text }, (edited) => this.storage.set("edit", { text, edited })));
+    const tab = (this.#modal = this.#createTab(file, (edited) => this.storage.set("edit", { text, edited })));
     const draft = this.storage.get("edit");
     if (draft?.text === text) this.replace(draft.edited, tab);
     this.#select(tab);
@@ -151,6 +172,7 @@ export class FileEditor {
     const view = new EditorView({
       doc: file.text,
       extensions: [
+        file.is_vi ? vim({ status: true }) : [],
         editorSetup(`File ${file.path}`, onChange, () => this.#submit()),
         LANGUAGES[language],
         assistance((kind, request) => this.connection.ask(kind, { ...request, path: file.path }), language),
@@ -160,6 +182,7 @@ export class FileEditor {
       ],
     });
     const tab = { ...file, view, button: tabButton(file.path, () => this.#select(tab)) };
+    if (file.is_vi) viTabs.set(view, tab);
     this.tabBar.append(tab.button);
     return tab;
   }
@@ -211,7 +234,8 @@ export class FileEditor {
       problems.push(`Line ${state.doc.lineAt(from).number}: ${message.replaceAll("\n", "; ")}`),
     );
     const keys = this.#active.command ? KEYBOARD_HINT : PLAIN_FILE_HINT;
-    const text = problems[0] ?? (this.#active === this.#modal ? MODAL_HINT : keys);
+    const modalKeys = this.#active.is_vi ? VI_HINT : MODAL_HINT;
+    const text = problems[0] ?? (this.#active === this.#modal ? modalKeys : keys);
     if (this.status.textContent !== text) this.status.textContent = text;
     this.status.classList.toggle("k8s-wb-problem", problems.length > 0);
   }

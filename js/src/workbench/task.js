@@ -42,6 +42,11 @@ export class TaskPane {
     this.dom.append(this.announcer);
   }
 
+  /** Whether `task` is solved, and the learner has neither seen that nor asked for the result. */
+  isSurprise(task) {
+    return task.solved && this.#task?.solved === false && !this.#isChecking;
+  }
+
   update(task) {
     const text = JSON.stringify(task);
     if (text === this.#shown) return;

@@ -11,6 +11,8 @@ import { browserStorage } from "./storage.js";
 import { TaskPane } from "./task.js";
 import { ShellTerminal } from "./terminal.js";
 
+const MAX_SUSPENSE_MS = 8000;
+
 /**
  * Renders the task, editor, picture and terminal. Parts without content are omitted.
  * @param {{model: any, el: HTMLElement}} context
@@ -50,6 +52,9 @@ function whenAttached(node) {
 /** Shows the state that the kernel sends with each response. All state is in the kernel. */
 class Workbench {
   #state;
+  #progress;
+  #solvedAt = 0;
+  #taskTimer = 0;
 
   constructor(model, root, libraries) {
     const initial = model.get("initial");
@@ -119,6 +124,7 @@ class Workbench {
   dispose() {
     this.editor.flush();
     this.unwatch();
+    clearTimeout(this.#taskTimer);
     this.editorObserver.disconnect();
     this.background.dispose();
     void this.connection
@@ -180,12 +186,25 @@ class Workbench {
     this.menu.update(state);
     if (state.files) this.editor.update(state.files);
     if (state.screen) this.terminal.reset(state);
-    if (state.task) this.task.update(state.task);
+    if (state.task) this.#showTask();
     if (state.answer) this.#writeAnswer(state.answer);
-    if (state.progress !== before?.progress) this.#emit("progress");
     if (String(state.notices) !== String(before?.notices)) this.#showNotices(state.notices);
     void this.panels.update(state.panels);
     if (state.stale) this.background.schedule();
+  }
+
+  /** "Solved" waits for the picture, which is still showing how it came about. The result is already saved. */
+  #showTask() {
+    const { task, progress } = this.#state;
+    clearTimeout(this.#taskTimer);
+    this.#solvedAt = this.task.isSurprise(task) ? this.#solvedAt || Date.now() : 0;
+    if (Date.now() - this.#solvedAt < MAX_SUSPENSE_MS && this.panels.dom.querySelector('[data-playing="true"]')) {
+      this.#taskTimer = setTimeout(() => this.#showTask(), 200);
+    } else {
+      this.task.update(task);
+    }
+    if (progress !== this.#progress) this.#emit("progress");
+    this.#progress = progress;
   }
 
   #showNotices(notices) {

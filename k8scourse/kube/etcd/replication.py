@@ -123,8 +123,9 @@ class Replication(Group):
     def wait(self) -> int:
         """Tick until the group is stable and return the number of ticks."""
         self.announce()
-        for ticks in range(_MAX_ELECTION_TICKS):
-            if self.is_settled:
-                return ticks
+        ticks = 0
+        while ticks < _MAX_ELECTION_TICKS and not self.is_settled:
             self.run_ticks(1)
-        return _MAX_ELECTION_TICKS
+            ticks += 1
+        self.announce()
+        return ticks

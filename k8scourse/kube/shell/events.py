@@ -74,6 +74,8 @@ class EditRequest(Request):
     name: str
     text: str
     saved: str | None = None
+    program: str = ""
+    """The editor that the user has named, if any."""
 
 
 Event = Write | InfiniteLoop | Request

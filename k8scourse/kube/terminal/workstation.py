@@ -397,7 +397,9 @@ def _edit(argv: list[str], machine: Machine) -> Process:
         raise UnsupportedScriptError(f"{argv[0]} without {'a terminal' if paths else 'a file name'}")
     for path in paths:
         request = EditRequest(
-            path, printable(machine.read_file(path)) if machine.files.find(machine.path(path)) else ""
+            path,
+            printable(machine.read_file(path)) if machine.files.find(machine.path(path)) else "",
+            program=basename(argv[0]),
         )
         yield from request.send()
         if request.saved is not None:

@@ -27,9 +27,14 @@ def _raft(cluster: BaseCluster, words: list[str]) -> str:
         raise StepError("there is no Raft group here")
     if words in ([], ["help"], ["--help"]):
         return f"Usage: raft status, or raft STEP\n{RaftLab.help()}\n"
+    before = repr(RaftLab(group=group)).splitlines()
     if words != ["status"]:
         run_step(group, " ".join(words))
-    return f"{RaftLab(group=group)!r}\n"
+    lines = repr(RaftLab(group=group)).splitlines()
+    # These steps only prepare the next one, whose result is what the learner should read.
+    if words[0] in ("campaign", "propose", "partition", "cut", "heal"):
+        lines = [line for line in lines if line not in before]
+    return "".join(f"{line}\n" for line in lines)
 
 
 def _etcd(cluster: BaseCluster, words: list[str]) -> str:

@@ -136,6 +136,8 @@ def _node_change(old: Data | None, new: Data) -> str:
 def _entry(entry: Data) -> str:
     if entry["is_empty"]:
         return "the new term's empty entry"
+    if entry["value"] == "membership":
+        return "the membership change"
     return f"the write `{entry['value']}`" if entry["value"] else "a write"
 
 
@@ -164,7 +166,7 @@ def _traffic(data: Data, terms: Terms) -> str:
         elif name == "Forwarded write":
             return f"{senders} is not the leader, and forwarded the write."
         elif name == "Heartbeat":
-            return f"{senders} sent heartbeats. A follower that gets them starts no election."
+            return f"{terms.names([sender['node']])} sent heartbeats. A follower that gets them starts no election."
     return ""
 
 

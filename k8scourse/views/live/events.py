@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from textwrap import shorten
 from typing import NamedTuple
 
 from k8scourse.kube.component_helpers.pod_status import pod_condition
@@ -30,6 +31,7 @@ _ACTORS = {
     "ttl-after-finished-controller": "The **TTL controller**",
     "pod-garbage-collector-controller": "The **Pod garbage collector**",
     "ebs-csi-provisioner": "The **storage driver**",
+    "ebs-csi-resizer": "The **storage driver**",
     "csi-provisioner": "The **storage driver**",
     "persistentvolume-attach-detach-controller": "The **volume controller**",
     "velero": "**Velero**",
@@ -51,7 +53,8 @@ _NAMED_VALUES = {
     "spec.resources.requests.storage": "the requested size",
     "spec.persistentVolumeReclaimPolicy": "the reclaim policy",
 }
-_MAX_VALUE_LENGTH = 22
+_MAX_VALUE_LENGTH = 26
+_MAX_MESSAGE_LENGTH = 150
 _FAILURES = {
     "ErrImagePull": "cannot pull the image of {}.",
     "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
@@ -73,6 +76,8 @@ class Event(NamedTuple):
     """The object to highlight."""
     rank: int = 2
     """0 or 1 for a detail that a long story leaves out, in this order."""
+    cause: str = ""
+    """A second sentence, which is left out where the learner is to find the cause."""
 
 
 def event_of(author: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
@@ -95,28 +100,43 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
         event = _object_event(actor, old, new, obj)
     else:
         return None
+    if event and author == "garbage-collector-controller" and old and _is_deletion(old, new):
+        return event._replace(cause="It removes the dependents of a deleted owner.")
+    if event and author == "taint-eviction-controller" and old and _is_deletion(old, new):
+        return event._replace(cause="The node has a `NoExecute` taint that is not, or no longer, tolerated.")
     # An eviction first writes only a condition.
     if event is None and not author and old and new and old.get("status") == new.get("status"):
         return _about(obj, f"{actor} {_change(old, new)}{{}}.")
     return event
 
 
-def _about(obj: Object, sentence: str, rank: int = 2) -> Event:
+def _about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:
     name = f"**{label_of(obj)}**"
     # A generated name is recognizable as a Pod's, and several of them make a caption long.
     is_obvious = obj["kind"] == "Node" or (obj["kind"] == "Pod" and controller_key(obj))
-    return Event(sentence, name if is_obvious else f"the {obj['kind']} {name}", key_of(obj), rank)
+    return Event(sentence, name if is_obvious else f"the {obj['kind']} {name}", key_of(obj), rank, cause)
 
 
 def _warning_event(actor: str, warning: Object, objects: Objects) -> Event | None:
     reference = warning.get("involvedObject", {})
     obj = objects.get("/".join(reference.get(part, "") for part in ("kind", "namespace", "name")))
     words = _WARNINGS.get(warning.get("reason", ""))
-    return _about(obj, f"{actor} {words}", 1) if obj and words else None
+    cause = _first_sentence(warning.get("message", ""))
+    return _about(obj, f"{actor} {words}", 1, cause) if obj and words else None
+
+
+def _first_sentence(message: str) -> str:
+    """Return the start of a message of Kubernetes, as `kubectl describe` would show it."""
+    return shorten(message.partition(". ")[0].rstrip(".") + ".", _MAX_MESSAGE_LENGTH, placeholder=" …")
 
 
 def _is_deletion(old: Object, new: Object | None) -> bool:
     return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
+
+
+def _finalizer_cause(obj: Object | None) -> str:
+    finalizers = get_path(obj, "metadata.finalizers")
+    return f"The finalizer `{finalizers[0]}` delays the removal." if finalizers else ""
 
 
 def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
@@ -128,10 +148,8 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         return _about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
         return _about(obj, "The **API server** removed {}, because no finalizer is left.", 1)
-    if new is not None and _is_deletion(old, new) and (finalizers := new["metadata"].get("finalizers")):
-        return _about(obj, f"{actor} deleted {{}}, but the finalizer `{finalizers[0]}` keeps it for now.")
     if new is None or _is_deletion(old, new):
-        return _about(obj, f"{actor} deleted {{}}.")
+        return _about(obj, f"{actor} deleted {{}}.", cause=_finalizer_cause(new))
     if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
         return _about(obj, f"{actor} removed the owner reference from {{}}.")
     before = get_path(old, "spec.replicas")
@@ -224,7 +242,8 @@ def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, 
     if (node := new["spec"].get("nodeName")) != old["spec"].get("nodeName"):
         return Event(f"{actor} chose {{}}.", f"**{node}** for **{label_of(pod)}**", key_of(pod), 1)
     if author == "kube-scheduler" and not pod_condition(old, "PodScheduled") and pod_condition(new, "PodScheduled"):
-        return _about(pod, f"{actor} found no suitable node for {{}}.")
+        message = (pod_condition(new, "PodScheduled") or {}).get("message", "")
+        return _about(pod, f"{actor} found no suitable node for {{}}.", cause=_first_sentence(message))
     return _status_event(actor, old, new)
 
 

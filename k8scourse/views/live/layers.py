@@ -42,7 +42,7 @@ class LayerStage(Stage):
             return
         self._steps_done = 0
         stages = _stages(build)
-        start = f" from the base image **{stages[0].base.reference}**" if stages else ""
+        start = f" from the base image **{stages[0].reference}**" if stages else ""
         yield News(f"**You** started a build{start}.", is_command=True)
         for done in build.steps[:MAX_STEPS]:
             self._steps_done += 1
@@ -62,7 +62,7 @@ class LayerStage(Stage):
         if build is None:
             return Scene(hint="Build an image, and its layers appear here.")
         stages = _stages(build)
-        largest = max([1, *(done.layer.size for done in build.steps), *map(_base_size, stages)])
+        largest = max([1, *(done.layer.size for done in build.steps), *(stage.base.size for stage in stages)])
         columns = [[self._stage(build, stage, largest)] for stage in stages]
         return Scene(levels=columns, hint="The build failed before its first step.", style="layers")
 
@@ -80,8 +80,8 @@ class LayerStage(Stage):
     def _stage(self, build: Build, stage: BuildStage, largest: int) -> Card:
         name = _name(build, stage)
         command = f"docker history {build.tag}" if build.tag else "docker images"
-        size = _base_size(stage)
-        base = _name(build, stage.parent) if stage.parent else stage.base.reference
+        size = stage.base.size
+        base = _name(build, stage.parent) if stage.parent else stage.reference
         rows = [
             Card(
                 f"Layer//base of {name}",
@@ -90,7 +90,7 @@ class LayerStage(Stage):
                 f"FROM {base}",
                 status=size_text(size) if size else "",
                 meter=size / largest,
-                details=[stage.base.note or "The stage starts with these files."],
+                details=["The stage starts with these files. The size of a base image is that of its download."],
                 command=command,
             )
         ]
@@ -132,10 +132,6 @@ def _stages(build: Build) -> list[BuildStage]:
 
 def _name(build: Build, stage: BuildStage) -> str:
     return stage.name or f"stage-{[id(other) for other in build.plan.needed].index(id(stage))}"
-
-
-def _base_size(stage: BuildStage) -> int:
-    return stage.base.installed or stage.base.size
 
 
 def _key(line: int) -> str:

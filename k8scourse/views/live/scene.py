@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
@@ -144,8 +145,8 @@ def key_of(obj: Object) -> str:
 def label_of(obj: Object) -> str:
     """Return an object's name, without a Pod's template hash or most of the UID in a volume's name."""
     template = get_path(obj, "metadata.labels.pod-template-hash") if obj["kind"] == "Pod" else ""
-    if obj["kind"] == "PersistentVolume" and obj["metadata"]["name"] == f"pvc-{get_path(obj, 'spec.claimRef.uid')}":
-        return obj["metadata"]["name"][:10] + "…"
+    if obj["kind"] == "PersistentVolume" and re.fullmatch("pvc-[0-9a-f-]{36}", obj["metadata"]["name"]):
+        return "pvc-…" + obj["metadata"]["name"][-5:]
     return obj["metadata"]["name"].replace(f"-{template}-", "-…") if template else obj["metadata"]["name"]
 
 

@@ -24,6 +24,9 @@ class StorageStage(Stage):
     def needs(self, kind: str) -> bool:
         return kind in ("Node", "Pod", _CLAIM, _VOLUME, "StorageClass")
 
+    def tells_about(self, kind: str, author: str) -> bool:
+        return kind != "EndpointSlice"
+
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         def of_kind(kind: str) -> list[Object]:
             return sorted((obj for obj in objects.values() if obj["kind"] == kind and not is_system(obj)), key=key_of)

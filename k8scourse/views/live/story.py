@@ -6,9 +6,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.views.live.events import Event, enumeration, event_of
-from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
+from k8scourse.views.live.scene import SCALERS, Objects, Stage, is_system, key_of, reads_queue, target_key
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
 MAX_STEPS = 12
 """The number of steps that can be played within a few seconds."""
 MAX_REVISIONS = 3_000
+_AUTOSCALERS = ("horizontal-pod-autoscaler-controller", "keda-operator")
 
 
 class Write(NamedTuple):
@@ -97,8 +99,30 @@ def steps_since(cluster: BaseCluster, revision: int, stage: Stage, *, told: int 
             _put(objects, write.key, write.new)
         subjects = list(dict.fromkeys(event.subject for event in group.events))
         caption = group.events[0].sentence.replace("{}", enumeration(subjects))
+        if not stage.hides_causes:
+            caption = f"{caption} {_cause(cluster, group, objects)}".rstrip()
         steps.append(Step(caption, [event.key for event in group.events], group.time, dict(objects), group.is_command))
     return steps
+
+
+def _cause(cluster: BaseCluster, group: _Group, objects: Objects) -> str:
+    """Return the cause that all events of a step share, or what an autoscaler had measured."""
+    event = group.events[0]
+    if not any(write.key == event.key and write.author in _AUTOSCALERS for write in group.writes):
+        return event.cause if all(other.cause == event.cause for other in group.events) else ""
+    queues = queues_at(cluster, objects, group.time)
+    for key, scaler in objects.items():
+        if scaler["kind"] not in SCALERS or target_key(scaler) != event.key:
+            continue
+        # With several metrics, only the autoscaler's own calculation says which one decided.
+        if len(scaler["spec"].get("triggers") or scaler["spec"].get("metrics") or ()) != 1:
+            continue
+        if key in queues and reads_queue(scaler):
+            return f"Messages in the queue at the last successful poll: {queues[key]:g}."
+        usage = get_path(scaler, "status.currentMetrics[0].resource.current.averageUtilization")
+        if usage and (target := get_path(scaler, "spec.metrics[0].resource.target.averageUtilization")):
+            return f"The Pods use {usage}% of what they request, and the target is {target}%."
+    return ""
 
 
 def _put(objects: dict[str, Object], key: str, obj: Object | None) -> None:

@@ -1,0 +1,81 @@
+"""The chapters' pictures play what a command did, and keep the cause to themselves in a diagnosis."""
+
+from __future__ import annotations
+
+import doctest
+
+import pytest
+
+from k8scourse import Cluster, widgets
+from tests.views.live.playing import assert_in_order, play
+
+
+def example(name: str, **options: bool) -> widgets.LivePicture:
+    """Return a picture of the cluster in its own documentation."""
+    kind = getattr(widgets, name)
+    variables = {"Cluster": Cluster}
+    for step in doctest.DocTestParser().get_examples(kind.__doc__)[:-1]:
+        exec(step.source, variables)
+    return kind(variables["cluster"], has_history=False, **options)
+
+
+def test_a_claim_outlives_its_deletion_while_a_pod_uses_it() -> None:
+    picture = example("StorageMap")
+    assert "pvc-protection" in play(picture, "kubectl delete pvc data --wait=false")
+    assert_in_order(play(picture, "kubectl delete pod web"), "You deleted", "removed", "released")
+    assert "disk: Released" in picture.describe()
+
+
+def test_a_label_opens_a_connection() -> None:
+    picture = example("PolicyGraph")
+    story = play(picture, "kubectl label pod web app=api --overwrite")
+    assert_in_order(story, "app=api", "allows web → db")
+    before, after = ([flow["answered"] for flow in step["flows"]] for step in picture.story)
+    assert (before.count(False), after.count(False)) == (2, 1)
+
+
+def test_the_preview_of_a_policy_leaves_the_present_alone() -> None:
+    picture = example("PolicyGraph")
+    policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}"
+    picture.cluster.workspace.write_text("deny.yaml", policy)
+    picture.show_preview("deny.yaml")
+    assert picture.preview["scene"].count("blocked") > picture.present["scene"].count("blocked")
+    assert "blocks" in play(picture, "kubectl apply -f deny.yaml")
+
+
+def test_a_backend_without_pods_keeps_its_share_of_requests() -> None:
+    picture = example("TrafficSplit")
+    assert_in_order(play(picture, "kubectl scale deploy canary --replicas=0"), "90% go to stable", "10% get status 503")
+
+
+def test_a_rebuild_shows_the_cache_and_a_failure_its_line() -> None:
+    picture = example("LayerStack")
+    picture.cluster.workspace.write_text("Dockerfile", "FROM alpine:3.22\nCOPY a /\nCOPY b /\n")
+    play(picture, "echo 1 > a; echo 1 > b; docker build -t app .")
+    assert_in_order(play(picture, "echo 22 > b; docker build -t app ."), "COPY a / from the cache", "ran COPY b /", "3B")
+    assert "line 3" in play(picture, "rm b; docker build -t app .")
+    assert "COPY b /: failed" in picture.describe()
+    assert "failed" in play(picture, "echo nonsense > Dockerfile; docker build .")
+
+
+def test_an_annotation_of_a_deployment_does_not_reach_its_pods() -> None:
+    lines = example("MetadataView").describe().splitlines()
+    assert [line.split()[0] for line in lines if "storefront" in line] == ["Deployment", "ReplicaSet"]
+
+
+@pytest.mark.parametrize(
+    ("name", "script", "cause"),
+    [
+        ("StorageMap", "kubectl delete pvc data --wait=false", "pvc-protection"),
+        ("StorageMap", "true", "RWO"),
+        ("PolicyGraph", "true", "only-api"),
+        ("TrafficSplit", "kubectl scale deploy canary --replicas=0", "no endpoints"),
+        ("MetadataView", "true", "storefront"),
+        ("LivePicture", "kubectl cordon n1 n2; kubectl run late --image=nginx", "unschedulable"),
+    ],
+)
+def test_a_diagnosis_shows_no_cause(name: str, script: str, cause: str) -> None:
+    for hides_causes in (False, True):
+        picture = example(name, hides_causes=hides_causes)
+        shown = play(picture, script) + picture.present["scene"]
+        assert (cause in shown) != hides_causes
