@@ -9,7 +9,7 @@ import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.course import Attempt
-from k8scourse.course.checking.answer_log import TypedCommand, actions_for, parse_answer
+from k8scourse.course.checking.answer_log import TypedCommand, TypedManifest, actions_for, parse_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -169,6 +169,32 @@ def test_an_exercise_opens_with_its_pictures_and_without_warnings(name: str, tmp
         assert "output" not in view.send("panel", title=title)
     assert not view.state["task"]["warnings"]
     assert not view.state["notices"]
+    view.workbench.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*exercise_ids(), *task_ids()])
+def test_every_solution_passes_through_its_buttons_while_the_pictures_play(name: str, tmp_path: Path) -> None:
+    attempt = Attempt.open(name, tmp_path)
+    view = View(TaskWorkbench(attempt))
+    answers = as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
+    for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
+        for action in actions_for(entry, attempt.session):
+            view.send("state")
+            buttons = {file["path"]: file["command"] for file in view.state["files"]}
+            path = action.text.removeprefix("kubectl apply -f ") if action.kind == "line" else action.text
+            if path != action.text and (path in buttons or isinstance(entry, TypedManifest)):
+                view.run(buttons[path])
+            else:
+                attempt.do(action)
+            if action.kind != "poll":
+                view.workbench.panels.update(attempt.cluster)
+    for title in view.state["panels"]["titles"]:
+        assert "output" not in view.send("panel", title=title)
+    if attempt.task.is_timed:
+        assert attempt.check().complete
+    else:
+        assert view.send("check")["task"]["solved"], view.state["task"]
     view.workbench.close()
 
 

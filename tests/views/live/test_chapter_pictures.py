@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import doctest
+from functools import partial
 
 import pytest
 
-from k8scourse import Cluster, widgets
+from k8scourse import Cluster, MemoryWorkspace, widgets
 from tests.views.live.playing import assert_in_order, play
 
 
 def example(name: str, **options: bool) -> widgets.LivePicture:
     """Return a picture of the cluster in its own documentation."""
     kind = getattr(widgets, name)
-    variables = {"Cluster": Cluster}
+    variables = {"Cluster": partial(Cluster, workspace=MemoryWorkspace())}
     for step in doctest.DocTestParser().get_examples(kind.__doc__)[:-1]:
         exec(step.source, variables)
     return kind(variables["cluster"], has_history=False, **options)
@@ -52,7 +53,9 @@ def test_a_rebuild_shows_the_cache_and_a_failure_its_line() -> None:
     picture = example("LayerStack")
     picture.cluster.workspace.write_text("Dockerfile", "FROM alpine:3.22\nCOPY a /\nCOPY b /\n")
     play(picture, "echo 1 > a; echo 1 > b; docker build -t app .")
-    assert_in_order(play(picture, "echo 22 > b; docker build -t app ."), "COPY a / from the cache", "ran COPY b /", "3B")
+    assert_in_order(
+        play(picture, "echo 22 > b; docker build -t app ."), "COPY a / from the cache", "ran COPY b /", "3B"
+    )
     assert "line 3" in play(picture, "rm b; docker build -t app .")
     assert "COPY b /: failed" in picture.describe()
     assert "failed" in play(picture, "echo nonsense > Dockerfile; docker build .")
