@@ -11,11 +11,11 @@ from typing import TextIO
 from k8scourse.cli import drafting
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.course.authoring.exam_validation import exam_errors, private_exam_errors
-from k8scourse.course.authoring.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
 from k8scourse.course.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.exam.private import PrivateExam
+from k8scourse.course.learner.exercise_notebook import is_exercise_notebook, notebook_name, notebook_text
 from k8scourse.course.loader import EXERCISE_FILE, LESSON_FOLDER, TaskNotFoundError, load_all, load_solution
 from k8scourse.course.tasks.model import Task
 from k8scourse.host.output import OutputConflictError, check_replaceable

@@ -11,8 +11,8 @@ from lab_in_browser import Lab, axe_findings
 from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
-from k8scourse.course.authoring.exercise_notebook import handout_text
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.learner.exercise_notebook import handout_text
 from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers

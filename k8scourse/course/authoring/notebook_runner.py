@@ -17,8 +17,8 @@ from typing import Any
 from IPython.core.interactiveshell import InteractiveShell
 from traitlets.config import Config
 
-from k8scourse.course.authoring.exercise_notebook import notebook_of
 from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.learner.exercise_notebook import notebook_of
 from k8scourse.course.learner.magics import register_course_magics
 from k8scourse.course.tasks.answer_cells import answer_source
 from k8scourse.course.tasks.model import Task

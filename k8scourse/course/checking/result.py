@@ -174,7 +174,7 @@ class TaskResult:
             "penalty": self.penalty,
             "problem": self.problem.to_dict() if self.problem else None,
             "notes": [note.to_dict() for note in self.notes],
-            "checks": [goal.to_dict() for goal in self.goals],
+            "goals": [goal.to_dict() for goal in self.goals],
         }
 
     def __str__(self) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from k8scourse.course.authoring.exercise_notebook import handout_text, notebook_name
+from k8scourse.course.learner.exercise_notebook import handout_text, notebook_name
 from k8scourse.course.learner.work_folder import content_without_outputs
 from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import write_record

@@ -21,8 +21,8 @@ from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.tables import (
     ATTEMPTS,
     CHANGES,
-    CHECKS,
     EXERCISES,
+    GOALS,
     GRADES,
     LEARNERS,
     MARKS,
@@ -281,13 +281,13 @@ def _store_results(connection: Connection, batch: Sequence[LearnerGrades], peopl
         rows.select(connection, LEARNERS, ids),
     )
     there = rows.select(connection, GRADES, ids)
-    # Check rows are derived from the result, so rewrite them only for changed grades.
+    # Goal rows are derived from the result, so rewrite them only for changed grades.
     grades = rows.upsert(connection, GRADES, [row for record in batch for row in records.grade_rows(record)], there)
     if grades:
-        own = and_(CHECKS.c.learner == bindparam("of_learner"), CHECKS.c.exercise == bindparam("of_exercise"))
+        own = and_(GOALS.c.learner == bindparam("of_learner"), GOALS.c.exercise == bindparam("of_exercise"))
         named = [{"of_learner": row["learner"], "of_exercise": row["exercise"]} for row in grades]
-        connection.execute(CHECKS.delete().where(own), named)
-    rows.insert(connection, CHECKS, [row for grade in grades for row in records.check_rows(grade)])
+        connection.execute(GOALS.delete().where(own), named)
+    rows.insert(connection, GOALS, [row for grade in grades for row in records.goal_rows(grade)])
 
 
 def _update_attempts(connection: Connection, batch: Sequence[LearnerGrades]) -> dict[str, dict[str, list[Grade]]]:

@@ -12,10 +12,10 @@ from sqlalchemy.exc import ArgumentError, NoSuchModuleError, SQLAlchemyError
 
 from k8scourse.errors import K8sCourseError
 
-LATEST_REVISION = "0001"
+LATEST_REVISION = "0002"
 """The latest migration revision."""
 
-_SIGNATURE = {"grades": {"learner", "exercise", "variant", "simulator"}, "checks": {"verdict", "misconception"}}
+_SIGNATURE = {"grades": {"learner", "exercise", "variant", "simulator"}, "goals": {"verdict", "misconception"}}
 """Tables and columns that every version of the gradebook has."""
 
 _LOCK = 7_829_105

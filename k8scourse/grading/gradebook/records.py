@@ -45,9 +45,9 @@ def grade_rows(record: LearnerGrades) -> Iterator[Row]:
         }
 
 
-def check_rows(grade: Row) -> Iterator[Row]:
+def goal_rows(grade: Row) -> Iterator[Row]:
     """Yield one row per goal for a row from `grade_rows`."""
-    for goal in json.loads(grade["result"])["checks"] if grade["result"] else ():
+    for goal in json.loads(grade["result"])["goals"] if grade["result"] else ():
         facts = {key: goal[key] for key in ("id", "verdict", "earned", "points", "misconception")}
         yield {"learner": grade["learner"], "exercise": grade["exercise"], **facts}
 

@@ -43,8 +43,8 @@ GRADES = Table(
 )
 """Check results for the latest answer."""
 
-CHECKS = Table(
-    "checks",
+GOALS = Table(
+    "goals",
     METADATA,
     Column("learner", String(_ID), primary_key=True),
     Column("exercise", String(_ID), primary_key=True),

@@ -108,7 +108,7 @@ def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any
         output = printable(f"Pending: ask your instructor to grade this answer. Reason: {grade.reason}")
         yield {"number": str(number), "name": title, "max_score": grade.points, "output": output}
         return
-    goals = (grade.result or {}).get("checks") or ()
+    goals = (grade.result or {}).get("goals") or ()
     if not goals or grade.result is None or grade.result["problem"]:
         score = {
             "score": grade.earned,

@@ -140,7 +140,7 @@ def _evaluated_goals(grade: Grade) -> Sequence[Mapping[str, Any]]:
     """Return the goals that passed or failed. Ungraded and unchanged answers have none."""
     if grade.result is None or grade.earned is None or grade.reason == UNCHANGED:
         return ()
-    return [goal for goal in grade.result["checks"] if goal["verdict"] in ("passed", "failed")]
+    return [goal for goal in grade.result["goals"] if goal["verdict"] in ("passed", "failed")]
 
 
 def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -> None:

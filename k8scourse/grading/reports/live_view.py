@@ -82,7 +82,7 @@ def _first_failure(grade: Grade) -> str:
     result = grade.result
     if result is None or result["problem"]:
         return result["problem"]["kind"] if result else grade.status
-    return next((goal["id"] for goal in result["checks"] if goal["verdict"] != "passed"), "")
+    return next((goal["id"] for goal in result["goals"] if goal["verdict"] != "passed"), "")
 
 
 def lines(lab: LabProgress, people: People, exercises: Sequence[Task]) -> Iterator[str]:

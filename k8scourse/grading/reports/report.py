@@ -191,10 +191,10 @@ def result_details(result: Mapping[str, Any]) -> Iterator[Html]:
     if result["problem"]:
         return
     header = [element("th", text, scope="col") for text in ("Goal", "Verdict", "Points", "Feedback")]
-    rows = [_goal_row(goal) for goal in result["checks"]]
+    rows = [_goal_row(goal) for goal in result["goals"]]
     caption = element("caption", "Goals")
     yield element("table", caption, element("thead", element("tr", header)), element("tbody", rows))
-    yield from (_failure_details(goal) for goal in result["checks"] if goal["verdict"] == "failed")
+    yield from (_failure_details(goal) for goal in result["goals"] if goal["verdict"] == "failed")
 
 
 def _problem(problem: Mapping[str, Any]) -> Html:

@@ -26,7 +26,7 @@ SELF_STUDY_VARIANT_SUBMITTED = "the notebook is for the self-study variant, but 
 CLASS_VARIANT_SUBMITTED = "the notebook is for a class variant, but the self-study variant was graded"
 """The reasons recorded with the status "other variant"."""
 
-FORMAT = 2
+FORMAT = 3
 """The version of the format that `to_dict` returns."""
 
 
@@ -141,9 +141,9 @@ def first_reason(result: Mapping[str, Any]) -> str:
             f"{_PROBLEM_MESSAGES.get(problem['kind'], problem['kind'])}{_format_location(problem)}: "
             f"{_single_line(problem['text'])}"
         )
-    if all(goal["verdict"] == "unanswered" for goal in result["checks"]):
+    if all(goal["verdict"] == "unanswered" for goal in result["goals"]):
         return "the answer is empty"
-    for goal in result["checks"]:
+    for goal in result["goals"]:
         if goal["verdict"] == "failed":
             return f"{goal['id']}{_format_location(goal)}: {_single_line(goal['message'] or goal['found'])}"
         if goal["verdict"] == "unanswered":
@@ -176,7 +176,7 @@ def misconceptions(grades: Sequence[Grade]) -> list[str]:
     """Return the misconceptions detected in *grades*, in order."""
     found: list[str] = []
     for grade in grades:
-        goals = (grade.result or {}).get("checks", ())
+        goals = (grade.result or {}).get("goals", ())
         found += [goal["misconception"] for goal in goals if goal["misconception"]]
         found += grade.misconceptions
     return found

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from k8scourse.cli.main import main
-from k8scourse.course.authoring.exercise_notebook import notebook_name
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook, with_answers
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.exercise_notebook import notebook_name
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task

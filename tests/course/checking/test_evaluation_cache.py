@@ -28,7 +28,7 @@ def test_a_remembered_judgement_returns_the_same_result_without_simulating(name:
             assert check_answer(task, variant, moved, cache=memory) == expected
 
 
-@pytest.mark.parametrize("spoilt", ['"checks": []}', "{}", "[1]"])
+@pytest.mark.parametrize("spoilt", ['"goals": []}', "{}", "[1]"])
 def test_a_corrupt_memory_costs_no_grade(spoilt: str, monkeypatch) -> None:
     task, memory = find_task("rbac/view-in-two-namespaces"), LruResultCache()
     monkeypatch.setattr(memory, "get", lambda _: spoilt)

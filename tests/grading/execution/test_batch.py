@@ -211,7 +211,7 @@ def test_the_gradebook_has_a_row_per_learner_and_exercise(graded) -> None:
     expected = [grade for record in graded.records.values() for grade in record.grades]
     open_grades = sum(grade.earned is None for grade in expected)
     assert count == (len(expected), sum(graded.earned.values()), open_grades)
-    verdict = "select verdict, earned from checks where learner = 'ada' and exercise = ? and id = 'place'"
+    verdict = "select verdict, earned from goals where learner = 'ada' and exercise = ? and id = 'place'"
     assert database.execute(verdict, [PLACE_ID]).fetchall() == [("passed", 2)]
     assert database.execute("select count(*) from learners").fetchone() == (len(graded.records),)
     database.close()
@@ -226,7 +226,7 @@ def test_grading_again_replaces_and_doubles_nothing(graded, tmp_path) -> None:
         run(tmp_path / "s", tmp_path / str(number), graded.root, "--gradebook", url, "--jobs", "1")
         database = sqlite3.connect(tmp_path / "book.db")
         counts.append(
-            [database.execute(f"select count(*) from {t}").fetchone() for t in ("learners", "grades", "checks")]
+            [database.execute(f"select count(*) from {t}").fetchone() for t in ("learners", "grades", "goals")]
         )
         database.close()
     assert counts[0] == counts[1]

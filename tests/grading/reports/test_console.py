@@ -15,7 +15,7 @@ from tests.grading.classes import PLACE_ID, with_final_grades
 
 def grade(earned: int | None, status: str = "graded", misconception: str = "", **more: str) -> Grade:
     check = {"id": "c", "verdict": "failed", "earned": 0, "misconception": misconception}
-    result = {"problem": None, "checks": [check]} if misconception else None
+    result = {"problem": None, "goals": [check]} if misconception else None
     return Grade(PLACE_ID, "v", "s", 3, earned, status, result=result, **more)  # type: ignore[arg-type]
 
 

@@ -11,12 +11,12 @@ from tests.grading.classes import PLACE_ID, place, with_final_grades
 
 
 def record(number: int, *right: bool, misconception: str = "", text: str = "x") -> LearnerGrades:
-    """Somebody who passes some of three checks of an exercise, each for a point."""
-    checks = [
+    """Somebody who passes some of three goals of an exercise, each for a point."""
+    goals = [
         {"id": name, "verdict": "passed" if passed else "failed", "earned": int(passed), "misconception": ""}
         for name, passed in zip(("runs", "place", "odd"), right, strict=True)
     ]
-    result = {"problem": None, "checks": checks}
+    result = {"problem": None, "goals": goals}
     told = (misconception,) if misconception else ()
     grade = Grade(PLACE_ID, "v", "s", 3, sum(right), "graded", result=result, misconceptions=told)
     return LearnerGrades(f"l{number}", (grade,), answers={PLACE_ID: {"": text}})

@@ -10,9 +10,9 @@ import pytest
 import yaml
 
 from k8scourse.course.authoring.detours import Rehearsal
-from k8scourse.course.authoring.exercise_notebook import handout_text
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
+from k8scourse.course.learner.exercise_notebook import handout_text
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout

@@ -8,8 +8,8 @@ from pathlib import Path
 import nbformat
 import pytest
 
-from k8scourse.course.authoring.exercise_notebook import notebook_name, notebook_of, notebook_text
 from k8scourse.course.content import content_dir
+from k8scourse.course.learner.exercise_notebook import notebook_name, notebook_of, notebook_text
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
