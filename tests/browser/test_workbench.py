@@ -122,6 +122,23 @@ def test_the_clock_runs_until_it_is_paused_and_goals_are_ticked_as_it_does(run_n
     assert axe_findings(bench.page, bench.root) == []
 
 
+def test_the_solution_is_read_step_by_step_with_the_keyboard(run_notebook: Callable[..., Page]) -> None:
+    bench = open_task(run_notebook, "concepts/repair-a-service")
+    for count in (1, 2):
+        bench.click("Hint")
+        expect(bench.root.get_by_role("note")).to_have_count(count)
+    bench.click("Show solution")
+    solution = bench.root.get_by_role("region", name="Solution")
+    expect(solution.locator("mark")).to_contain_text("Connection refused")
+    bench.click("Next step")
+    for _ in range(2):
+        bench.page.keyboard.press("Enter")
+    expect(solution.locator("ins")).to_contain_text("app: web")
+    assert axe_findings(bench.page, bench.root) == []
+    bench.click("Hide solution")
+    expect(bench.root.get_by_role("note")).to_have_count(2)
+
+
 def test_a_warning_takes_back_only_the_command_that_broke_the_rule(run_notebook: Callable[..., Page]) -> None:
     bench = open_task(run_notebook, "concepts/repair-a-service")
     bench.run("kubectl cordon n1", "Warning")

@@ -93,6 +93,11 @@ solution: |
   kubectl set image deployment/$(app) main=registry.example/$(app):$(bad)
   kubectl annotate deployment/$(app) kubernetes.io/change-cause='new layout'
   kubectl rollout undo deployment/$(app)
+walkthrough:
+- fix: The annotation is copied to the current revision. So record each cause while its revision is the current one.
+- verify: The rollback has moved the first revision to the end, together with its cause.
+  run: kubectl rollout history deployment/$(app)
+  shows: ["new layout", "initial release"]
 alternatives:
 - description: One patch can change the image and the cause together.
   answer: |

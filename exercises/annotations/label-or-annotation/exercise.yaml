@@ -95,6 +95,17 @@ solution: |
     containers:
       - name: web
         image: nginx:1.27
+walkthrough:
+- symptom: The selector matches no Pod.
+  run: kubectl describe service $(component)
+  shows: ["Selector:", "Endpoints:"]
+- diagnose: The Pod has this key as an annotation, and selectors look only at labels.
+  run: kubectl describe pod $(app)
+  shows: ["Labels:", "app.kubernetes.io/"]
+- fix: Make the two keys labels. The description is not a valid label value, so it stays an annotation.
+- verify: The Service has found the Pod.
+  run: kubectl describe service $(component)
+  shows: "Endpoints: 10."
 alternatives:
 - description: The same keys may also remain as annotations.
   answer: |

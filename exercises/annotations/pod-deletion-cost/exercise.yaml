@@ -75,6 +75,11 @@ goals:
 solution: |
   kubectl annotate pod $(app)-$(pod) controller.kubernetes.io/pod-deletion-cost=100
   kubectl scale replicaset $(app) --replicas=1
+walkthrough:
+- fix: Pods with a lower cost are removed first, and the default is 0. Raise the cost of the busy Pod before you scale down.
+- verify: It is the one that remains.
+  run: kubectl get pods
+  shows: $(app)-$(pod)
 alternatives:
 - description: Lowering the cost of the other Pods has the same effect.
   answer: |

@@ -89,6 +89,14 @@ solution: |
       example.com/enabled: "y"
       example.com/hosts: a,b
       example.com/checked-at: 2026-01-01T12:30:00Z
+walkthrough:
+- symptom: YAML reads several of the values as Booleans, numbers or a list. The error reports only one.
+  run: kubectl apply -f answer.yaml
+  shows: cannot unmarshal
+- fix: Quotes make a value a string. The list must become one string too.
+- verify: Every value is stored as it was written.
+  run: kubectl describe configmap $(name)
+  shows: example.com/
 alternatives:
 - description: Single quotes also work.
   answer: |

@@ -73,6 +73,11 @@ goals:
 solution: |
   kubectl rollout restart deployment/$(app)
   kubectl annotate deployment/$(app) example.com/owner=$(owner)
+walkthrough:
+- fix: "`rollout restart` annotates the Pod template, which starts a rollout. `annotate` changes the Deployment itself, which does not."
+- verify: The two annotations are in different places.
+  run: kubectl describe deployment $(app)
+  shows: ["example.com/owner", "restartedAt"]
 alternatives:
 - description: Any change to the template's annotations starts a rollout.
   answer: |

@@ -77,6 +77,17 @@ solution:
               - name: nginx
                 image: nginx:1.27
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: The monitoring system looks at Pods, and they have no annotations.
+  run: kubectl describe pods
+  shows: "Annotations:"
+- diagnose: The annotation is on the Deployment itself. Only what is under `Pod Template` is copied to the Pods.
+  run: kubectl describe deployment $(name)
+  shows: ["prometheus.io/scrape", "Pod Template:"]
+- fix: Move it to the metadata of the template. This starts a rollout.
+- verify: The new Pods have it.
+  run: kubectl describe pods
+  shows: prometheus.io/scrape
 wrong_answers:
 - answer: kubectl annotate pods -l app=$(name) prometheus.io/scrape=true
   fails: [2]

@@ -39,5 +39,13 @@ goals:
   expect:
   - output: {contains: orders received}
   hints:
-  - The first line of the output lists the containers. Annotate the Pod with the name of the second.
+  - The first line of the output lists the containers.
+  - Set the Pod's annotation `kubectl.kubernetes.io/default-container` to the name of the second.
 solution: kubectl annotate pod shop kubectl.kubernetes.io/default-container=$(name)
+walkthrough:
+- symptom: kubectl chooses the first container, and lists the others.
+  run: kubectl logs shop
+  shows: Defaulted
+- fix: kubectl reads this annotation. Adding one does not restart the Pod.
+- verify: This is the log of the application.
+  run: kubectl logs shop

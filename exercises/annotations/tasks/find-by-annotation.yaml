@@ -62,6 +62,16 @@ goals:
   - output: {stdout: the right Pods}
   hints:
   - Adapt the `custom-columns` command of the lesson. Remember the backslash before the dot in the key.
+  - A selector cannot match an annotation, so pass the names of those Pods to `kubectl label pods`.
 solution: |-
   kubectl get pods -o custom-columns='POD:.metadata.name,BUILD:.metadata.annotations.example\.com/build'
   kubectl label pods resize-b resize-e $(label)=true
+walkthrough:
+- diagnose: Print the annotation as a column. The backslash keeps the dot from being read as a separator.
+  run: kubectl get pods -o custom-columns='POD:.metadata.name,BUILD:.metadata.annotations.example\.com/build'
+  shows: "1188"
+- fix: Label these Pods by name.
+  run: kubectl label pods resize-b resize-e $(label)=true
+- verify: Now a selector finds them.
+  run: kubectl get pods -l $(label)=true
+  shows: resize-

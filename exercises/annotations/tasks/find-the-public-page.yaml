@@ -101,3 +101,24 @@ goals:
 solution: |-
   kubectl annotate ingress $(name) nginx.ingress.kubernetes.com/auth-type- nginx.ingress.kubernetes.io/auth-type=basic
   kubectl annotate ingress reports nginx.ingress.kubernetes.io/auth-secret=staff-users --overwrite
+walkthrough:
+- symptom: Only `staff` asks for a password. `$(name)` is public, and `reports` fails for everybody.
+  run: |
+    kubectl exec client -- wget -qO- http://staff.shop.example
+    kubectl exec client -- wget -qO- http://$(name).shop.example
+    kubectl exec client -- wget -qO- http://reports.shop.example
+  shows: ["<title>Welcome", "503"]
+- diagnose: One prefix ends in `.com` instead of `.io`. The controller ignores a key that it does not know.
+  run: kubectl describe ingress $(name)
+  shows: kubernetes.com
+- diagnose: The other Ingress names a Secret that does not exist. The final `s` is missing.
+  run: |
+    kubectl describe ingress reports
+    kubectl get secrets
+  shows: staff-user
+- fix: Replace the wrong key, and overwrite the wrong value. A hyphen after a key removes it.
+- verify: Both pages ask for a password.
+  run: |
+    kubectl exec client -- wget -qO- http://$(name).shop.example
+    kubectl exec client -- wget -qO- http://reports.shop.example
+  shows: "401"

@@ -34,3 +34,24 @@ goals:
 solution: |
   sed -i 's/$(version)/"$(version)"/; s/NO/"NO"/; s/release\/notes/release-notes/' release.yaml
   kubectl apply -f release.yaml
+walkthrough:
+- symptom: An annotation must be a string. YAML reads `$(version)` as a number, and `NO` as a Boolean.
+  run: kubectl apply -f release.yaml
+  shows: cannot unmarshal
+- fix: Put both in quotes.
+  edit: release.yaml
+  replace:
+    $(version): '"$(version)"'
+    "NO": '"NO"'
+- diagnose: The next error is about a key. It may have only one slash, after the prefix.
+  minutes: 0
+  run: kubectl apply -f release.yaml
+  shows: Invalid value
+- fix: Replace the second slash.
+  edit: release.yaml
+  replace:
+    release/notes: release-notes
+  run: kubectl apply -f release.yaml
+- verify: All three are stored.
+  run: kubectl describe configmap release
+  shows: example.com/

@@ -67,3 +67,11 @@ solution: |-
   kubectl scale deployment $(name) --replicas=5
   kubectl annotate deployment $(name) example.com/status=degraded --overwrite
   kubectl annotate deployment $(name) example.com/maintenance-
+walkthrough:
+- diagnose: The owners' notes are annotations.
+  run: kubectl describe deployment $(name) | head -n 15
+  shows: ["example.com/runbook", "replicas", "Then set"]
+- fix: Follow the runbook. `--overwrite` changes an annotation, and a hyphen after the key removes one.
+- verify: The replicas and the status have changed.
+  run: kubectl describe deployment $(name)
+  shows: ["status: degraded", "Replicas:"]

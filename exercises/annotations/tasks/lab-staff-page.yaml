@@ -144,6 +144,34 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f staff.yaml
+walkthrough:
+- symptom: The Deployment is rejected, because an annotation is a number.
+  run: kubectl apply -f staff.yaml
+  shows: annotations
+- fix: Quotes make it a string.
+  edit: staff.yaml
+  replace:
+    "1187": '"1187"'
+  run: kubectl apply -f staff.yaml
+- diagnose: The Service has no endpoints. It selects a label that the Pod does not have.
+  run: |
+    kubectl describe service staff
+    kubectl get pods --show-labels
+  shows: ["Selector:", "Endpoints:", "app=staff"]
+- fix: The template has this key as an annotation, which no selector can match. Make it a label.
+  edit: staff.yaml
+  replace:
+    "      annotations:\n        app.kubernetes.io": "        app.kubernetes.io"
+  run: kubectl apply -f staff.yaml
+- diagnose: The page works, but without a password. The controller reads the annotations of the Ingress, and there are none.
+  run: |
+    kubectl exec client -- wget -qO- http://staff.shop.example
+    kubectl describe ingress staff
+  shows: ["<title>Welcome", "Annotations:"]
+- fix: Move them from the Service to the Ingress.
+- verify: The page asks for a password.
+  run: kubectl exec client -- wget -qO- http://staff.shop.example
+  shows: "401"
 takeaway: >-
   **Solved.** The password protects only the way through the Ingress. Pods can still call the Service directly, unless a NetworkPolicy
   prevents it.

@@ -130,5 +130,16 @@ goals:
 solution: |-
   kubectl rollout undo deployment/web --to-revision=2
   kubectl annotate deployment web kubernetes.io/change-cause="Roll back for $(ticket)" --overwrite
+walkthrough:
+- symptom: The present release is not the one that changed the limit, so going back by one is not enough.
+  run: kubectl describe deployment web
+  shows: change-cause
+- diagnose: Revision 3 changed the limit, so revision 2 is the last one without that change.
+  run: kubectl rollout history deployment/web
+  shows: upload limit
+- fix: Roll back first, because a rollback also restores the old cause. Then record the new one.
+- verify: Revision 2 has become the newest revision.
+  run: kubectl rollout history deployment/web
+  shows: $(ticket)
 unsafe_detours:
   recreate: Deleting the Deployment deletes its rollout history.

@@ -86,3 +86,8 @@ solution:
                       fieldRef:
                         fieldPath: metadata.annotations['example.com/build']
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The downward API reads the annotation of the Pod when the container starts, so there is no copy to keep up to date.
+- verify: The variable has the value of the annotation.
+  run: kubectl exec deploy/$(name) -- printenv BUILD
+  shows: "1191"

@@ -67,6 +67,11 @@ goals:
 solution: |-
   kubectl label deployment $(name) example.com/team=$(team)
   kubectl annotate deployment $(name) example.com/dashboard=https://grafana.example.com/d/$(name) example.com/contact=$(team)@example.com
+walkthrough:
+- fix: The report selects by team, so that is a label. The other two values are not valid in a label, and nothing selects them.
+- verify: The selector finds the Deployment.
+  run: kubectl get deployments -l example.com/team=$(team)
+  shows: $(name)
 wrong_answers:
 - answer: >-
     kubectl annotate deployment $(name) example.com/team=$(team) example.com/dashboard=https://grafana.example.com/d/$(name) example.com/contact=$(team)@example.com

@@ -66,7 +66,7 @@ goals:
       path: spec.template.spec.containers[0].image
       matches: (docker.io/)?(library/)?nginx([:@].*)?
   hints:
-  - Read the events at the end of `kubectl describe pods`.
+  - Read why the Pods do not start in `kubectl events --types=Warning`.
   - "The image from the tutorial does not exist. Use `image: nginx:1.27`."
 - id: reachable
   points: 4
@@ -129,6 +129,25 @@ solution: |
     ports:
       - port: 80
         targetPort: 80
+walkthrough:
+- symptom: No Pod starts.
+  run: kubectl get pods
+  shows: 0/1
+- diagnose: The image from the tutorial does not exist.
+  run: kubectl events --types=Warning
+  shows: Failed to pull
+- fix: Use nginx, with a version.
+  edit: answer.yaml
+  replace:
+    $(app):v1: nginx:1.27
+  run: kubectl apply -f answer.yaml
+- diagnose: The Service has endpoints now, but not with port 80, on which nginx listens.
+  run: kubectl describe service $(app)
+  shows: "9376"
+- fix: "`targetPort` is the port of the container."
+- verify: A temporary Pod gets the page.
+  run: kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- http://$(app)
+  shows: <title>Welcome
 alternatives:
 - description: targetPort defaults to the value of port.
   answer: |

@@ -116,6 +116,12 @@ solution: |
         containers:
           - name: main
             image: registry.example/resize:1.0
+walkthrough:
+- fix: "`completions` counts the batches, and `parallelism` the Pods at a time. `Indexed` gives each Pod the number of its batch."
+- verify: There was one Pod for each number from 0 to 5.
+  minutes: 2
+  run: kubectl get pods
+  shows: Completed
 alternatives:
 - description: OnFailure also lets a successful container end.
   answer: |

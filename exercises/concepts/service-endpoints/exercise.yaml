@@ -123,6 +123,22 @@ solution: |
       - name: web
         port: 80
         targetPort: http
+walkthrough:
+- symptom: The Service has no endpoints with port 8080. Note its selector and its target port.
+  run: kubectl describe service $(app)
+  shows: ["Selector:", "TargetPort:", "Endpoints:"]
+- diagnose: Compare them with the labels and the port of the Pod template.
+  run: kubectl describe deployment $(app)
+  shows: ["Labels:*app=", "Port: 8080"]
+- fix: The selector has the wrong key.
+  when: selector
+- fix: A target port that is not a number must be the exact name of a container port.
+  when: port-name
+- fix: Nothing listens on that port. Use the name of the container's port, or its number.
+  when: port-number
+- verify: All three Pods are endpoints.
+  run: kubectl describe service $(app)
+  shows: Endpoints:*8080
 alternatives:
 - description: The target port can be a number.
   answer: |

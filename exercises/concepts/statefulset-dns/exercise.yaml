@@ -156,6 +156,12 @@ solution: |
       app: $(app)
     ports:
       - port: $(port)
+walkthrough:
+- fix: The DNS names come from a headless Service, which the StatefulSet names in `serviceName`.
+- verify: A temporary Pod can look up one member.
+  minutes: 2
+  run: kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup $(app)-1.$(app).default.svc.cluster.local
+  shows: "Address: 10.244"
 alternatives:
 - description: A headless Service needs no port, and the order of the documents does not matter.
   answer: |

@@ -66,3 +66,8 @@ solution:
                     path: /
                     port: 80
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The probe belongs to the container. The kubelet requests this path, and the Pod is ready only while that succeeds.
+- verify: Both replicas are available with the probe.
+  run: kubectl describe deployment $(name)
+  shows: ["2 available", "Readiness:"]

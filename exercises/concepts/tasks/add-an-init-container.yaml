@@ -76,3 +76,8 @@ solution:
               - name: pages
                 emptyDir: {}
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The init container runs first, and leaves the page in the volume that nginx also mounts.
+- verify: nginx serves the page.
+  run: kubectl exec deploy/$(name) -- curl -s localhost
+  shows: Gallery

@@ -39,3 +39,15 @@ solution: |
   kubectl delete deployment $(name)
   sed -i 's/Deployment/DaemonSet/; /replicas/d' $(name).yaml
   kubectl apply -f $(name).yaml
+walkthrough:
+- fix: A DaemonSet runs one Pod on each node, so it has no `replicas`.
+  edit: $(name).yaml
+  replace:
+    "kind: Deployment": "kind: DaemonSet"
+    "  replicas: 2\n": ""
+  run: kubectl apply -f $(name).yaml
+- fix: Applying has created a new object, and left the old one.
+  run: kubectl delete deployment $(name)
+- verify: Each node has one Pod.
+  run: kubectl get pods -o wide
+  shows: Running

@@ -51,3 +51,11 @@ solution:
               - name: httpd
                 image: httpd:2.4
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: The error names both missing blocks.
+  run: kubectl apply -f $(name).yaml
+  shows: selector
+- fix: The template gives each Pod a label, and the selector finds the Pods by that label.
+- verify: Two Pods run with it.
+  run: kubectl get pods --show-labels
+  shows: app=$(name)

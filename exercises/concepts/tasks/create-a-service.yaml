@@ -27,6 +27,13 @@ goals:
   - Compare `Port` and `TargetPort` in `kubectl describe service $(name)` with the task.
   - The Service needs `port` 80 and `targetPort` $(port). Test it with `kubectl exec client -- wget -qO- http://$(name)`.
 solution: kubectl expose deployment $(name) --port=80 --target-port=$(port)
+walkthrough:
+- fix: "`expose` copies the selector from the Deployment. `--port` is for clients, and `--target-port` is the port of the Pods."
+- verify: Both Pods are endpoints, and a request succeeds.
+  run: |
+    kubectl describe service $(name)
+    kubectl exec client -- wget -qO- http://$(name)
+  shows: Endpoints:*$(port)
 wrong_answers:
 - answer: kubectl expose deployment $(name) --port=80
   fails: [2]

@@ -4,11 +4,15 @@ variables:
   name: [thumbnails, exporter, watermarks]
   target: [photos, pictures, images]
   source: [marketing, support, design]
+  fault:
+  - {name: other-team, namespace: $(source)}
+  - {name: system-namespace, namespace: kube-public}
+  - {name: billing, namespace: billing}
 task: A colleague started a Pod named `$(name)` with the image `nginx:1.27`, but in the wrong namespace. A Pod cannot be moved, so replace it.
 setup:
 - kubectl: create namespace billing
 - kubectl: create namespace $(source)
-- kubectl: run $(name) --image=nginx:1.27 -n $(source)
+- kubectl: run $(name) --image=nginx:1.27 -n $(fault.namespace)
 - kubectl: run campaign --image=nginx:1.27 -n $(source)
 - kubectl: run invoices --image=nginx:1.27 -n billing
 - run: 1m
@@ -29,11 +33,22 @@ goals:
   - Start the Pod with `kubectl run`, and add `-n $(target)`.
 - goal: The misplaced Pod is deleted.
   feedback: List the Pods of all namespaces to find it.
-  expect: [{absent: {kind: Pod, name: $(name), namespace: $(source)}}]
+  expect: [{absent: {kind: Pod, name: $(name), namespace: $(fault.namespace)}}]
   hints:
   - "`kubectl get pods -A` shows the namespace of each Pod."
   - Pass that namespace to `kubectl delete pod $(name)` with `-n`.
 solution: |
   kubectl create namespace $(target)
   kubectl run $(name) --image=nginx:1.27 -n $(target)
-  kubectl delete pod $(name) -n $(source)
+  kubectl delete pod $(name) -n $(fault.namespace)
+walkthrough:
+- symptom: Without a flag, kubectl looks only in the namespace `default`.
+  run: kubectl get pods
+  shows: No resources
+- diagnose: "`-A` lists all namespaces. The first column says where the Pod is."
+  run: kubectl get pods -A
+  shows: $(name)
+- fix: Start a new Pod in the right namespace, and then delete the old one.
+- verify: The Pod exists once, in `$(target)`.
+  run: kubectl get pods -A
+  shows: $(target) $(name)

@@ -18,3 +18,12 @@ goals:
   - "`kubectl get pods -o wide` has a column `IP`. You can save a text with `echo TEXT > FILE`."
   - To do it in one command, print the field `.status.podIP` with `-o jsonpath`.
 solution: kubectl get pod $(name) -o jsonpath='{.status.podIP}' > address.txt
+walkthrough:
+- diagnose: The address is in the status of the Pod.
+  run: kubectl get pod $(name) -o yaml
+  shows: "podIP:"
+- fix: "`jsonpath` prints only that field, and `>` saves the output in a file."
+- verify: The file has the address.
+  minutes: 0
+  run: cat address.txt
+  shows: "10."

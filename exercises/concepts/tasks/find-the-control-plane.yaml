@@ -14,8 +14,18 @@ goals:
       [ "$answer" = $(node) ] && echo the right node || echo "${answer:-no node}"
   expect: [{output: {stdout: the right node}}]
   hints:
+  - The components of the control plane run as Pods in the namespace `kube-system`.
   - Run `kubectl get pods -n kube-system -o wide`, and save the name with `echo NAME > node.txt`.
 solution: echo $(node) > node.txt
+walkthrough:
+- diagnose: The control plane runs as Pods in `kube-system`. The wide output has the column `NODE`.
+  run: kubectl get pods -n kube-system -o wide
+  shows: kube-scheduler
+- fix: Save the name of that node.
+- verify: The file has only the name.
+  minutes: 0
+  run: cat node.txt
+  shows: $(node)
 wrong_answers:
 - answer: kubectl get nodes -o name | cut -d / -f 2 > node.txt
   fails: [1]

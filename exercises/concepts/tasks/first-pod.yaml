@@ -24,6 +24,11 @@ goals:
   - Select Undo, and create the Pod again with `--image=nginx:1.27`.
 takeaway: "**Solved.** The cluster chose a node and started a web server there. The picture shows which one."
 solution: kubectl run $(name) --image=nginx:1.27
+walkthrough:
+- fix: "`kubectl run` takes a name for the Pod, and the image of its container."
+- verify: The Pod is running.
+  run: kubectl get pods
+  shows: Running
 wrong_answers:
 - answer: kubectl run $(name) --image=nginx:1.277
   fails: [2]

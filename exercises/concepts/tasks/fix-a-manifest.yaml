@@ -41,3 +41,11 @@ solution:
           - name: redis
             image: redis:8.0
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: kubectl cannot read the file. Look at the line that it names, and at the one before.
+  run: kubectl apply -f $(name).yaml
+  shows: error
+- fix: A colon needs a space before its value. `name` belongs to `metadata`, so it must be indented.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running

@@ -26,6 +26,11 @@ goals:
 solution: |
   kubectl label pods -l suspect=true app-
   kubectl scale deployment $(name) --replicas=$(replicas.number)
+walkthrough:
+- fix: The Deployment finds its Pods by the label `app`. Without it, the suspect Pod keeps running, but no longer counts.
+- verify: It runs beside $(replicas.word) replicas.
+  run: kubectl get pods --show-labels
+  shows: suspect=true
 unsafe_detours:
   recreate: &lost It deletes the Pod that the developers want to examine.
   restart: *lost

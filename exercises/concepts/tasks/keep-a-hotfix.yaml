@@ -60,3 +60,19 @@ goals:
 solution: |
   sed -i 's/replicas: 2/replicas: 6/; s/1.27/1.28/' $(name).yaml
   kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: The cluster has drifted from the file, which asks for two replicas.
+  run: kubectl get deployment $(name)
+  shows: 6/6
+- diagnose: "`diff` shows everything that applying the file would change. The line with `-` is in the cluster, and would be lost."
+  run: kubectl diff -f $(name).yaml
+  shows: ["- replicas", "+ replicas"]
+- fix: Copy last night's change into the file, together with the new version.
+  edit: $(name).yaml
+  replace:
+    "replicas: 2": "replicas: 6"
+    nginx:1.27: nginx:1.28
+  run: kubectl apply -f $(name).yaml
+- verify: Six replicas run the new version.
+  run: kubectl get deployment $(name) -o wide
+  shows: 6/6*nginx:1.28

@@ -91,3 +91,10 @@ solution:
   run: |
     kubectl apply -f $(name).yaml
     kubectl delete pod $(name)-dev
+walkthrough:
+- fix: >-
+    The resources and both probes belong to the container. With three replicas, the default strategy already keeps all of them during
+    a rollout.
+- verify: Three replicas are ready, and the bare Pod is gone.
+  run: kubectl get pods
+  shows: 1/1 Running

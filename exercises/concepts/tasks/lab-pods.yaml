@@ -97,6 +97,27 @@ solution:
   run: |
     kubectl replace --force -f $(name).yaml
     kubectl delete pods -n $(name) -l temporary=true
+walkthrough:
+- symptom: The two Pods fail in different ways. Every command needs `-n $(name)`.
+  run: kubectl get pods -n $(name)
+  shows: 0/1
+- diagnose: "`web` has never started, so read its events. The tag has one digit too many."
+  run: kubectl describe pod web -n $(name)
+  shows: Failed to pull
+- diagnose: "`db` starts and ends, so read its log. It needs a variable."
+  run: kubectl logs db -n $(name)
+  shows: must specify
+- fix: Correct both, and add the labels. A new variable needs a new Pod.
+  edit: $(name).yaml
+  run: kubectl replace --force -f $(name).yaml
+- diagnose: Three names begin with `scratch`, but only two of these Pods are temporary.
+  run: kubectl get pods -n $(name) --show-labels
+  shows: temporary=true
+- fix: Delete by label, and not by name.
+  run: kubectl delete pods -n $(name) -l temporary=true
+- verify: The selector finds both Pods, and they are ready.
+  run: kubectl get pods -n $(name) -l app=shop
+  shows: 1/1 Running
 wrong_answers:
 - replace: ["image: postgres:17", "image: postgres:17\n      command: [sleep, infinity]"]
   fails: [2]

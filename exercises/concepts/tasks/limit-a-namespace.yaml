@@ -22,3 +22,8 @@ goals:
   hints:
   - "`kubectl get quota -A` shows the namespace of each quota. Delete the one in `default`."
 solution: kubectl create quota small --hard=pods=$(pods.number) -n $(name)
+walkthrough:
+- fix: A quota applies to the namespace in which it is created, so `-n` matters.
+- verify: The quota shows what is used, and the limit.
+  run: kubectl get quota -n $(name)
+  shows: "pods:"

@@ -70,3 +70,7 @@ solution:
                 configMap:
                   name: $(name)
   run: kubectl apply -f web.yaml
+walkthrough:
+- fix: "`volumes` gives the ConfigMap to the Pod, and `volumeMounts` puts its keys into a directory of the container. The name links the two."
+- verify: nginx serves the page from the ConfigMap.
+  run: kubectl exec deploy/web -- curl -s localhost

@@ -24,7 +24,8 @@ goals:
   do: [{shell: "curl -sS -m 2 http://172.18.0.2:$(port) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
   hints:
-  - Add `type` to `spec`, and `nodePort` to the item in `ports`.
+  - Read `TYPE` in `kubectl get services`. Which type opens a port on every node?
+  - "Add `type: NodePort` to `spec`, and `nodePort` to the item in `ports`."
 solution:
   files:
     service.yaml: |
@@ -40,3 +41,8 @@ solution:
           - port: 80
             nodePort: $(port)
   run: kubectl apply -f service.yaml
+walkthrough:
+- fix: The type `NodePort` opens a port on every node. Without `nodePort`, Kubernetes would choose the number.
+- verify: A request to a node reaches nginx.
+  run: curl -s http://172.18.0.2:$(port)
+  shows: <title>Welcome

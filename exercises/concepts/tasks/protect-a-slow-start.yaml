@@ -77,6 +77,16 @@ solution:
                   exec:
                     command: [cat, /tmp/ready]
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: The liveness probe fails while the index is still loading.
+  minutes: 1
+  run: kubectl events --types=Warning
+  shows: Liveness probe failed
+- fix: The liveness probe waits until a startup probe has succeeded. Twelve tries, ten seconds apart, allow two minutes.
+- verify: The new Pod has started without a restart.
+  minutes: 3
+  run: kubectl get pods
+  shows: 1/1 Running 0
 wrong_answers:
 - replace: ["sleep $(seconds); ", ""]
   fails: [1]

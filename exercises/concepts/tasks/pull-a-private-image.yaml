@@ -53,6 +53,20 @@ goals:
 solution: |
   kubectl create secret docker-registry registry --docker-server=registry.example --docker-username=shop --docker-password=$(password)
   kubectl patch deployment $(name) -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"registry"}]}}}}'
+walkthrough:
+- symptom: The registry refuses the kubelet, which has no login.
+  run: kubectl events --types=Warning
+  shows: Failed to pull
+- fix: Store the login in a Secret.
+  run: kubectl create secret docker-registry registry --docker-server=registry.example --docker-username=shop --docker-password=$(password)
+- fix: The kubelet uses it only for Pods that refer to it.
+  edit: $(name).yaml
+  replace:
+    "containers:": "imagePullSecrets:\n        - name: registry\n      containers:"
+  run: kubectl apply -f $(name).yaml
+- verify: The new Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running
 takeaway: The kubelet used the Secret to pull the image. The container itself never sees it.
 wrong_answers:
 - replace: ["password=$(password)", "password=secret"]

@@ -19,6 +19,7 @@ goals:
   feedback: The names come from a headless Service with the name that the StatefulSet gives as `serviceName`.
   expect: [{dns: {namespace: default, host: cache-1.$(name), resolves: {pod_ips_of: [cache-1]}}}]
   hints:
+  - The DNS names of a StatefulSet's Pods come from a Service. Look at `kubectl get services`.
   - "Write a Service named `$(name)` with `clusterIP: None`, like the first object of `cache.yaml` in the lesson."
 solution:
   files:
@@ -34,3 +35,13 @@ solution:
         ports:
           - port: 6379
   run: kubectl apply -f service.yaml
+walkthrough:
+- diagnose: The StatefulSet names a Service that does not exist.
+  run: |
+    kubectl get statefulset cache -o yaml
+    kubectl get services
+  shows: "serviceName: $(name)"
+- fix: Create it as a headless Service, which gives each Pod a DNS name.
+- verify: One member finds the other.
+  run: kubectl exec cache-0 -- getent hosts cache-1.$(name)
+  shows: cache-1

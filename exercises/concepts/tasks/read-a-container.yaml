@@ -23,6 +23,14 @@ goals:
   - Run `kubectl logs $(name)` to find the path.
   - "`kubectl exec $(name) -- cat PATH` prints a file of the container. Save that output with `>`."
 solution: kubectl exec $(name) -- cat /tmp/import-$(number).txt > report.txt
+walkthrough:
+- diagnose: The log says where the report is.
+  run: kubectl logs $(name)
+  shows: /tmp/
+- fix: "`cat` runs in the container. `>` is handled by your own shell, so the file is saved on your computer."
+- verify: You have a copy.
+  minutes: 0
+  run: cat report.txt
 wrong_answers:
 - answer: kubectl logs $(name) > report.txt
   fails: [1]

@@ -22,3 +22,8 @@ goals:
   - The examples in `kubectl label --help` show how to remove a label.
   - A key followed by a hyphen, such as `$(label)-`, removes that label.
 solution: kubectl label pod $(name) env=prod $(label)- --overwrite
+walkthrough:
+- fix: "`--overwrite` replaces a value, and a hyphen after a key removes the label."
+- verify: The selector matches the Pod.
+  run: kubectl get pods -l app=web,env=prod --show-labels
+  shows: $(name)

@@ -64,6 +64,25 @@ goals:
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}}}}'
   kubectl set image deployment/$(name) nginx=nginx:1.28
+walkthrough:
+- diagnose: This strategy would stop two Pods before it starts a new one.
+  run: kubectl describe deployment $(name)
+  shows: RollingUpdateStrategy
+- fix: Allow one additional Pod and no missing one, and change the tag in the same edit.
+  edit: $(name).yaml
+  replace:
+    "maxSurge: 0": "maxSurge: 1"
+    "maxUnavailable: 2": "maxUnavailable: 0"
+    nginx:1.27: nginx:1.28
+  run: kubectl apply -f $(name).yaml
+- verify: The four old Pods stay ready while the first new one starts.
+  minutes: 0
+  run: kubectl get pods
+  shows: 1/1 Running
+- verify: All four have been replaced.
+  minutes: 2
+  run: kubectl get deployment $(name) -o wide
+  shows: 4/4 4 4
 wrong_answers:
 - answer: kubectl set image deployment/$(name) nginx=nginx:1.28
   fails: [2]

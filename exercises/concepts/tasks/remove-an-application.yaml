@@ -23,6 +23,14 @@ goals:
   - Select Undo until `kubectl get deployments` lists `web` again. Then delete only `$(name)`.
 takeaway: "**Solved.** To change what runs, change the desired state, not the Pods."
 solution: kubectl delete deployment $(name)
+walkthrough:
+- diagnose: A Deployment asks for these Pods, so Kubernetes replaces each one that is deleted.
+  run: kubectl get deployments
+  shows: $(name)
+- fix: Delete the Deployment. Its Pods go with it.
+- verify: Only the front page is left.
+  run: kubectl get pods
+  shows: web
 wrong_answers:
 - answer: kubectl delete pods -l app=$(name)
   fails: [1]

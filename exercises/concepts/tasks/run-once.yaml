@@ -45,3 +45,13 @@ solution:
               - echo
               - 12 orders today
   run: kubectl replace --force -f $(name).yaml
+walkthrough:
+- diagnose: The default restart policy restarts a container even after a success.
+  run: kubectl get pod $(name) -o yaml
+  shows: "restartPolicy: Always"
+- fix: Choose `Never`. This field cannot be edited in an existing Pod, so recreate the Pod.
+- verify: The Pod has ended, and its log is still there.
+  run: |
+    kubectl get pods
+    kubectl logs $(name)
+  shows: Completed

@@ -27,6 +27,15 @@ goals:
   - Read the file with `cat $(file)`.
   - Give `grep` a text that only the lines of the failing Pods contain.
 solution: kubectl get pods | grep CrashLoopBackOff > $(file)
+walkthrough:
+- diagnose: Look for a word that only the failing Pods have in their line.
+  run: kubectl get pods
+  shows: CrashLoopBackOff
+- fix: "`|` passes the list to `grep`, which keeps these lines. `>` saves them in a file."
+- verify: The file has both.
+  minutes: 0
+  run: cat $(file)
+  shows: CrashLoopBackOff
 wrong_answers:
 - answer: kubectl get pods > $(file)
   fails: [2]

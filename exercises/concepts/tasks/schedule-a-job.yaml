@@ -10,7 +10,13 @@ goals:
   - field: {kind: CronJob, name: $(name), path: spec.suspend, equals: false}
   hints:
   - Adapt the command that created `report`. Put the schedule in quotes.
+  - The five fields are the minute, the hour, the day of the month, the month and the day of the week. Monday is 1.
 solution: kubectl create cronjob $(name) --image=busybox:1.37 --schedule="15 6 * * 1" -- echo done
+walkthrough:
+- fix: "The schedule reads: minute 15, hour 6, any day of the month, any month, weekday 1. The quotes keep it together as one argument."
+- verify: The CronJob waits for Monday.
+  run: kubectl get cronjobs
+  shows: 15 6
 wrong_answers:
 - answer: kubectl create cronjob $(name) --image=busybox:1.37 --schedule="6 15 * * 1" -- echo done
   fails: [1]

@@ -43,7 +43,7 @@ goals:
   after: [1, 2]
   expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}}]
   hints:
-  - "`kubectl describe pods` says why a Pod is not ready. Check the unit of each number."
+  - "`kubectl events --types=Warning` says why a Pod is not ready. Check the unit of each number."
 solution:
   files:
     $(name).yaml: |
@@ -71,3 +71,8 @@ solution:
                   limits:
                     memory: $(limit)Mi
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: A request is reserved on the node, and a limit is enforced. A quarter of a core is `250m`.
+- verify: Both replicas are available with these values.
+  run: kubectl describe deployment $(name)
+  shows: ["2 available", "cpu:", "memory:"]

@@ -20,6 +20,11 @@ goals:
   - Read the column `READY` of `kubectl get deployments`.
   - "`kubectl scale deployment $(name)` with the flag `--replicas` changes the number."
 solution: kubectl create deployment $(name) --image=httpd:2.4 --replicas=$(replicas.number)
+walkthrough:
+- fix: The command takes a name, an image and the number of replicas.
+- verify: All replicas are ready.
+  run: kubectl get deployments
+  shows: $(replicas.number)/$(replicas.number)
 wrong_answers:
 - answer: kubectl create deployment $(name) --image=httpd:2.4
   fails: [2]

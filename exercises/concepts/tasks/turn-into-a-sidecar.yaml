@@ -52,3 +52,16 @@ solution:
                 image: busybox:1.37
                 command: [sleep, "20"]
   run: kubectl replace --force -f export.yaml
+walkthrough:
+- symptom: The Job is not complete, and one of the two containers still runs.
+  run: kubectl get jobs,pods
+  shows: 1/2
+- diagnose: "`export` has ended, but `$(name)` never will. A Pod succeeds only when all its `containers` have ended."
+  run: kubectl describe pods
+  shows: ["State:", "Reason: Completed"]
+- fix: >-
+    An init container with `restartPolicy: Always` is a sidecar, which the kubelet stops at the end. The template of a Job is
+    immutable, so recreate the Job.
+- verify: The Job completes.
+  run: kubectl get jobs
+  shows: Complete 1/1

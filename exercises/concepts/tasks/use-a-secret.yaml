@@ -75,3 +75,8 @@ solution:
   run: |
     kubectl create secret generic $(name) --from-literal=password=$(password)
     kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The Deployment now names only a Secret and a key. Create the Secret before you apply the file.
+- verify: The container has the new password.
+  run: kubectl exec deploy/$(name) -- printenv POSTGRES_PASSWORD
+  shows: $(password)

@@ -36,3 +36,8 @@ solution:
                 image: busybox:1.37
                 command: [sleep, "20"]
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: "`completions` is the number of Pods that must succeed, and `parallelism` the number at a time."
+- verify: Six Pods have succeeded, in two rounds.
+  run: kubectl get jobs
+  shows: 6/6

@@ -36,3 +36,8 @@ solution:
           - name: redis
             image: redis:8.0
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: "`containers` is a list. Each item begins with a hyphen, and has its own name and image."
+- verify: "`2/2` means that both containers are ready."
+  run: kubectl get pods
+  shows: 2/2

@@ -68,6 +68,11 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f ingress.yaml
+walkthrough:
+- fix: One host has two paths. The longest matching prefix wins, so `/` gets everything else.
+- verify: Each path leads to a Service with endpoints.
+  run: kubectl describe ingress shop
+  shows: ["web:80", "$(name):80"]
 wrong_answers:
 - answer: kubectl create ingress shop --class=nginx --rule=shop.example/*=web:8080 --rule=shop.example/$(path)*=$(name):80
   fails: [3]

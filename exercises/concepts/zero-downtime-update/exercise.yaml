@@ -141,6 +141,15 @@ solution: |
                 port: $(port)
               initialDelaySeconds: 20
               periodSeconds: 5
+walkthrough:
+- fix: The strategy adds one Pod before it removes one, and the probe keeps a new Pod unready for its first 20 seconds.
+- verify: Halfway through, four Pods are ready, and a fifth is starting.
+  run: kubectl get pods
+  shows: 1/1 Running
+- verify: All four are up to date.
+  minutes: 1
+  run: kubectl get deployment $(app)
+  shows: 4/4 4 4
 alternatives:
 - description: A TCP probe also works, and 25% of four replicas is one.
   answer: |

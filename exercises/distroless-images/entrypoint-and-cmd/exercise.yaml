@@ -79,6 +79,21 @@ solution: |
   COPY $(app) /$(app)
   ENTRYPOINT ["/$(app)"]
   CMD ["--port=$(port)"]
+walkthrough:
+- symptom: The shell form of `CMD` needs `/bin/sh`, which this image does not have.
+  run: |
+    docker build -q -t app:1 .
+    kubectl run old --image=app:1
+    sleep 20
+    kubectl events --types=Warning
+  shows: /bin/sh
+- fix: Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
+- verify: The image has the program and its default argument in separate fields.
+  minutes: 0
+  run: |
+    docker build -q -t app:2 .
+    docker history app:2
+  shows: ["ENTRYPOINT", "CMD ["]
 alternatives:
 - description: The order of the instructions does not matter, and scratch is sufficient.
   answer: |

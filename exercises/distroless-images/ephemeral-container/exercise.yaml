@@ -69,6 +69,11 @@ goals:
 
 solution: |
   kubectl debug $(app) --image=busybox:1.37 --target=app -c look -- cat /proc/1/root/etc/$(app).conf
+walkthrough:
+- fix: The new container brings its own `cat`. With `--target`, it sees the application as process 1, whose files are under `/proc/1/root`.
+- verify: Its log has the file.
+  run: kubectl logs $(app) -c look
+  shows: "*$(port)"
 alternatives:
 - description: Any image with cat works, and the command can use its shell.
   answer: |

@@ -65,6 +65,17 @@ solution: |
   FROM debian:bookworm-slim
   COPY --chmod=755 $(tool) /usr/local/bin/$(tool)
   CMD ["/usr/local/bin/$(tool)"]
+walkthrough:
+- symptom: Each instruction that touches the file stores it again, and `rm` frees nothing.
+  run: docker history app
+  shows: ["COPY", "RUN"]
+- fix: One `COPY` can set both the destination and the mode.
+- verify: One layer has the program.
+  minutes: 0
+  run: |
+    docker build -q -t app .
+    docker history app
+  shows: COPY
 alternatives:
 - description: This program also runs on scratch.
   answer: |

@@ -94,6 +94,14 @@ solution: |
       - name: tools
         image:
           reference: tools:1
+walkthrough:
+- symptom: The probe's program is not in the image.
+  run: kubectl describe pod $(app)
+  shows: Readiness probe
+- fix: Mount the other image as a volume. Its directory is not in `PATH`, so the probe needs the whole path.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running
 alternatives:
 - description: A subPath mounts only one directory of the image.
   answer: |

@@ -130,6 +130,17 @@ solution: |
   COPY --from=modules $(dir)/node_modules ./node_modules
   COPY $(start) ./
   CMD ["$(start)"]
+walkthrough:
+- diagnose: "`COPY . .` puts all of this into the image."
+  run: ls -A
+  shows: [".env", ".git", "node_modules"]
+- fix: Use current base images, the last one with the tag `nonroot`. Copy only the installed dependencies and the program.
+- verify: The final stage adds only these two layers.
+  minutes: 0
+  run: |
+    docker build -q -t app .
+    docker history app
+  shows: COPY
 alternatives:
 - description: The build stage can use another directory, and the numeric user can be repeated.
   answer: |

@@ -89,6 +89,14 @@ solution: |
           httpGet:
             path: /
             port: $(port)
+walkthrough:
+- symptom: The probe needs `sh`, and a distroless image has no shell.
+  run: kubectl describe pod $(app)
+  shows: Readiness probe
+- fix: With `httpGet`, the kubelet sends the request itself.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running
 alternatives:
 - description: A TCP probe also detects a closed port.
   answer: |

@@ -94,6 +94,14 @@ solution: |
     volumes:
       - name: data
         emptyDir: {}
+walkthrough:
+- symptom: The log names the path that the program cannot write.
+  run: kubectl logs $(app)
+  shows: Read-only
+- fix: A volume stays writable, so mount an `emptyDir` at that directory.
+- verify: The container keeps running.
+  run: kubectl get pods
+  shows: 1/1 Running 0
 alternatives:
 - description: An emptyDir volume can be kept in memory.
   answer: |

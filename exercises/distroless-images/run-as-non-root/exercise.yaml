@@ -90,6 +90,14 @@ solution: |
           capabilities:
             drop:
               - ALL
+walkthrough:
+- symptom: The kubelet cannot tell from a name whether the user is root.
+  run: kubectl describe pod $(app) -n office
+  shows: non-numeric user
+- fix: Give it the number.
+- verify: The container runs.
+  run: kubectl get pods -n office
+  shows: 1/1 Running
 alternatives:
 - description: The container's security context can contain all the settings.
   answer: |

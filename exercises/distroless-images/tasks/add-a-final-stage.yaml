@@ -63,5 +63,14 @@ solution:
       COPY server.js ./
       CMD ["server.js"]
   run: docker build -t $(name):1 .
+walkthrough:
+- fix: The final stage has only its base image. Copy the dependencies from the first stage, and the program from the build context.
+- verify: A Pod with the image keeps running.
+  minutes: 0
+  run: |
+    kubectl run trial --image=$(name):1
+    sleep 30
+    kubectl get pod trial
+  shows: Running 0
 wrong_answers:
 - {answer: "docker build -t $(name):1 .", fails: [1], misconception: The final stage inherits the files of earlier stages.}

@@ -47,3 +47,12 @@ solution:
       COPY --from=build /$(name) /$(name)
       ENTRYPOINT ["/$(name)"]
   run: docker build -t $(name):2 .
+walkthrough:
+- fix: With `CGO_ENABLED=0`, the binary needs no C library. So the final stage needs only the `static` image and this file.
+- verify: A Pod with the image keeps running.
+  minutes: 0
+  run: |
+    kubectl run trial --image=$(name):2
+    sleep 30
+    kubectl get pod trial
+  shows: Running 0

@@ -55,6 +55,18 @@ solution:
       COPY --from=build /$(name) /$(name)
       ENTRYPOINT ["/$(name)"]
   run: docker build -t $(name):2 .
+walkthrough:
+- diagnose: The program needs the C library, which `static` lacks. It needs neither SSL nor C++.
+  run: cat ldd.txt
+  shows: libc.so
+- fix: "`base-nossl` is the smallest image with that library."
+- verify: A Pod with the image keeps running.
+  minutes: 0
+  run: |
+    kubectl run trial --image=$(name):2
+    sleep 30
+    kubectl get pod trial
+  shows: Running 0
 wrong_answers:
 - answer: |
     sed -i s/static/cc/ Dockerfile

@@ -48,6 +48,12 @@ solution:
     .dockerignore: |
       .env
   run: docker build -t $(name):2 .
+walkthrough:
+- fix: A file that `.dockerignore` lists is not part of the build context, so no instruction can copy it.
+- verify: The image has the program, and no `.env`.
+  minutes: 0
+  run: kubectl run trial --rm -i --restart=Never --image=$(name):2 --command -- ls -A
+  shows: server.js
 wrong_answers:
 - answer: |
     mv .env settings

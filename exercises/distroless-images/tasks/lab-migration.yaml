@@ -100,3 +100,13 @@ solution:
   run: |
     docker build -q -t $(name):lab .
     kubectl replace --force -f pod.yaml
+walkthrough:
+- symptom: The Pod requires an unprivileged user, and the image runs as root.
+  run: kubectl describe pod $(name)
+  shows: runAsNonRoot
+- fix: >-
+    The first stage installs the production dependencies from `package.json` alone, so it stays in the cache. The final stage has no
+    shell and no root user.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running

@@ -60,6 +60,14 @@ solution:
               seccompProfile:
                 type: RuntimeDefault
   run: kubectl apply -f prints.yaml
+walkthrough:
+- symptom: The error lists each missing setting.
+  run: kubectl apply -f prints.yaml
+  shows: violates
+- fix: Add them. `runAsNonRoot` only checks the user, so also select one.
+- verify: The Pod is admitted, and runs.
+  run: kubectl get pods -n $(namespace)
+  shows: 1/1 Running
 wrong_answers:
 - answer: |
     kubectl label namespace $(namespace) pod-security.kubernetes.io/enforce-

@@ -55,3 +55,11 @@ solution:
       COPY server.js ./
       CMD ["node", "server.js"]
   run: docker build -q .
+walkthrough:
+- fix: A changed file repeats its own step and all later ones. So copy `server.js` after the installation.
+- verify: After an edit, the installation comes from the cache.
+  minutes: 0
+  run: |
+    echo '// edited' >> server.js
+    docker build --progress=plain . 2>&1 | grep -A 1 'npm install'
+  shows: CACHED

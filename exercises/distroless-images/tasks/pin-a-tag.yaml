@@ -21,5 +21,17 @@ goals:
   - "Set `imagePullPolicy: IfNotPresent` with `kubectl edit deployment $(name)`."
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "image": "nginx:1.27", "imagePullPolicy": "IfNotPresent"}]}}}}'
+walkthrough:
+- diagnose: Without a tag, the pull policy became `Always`. It is stored now, and would not follow a new tag.
+  run: kubectl get deployment $(name) -o yaml
+  shows: ["image: nginx", "imagePullPolicy:"]
+- fix: Change both fields.
+  run: kubectl edit deployment $(name)
+  replace:
+    "image: nginx": "image: nginx:1.27"
+    "imagePullPolicy: Always": "imagePullPolicy: IfNotPresent"
+- verify: The Deployment is ready with that version.
+  run: kubectl get deployment $(name) -o wide
+  shows: nginx:1.27
 wrong_answers:
 - {answer: "kubectl set image deployment/$(name) nginx=nginx:1.27", fails: [2], misconception: The pull policy follows the tag.}

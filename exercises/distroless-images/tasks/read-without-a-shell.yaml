@@ -23,3 +23,13 @@ goals:
 solution: |
   kubectl debug $(name) -i -q --image=busybox:1.37 --profile=general --target=app \
     -- cat /proc/1/root/etc/$(name).conf > $(name).conf
+walkthrough:
+- symptom: The image has no `cat`.
+  run: kubectl exec $(name) -- cat /etc/$(name).conf
+  shows: not found
+- fix: An ephemeral container brings one. With `--target`, it finds the files of the application under `/proc/1/root`.
+- verify: You have the file, and the Pod has not restarted.
+  run: |
+    ls
+    kubectl get pods
+  shows: Running 0

@@ -54,3 +54,14 @@ solution:
                 path: /
                 port: 3000
   run: kubectl replace --force -f prints.yaml
+walkthrough:
+- symptom: The container runs, but is not ready.
+  run: kubectl get pods
+  shows: 0/1 Running
+- diagnose: The probe needs `sh`, and a distroless image has no shell.
+  run: kubectl describe pod prints
+  shows: Readiness probe
+- fix: With `httpGet`, the kubelet sends the request itself. A probe cannot be edited, so recreate the Pod.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running

@@ -48,6 +48,19 @@ solution:
   run: |
     docker build -q -t $(name):2 .
     kubectl set image pod/$(name) $(name)=$(name):2
+walkthrough:
+- symptom: The container starts and ends.
+  run: kubectl get pods
+  shows: 0/1
+- diagnose: >-
+    Node.js tries to load `/bin/sh` as a script. The base image already starts Node.js, and the shell form of `CMD` passes it `/bin/sh
+    -c`.
+  run: kubectl logs $(name)
+  shows: /bin/sh
+- fix: Use the exec form, with only the script.
+- verify: The Pod is ready.
+  run: kubectl get pods
+  shows: 1/1 Running
 wrong_answers:
 - answer: |
     docker build -q -t $(name):2 .

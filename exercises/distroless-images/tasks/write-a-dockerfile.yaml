@@ -31,3 +31,11 @@ solution:
       FROM nginx:1.27
       COPY index.html /usr/share/nginx/html/index.html
   run: docker build -t $(name):1 .
+walkthrough:
+- fix: "`FROM` takes over the files and the command of nginx, and `COPY` adds the page."
+- verify: A Pod with the image serves the page.
+  minutes: 0
+  run: |
+    kubectl run trial --image=$(name):1
+    sleep 20
+    kubectl exec trial -- curl -s localhost

@@ -99,6 +99,32 @@ solution:
     sleep 30
     sed -i 's|path: /var/lib/etcd$|path: $(directory)|' /root/etcd.yaml
     mv /root/*.yaml /etc/kubernetes/manifests/
+walkthrough:
+- diagnose: The manifest of etcd names certificates that a client can use too.
+  run: grep -- -file /etc/kubernetes/manifests/etcd.yaml
+  shows: ["--cert-file", "--key-file", "--trusted-ca-file"]
+- fix: Save the snapshot. The deletion happens after this.
+  run: |
+    etcdctl snapshot save /var/backups/etcd.db \
+      --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+      --cert=/etc/kubernetes/pki/etcd/server.crt \
+      --key=/etc/kubernetes/pki/etcd/server.key
+- fix: Restore it into a new directory. The two last flags make clients list everything again.
+  run: etcdutl snapshot restore /var/backups/etcd.db --data-dir=$(directory) --bump-revision=1000000000 --mark-compacted
+- fix: Stop the control plane by moving its manifests away.
+  run: |
+    mkdir /root/manifests
+    mv /etc/kubernetes/manifests/*.yaml /root/manifests/
+    sleep 30
+- fix: Point etcd's volume to the restored directory. `vi` opens the file in the editor.
+  run: vi /root/manifests/etcd.yaml
+  replace:
+    "path: /var/lib/etcd\n": "path: $(directory)\n"
+- fix: Start the control plane again.
+  run: mv /root/manifests/*.yaml /etc/kubernetes/manifests/
+- verify: The API server answers again, with the restored data.
+  run: kubectl get configmaps -A
+  shows: $(name)
 alternatives:
 - description: Environment variables and another client certificate work too.
   answer:

@@ -66,6 +66,14 @@ solution: |
   etcdctl member remove $(dead.id)
   etcdctl member add etcd-4 --peer-urls=https://172.18.0.20:2380
   etcd start 4
+walkthrough:
+- diagnose: Find the ID of the failed member.
+  run: etcdctl member list
+  shows: $(dead.id)
+- fix: Remove it first. Adding first would raise the quorum to three while only two members run.
+- verify: All three members are healthy.
+  run: etcdctl endpoint health --cluster
+  shows: is healthy
 alternatives:
 - description: A learner copies the data before it votes.
   answer: |

@@ -59,6 +59,17 @@ solution: |
   etcdctl compaction 18
   etcdctl defrag
   etcdctl alarm disarm
+walkthrough:
+- symptom: etcd has raised an alarm, and refuses writes until it is disarmed.
+  run: etcdctl alarm list
+  shows: NOSPACE
+- diagnose: Old revisions use the space. Find the current one.
+  run: etcdctl endpoint status -w json
+  shows: '"revision":18'
+- fix: Compaction discards the old revisions, and defragmentation shrinks the file. Only then does disarming last.
+- verify: Writes work again.
+  run: etcdctl put test 1
+  shows: OK
 alternatives:
 - description: The alarm can be disarmed before defragmentation if no client writes in between.
   answer: |

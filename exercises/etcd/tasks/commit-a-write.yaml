@@ -26,3 +26,9 @@ solution: |
   raft run 40
   raft propose 2 x
   raft settle
+walkthrough:
+- fix: After an election timeout, the two remaining nodes elect a leader. They are a quorum, so they can commit the write.
+- verify: Both have it in their log.
+  minutes: 0
+  run: raft status
+  shows: :x

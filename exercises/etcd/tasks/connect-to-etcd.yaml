@@ -16,3 +16,12 @@ solution: |
     --cacert=/etc/kubernetes/pki/etcd/ca.crt \
     --cert=/etc/kubernetes/pki/etcd/server.crt \
     --key=/etc/kubernetes/pki/etcd/server.key > $(file)
+walkthrough:
+- diagnose: etcd accepts only clients with a certificate. Its manifest names suitable files.
+  run: grep -- -file /etc/kubernetes/manifests/etcd.yaml
+  shows: ["--cert-file", "--key-file", "--trusted-ca-file"]
+- fix: Pass all three to etcdctl.
+- verify: The file lists the member.
+  minutes: 0
+  run: cat $(file)
+  shows: started

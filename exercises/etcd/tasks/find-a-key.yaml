@@ -22,3 +22,12 @@ goals:
   - Keys have the form `/registry/RESOURCE/NAMESPACE/NAME`.
   - "`etcdctl get KEY > proof.txt` saves both the key and its value."
 solution: etcdctl get /registry/secrets/$(namespace)/$(name) > proof.txt
+walkthrough:
+- diagnose: The key of an object consists of its resource, its namespace and its name.
+  run: etcdctl get /registry/secrets --prefix --keys-only
+  shows: $(namespace)/$(name)
+- fix: Save its value.
+- verify: The token is there in plain text.
+  minutes: 0
+  run: grep -o $(token) proof.txt
+  shows: $(token)

@@ -27,5 +27,26 @@ solution: |
   sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml
   mv /root/manifests/*.yaml /etc/kubernetes/manifests/
   sleep 60
+walkthrough:
+- symptom: The namespace is still missing.
+  run: kubectl get namespace shop
+  shows: NotFound
+- diagnose: A restore only creates a directory. The `path` of etcd's volume is still the old one.
+  run: grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml
+  shows: "path: /var/lib/etcd"
+- fix: Stop the control plane by moving its manifests away.
+  run: |
+    mkdir /root/manifests
+    mv /etc/kubernetes/manifests/*.yaml /root/manifests/
+    sleep 30
+- fix: Point etcd's volume to the restored directory. `vi` opens the file in the editor.
+  run: vi /root/manifests/etcd.yaml
+  replace:
+    "path: /var/lib/etcd\n": "path: /var/lib/etcd-restored\n"
+- fix: Start the control plane again.
+  run: mv /root/manifests/*.yaml /etc/kubernetes/manifests/
+- verify: The namespace is back.
+  run: kubectl get namespace shop
+  shows: Active
 wrong_answers:
 - {answer: kubectl create namespace shop, fails: [1], misconception: A new namespace with the same name is a restore.}

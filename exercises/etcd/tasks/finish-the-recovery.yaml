@@ -26,5 +26,13 @@ goals:
 solution: |
   etcdctl defrag
   etcdctl alarm disarm
+walkthrough:
+- symptom: The alarm is still active.
+  run: etcdctl alarm list
+  shows: NOSPACE
+- fix: Compaction has freed space only inside the file. Shrink the file first, or the alarm would return.
+- verify: Writes work again.
+  run: etcdctl put test 1
+  shows: OK
 wrong_answers:
 - {answer: etcdctl defrag, fails: [1], misconception: The alarm ends when there is space again.}

@@ -62,6 +62,34 @@ solution: |
   sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml
   mv /root/manifests/*.yaml /etc/kubernetes/manifests/
   sleep 60
+walkthrough:
+- fix: Save the present state first.
+  run: |
+    etcdctl snapshot save /var/backups/before-restore.db \
+      --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+      --cert=/etc/kubernetes/pki/etcd/server.crt \
+      --key=/etc/kubernetes/pki/etcd/server.key
+- diagnose: The second value is the revision. The snapshot with the higher one is more recent.
+  minutes: 0
+  run: |
+    etcdutl snapshot status /var/backups/amber.db
+    etcdutl snapshot status /var/backups/blue.db
+- fix: Restore it into a new directory. The two last flags make clients list everything again.
+  run: etcdutl snapshot restore /var/backups/amber.db --data-dir=/var/lib/etcd-restored --bump-revision=1000000000 --mark-compacted
+- fix: Stop the control plane by moving its manifests away.
+  run: |
+    mkdir /root/manifests
+    mv /etc/kubernetes/manifests/*.yaml /root/manifests/
+    sleep 30
+- fix: Point etcd's volume to the restored directory. `vi` opens the file in the editor.
+  run: vi /root/manifests/etcd.yaml
+  replace:
+    "path: /var/lib/etcd\n": "path: /var/lib/etcd-restored\n"
+- fix: Start the control plane again.
+  run: mv /root/manifests/*.yaml /etc/kubernetes/manifests/
+- verify: The Deployment is back.
+  run: kubectl get deployments -n shop
+  shows: web
 wrong_answers:
 - answer: cp /var/backups/amber.db /var/backups/before-restore.db
   fails: [1, 2]

@@ -21,6 +21,14 @@ goals:
   - "`etcdctl get /shop/$(key) -w fields` shows the `CreateRevision`."
   - Read the key with `--rev` and that number, and save the output.
 solution: etcdctl get /shop/$(key) --rev=3 > first.txt
+walkthrough:
+- diagnose: "`create_revision` says at which revision the key got its first value."
+  run: etcdctl get /shop/$(key) -w json
+  shows: '"create_revision":3'
+- fix: Read the key as it was at that revision.
+- verify: The file has the first value.
+  minutes: 0
+  run: cat first.txt
 wrong_answers:
 - append: etcdctl get /shop/$(key) >> first.txt
   fails: [1]

@@ -24,3 +24,8 @@ goals:
   - *hint-1
 takeaway: "**Solved.** Writes work, but one more failure would stop them again. Repair the other members soon."
 solution: etcd start 3
+walkthrough:
+- fix: The quorum of five members is three. Two are running, so one more is enough.
+- verify: Writes work again.
+  run: etcdctl put test 1
+  shows: OK

@@ -116,3 +116,15 @@ solution:
                     hostPath:
                       path: /var/backups
   run: kubectl apply -f etcd-backup.yaml
+walkthrough:
+- diagnose: The snapshot goes to an `emptyDir`, which is deleted with its Pod.
+  run: kubectl get cronjob etcd-backup -n kube-system -o yaml
+  shows: ["snapshot", "emptyDir: {}"]
+- fix: Use the directory of the node.
+- verify: Start one Job now, and look for its file.
+  minutes: 0
+  run: |
+    kubectl create job trial -n kube-system --from=cronjob/etcd-backup
+    sleep 30
+    ls /var/backups
+  shows: .db

@@ -25,6 +25,14 @@ goals:
   - *hint-1
 solution: |
   kubectl patch configmap $(name) -p '{"data": {"poster": "12"}}'
+walkthrough:
+- symptom: Somebody changed the object after Ann had read it. Her file would undo that change.
+  run: kubectl replace -f $(name).yaml
+  shows: Conflict
+- fix: A patch sends only her own change.
+- verify: Both prices are new.
+  run: kubectl get configmap $(name) -o yaml
+  shows: ["poster: \"12\"", "print: \"4\""]
 wrong_answers:
 - answer: grep -v resourceVersion $(name).yaml | kubectl replace -f -
   fails: [2]

@@ -36,3 +36,11 @@ solution:
       spec:
         backupName: birch
   run: kubectl apply -f restore.yaml
+walkthrough:
+- diagnose: Compare what the backups include.
+  run: kubectl get backups -n velero -o custom-columns=NAME:.metadata.name,NAMESPACES:.spec.includedNamespaces
+  shows: birch
+- fix: A Restore names the backup, and belongs in Velero's namespace.
+- verify: The objects are back.
+  run: kubectl get configmaps,deployments -n $(name)
+  shows: ["covers", "albums 1/1"]

@@ -17,3 +17,8 @@ solution: |
     --cacert=/etc/kubernetes/pki/etcd/ca.crt \
     --cert=/etc/kubernetes/pki/etcd/server.crt \
     --key=/etc/kubernetes/pki/etcd/server.key
+walkthrough:
+- fix: etcdctl needs the certificate of the authority, and a client certificate with its key.
+- verify: The file is a readable snapshot.
+  minutes: 0
+  run: etcdutl snapshot status /var/backups/$(file).db -w table

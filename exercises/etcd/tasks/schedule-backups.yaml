@@ -48,6 +48,12 @@ solution:
             - $(name)
           ttl: 48h
   run: kubectl apply -f schedule.yaml
+walkthrough:
+- fix: The schedule means minute 0 of every hour, and the `ttl` of two days is written in hours.
+- verify: The Schedule has created a Backup.
+  minutes: 60
+  run: kubectl get backups -n velero
+  shows: hourly-
 alternatives:
 - replace: ["48h", "2880m"]
   description: The same duration in minutes.

@@ -72,6 +72,12 @@ solution: |
   raft propose 3 kept
   raft heal
   raft run 10
+walkthrough:
+- fix: The three nodes elect a leader and commit their write. After the partition ends, that leader overwrites the uncommitted entry.
+- verify: All five logs are equal.
+  minutes: 0
+  run: raft status
+  shows: kept
 alternatives:
 - description: A follower forwards a write to its leader.
   answer: |

@@ -65,6 +65,11 @@ goals:
 
 solution: |
   kubectl patch configmap $(name) --type=merge -p '{"data":{"cpu":"$(cpu)"}}'
+walkthrough:
+- fix: A patch contains only Ann's change, and applies to the current object.
+- verify: Her change and both of Ben's are there.
+  run: kubectl get configmap $(name) -o yaml
+  shows: ["cpu: \"$(cpu)\"", "memory: \"$(memory)\"", "checked: ben"]
 alternatives:
 - description: A strategic merge patch also changes one entry of a map.
   answer: |

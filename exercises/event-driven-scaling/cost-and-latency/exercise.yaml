@@ -124,6 +124,11 @@ solution: |
           mode: QueueLength
           value: "8"
           host: http://guest:guest@rabbitmq/
+walkthrough:
+- fix: A lower target shortens the wait. A low maximum keeps a cold start from adding many Pods that then stay for five minutes.
+- verify: The HPA has the new target and maximum. Check runs both load patterns.
+  run: kubectl get hpa
+  shows: keda-hpa
 alternatives:
 - description: One permanent Pod avoids the backlog of a cold start.
   answer: |

@@ -102,6 +102,11 @@ goals:
 
 solution: |
   kubectl annotate scaledobject $(q.app) autoscaling.keda.sh/paused-replicas=$(q.keep)
+walkthrough:
+- fix: This annotation sets the number of replicas and stops scaling. Removing it resumes scaling.
+- verify: The Deployment has that number.
+  run: kubectl get deployment $(q.app)
+  shows: $(q.keep)/$(q.keep)
 alternatives:
 - description: A patch sets the same annotation.
   answer: |

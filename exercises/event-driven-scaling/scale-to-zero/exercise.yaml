@@ -143,6 +143,12 @@ solution: |
           mode: QueueLength
           value: "$(q.each)"
           host: amqp://guest:guest@rabbitmq:5672/
+walkthrough:
+- fix: The default minimum is zero. `value` is the number of messages for each Pod.
+- verify: With an empty queue, no Pod is left.
+  minutes: 6
+  run: kubectl get deployment $(app)
+  shows: 0/0
 alternatives:
 - description: The defaults can be written out, and the intervals can be shorter.
   answer: |

@@ -125,6 +125,11 @@ solution: |
           mode: QueueLength
           value: "1"
           host: amqp://guest:guest@rabbitmq:5672/
+walkthrough:
+- fix: The default strategy subtracts the running Jobs, although their messages have already left this queue. `accurate` does not.
+- verify: The ScaledJob is ready, with the new maximum.
+  run: kubectl get scaledjobs
+  shows: $(q.most)*True
 alternatives:
 - description: The eager strategy also starts a Job for each waiting message.
   answer: |

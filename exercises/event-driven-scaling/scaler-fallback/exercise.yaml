@@ -126,6 +126,11 @@ solution: |
           mode: QueueLength
           value: "10"
           host: amqp://guest:guest@rabbitmq:5672/
+walkthrough:
+- fix: After more than three failures in a row, KEDA uses this number of replicas.
+- verify: The ScaledObject is ready. `FALLBACK` stays false while the scaler works.
+  run: kubectl get scaledobject
+  shows: "True"
 alternatives:
 - description: A lower threshold also meets the deadline.
   answer: |

@@ -157,6 +157,11 @@ solution: |
           mode: QueueLength
           value: "$(q.each)"
           host: amqp://guest:guest@rabbitmq:5672/
+walkthrough:
+- fix: The shorter queue decides how many parcels can be sent, so scale on the minimum of the two.
+- verify: The HPA has one combined metric.
+  run: kubectl describe hpa
+  shows: '"composite-metric"'
 alternatives:
 - description: A conditional expression calculates the minimum too.
   answer: |

@@ -149,6 +149,11 @@ solution: |
           - type: Pods
             value: 1
             periodSeconds: 60
+walkthrough:
+- fix: Each policy limits the change within 60 seconds. Without a stabilization window, scaling down starts at once.
+- verify: The HPA has one policy for each direction.
+  run: kubectl describe hpa
+  shows: "Type: Pods"
 alternatives:
 - description: With selectPolicy Min, the stricter of two policies applies.
   answer: |

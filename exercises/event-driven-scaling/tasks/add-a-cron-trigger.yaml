@@ -82,6 +82,14 @@ solution:
               end: 30 12 * * *
               desiredReplicas: "6"
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: >-
+    With several triggers, the highest result counts. So the cron trigger is a minimum for its period, and the queue can still ask for
+    more.
+- verify: Six Pods are ready before the sale.
+  minutes: 48
+  run: kubectl get deployment $(name)
+  shows: 6/6
 wrong_answers:
 - replace: ["start: 45 11", "start: 0 0"]
   fails: [1]

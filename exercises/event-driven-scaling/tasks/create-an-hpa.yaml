@@ -36,5 +36,10 @@ goals:
   - Read `MAXPODS` in `kubectl get hpa`.
   - Set `maxReplicas` with `kubectl edit hpa`.
 solution: kubectl autoscale deployment $(name) --cpu=$(target)% --min=2 --max=$(maximum.number)
+walkthrough:
+- fix: The target is a percentage of the CPU request.
+- verify: Without load, the HPA keeps its minimum.
+  run: kubectl get hpa
+  shows: $(target)% 2 $(maximum.number) 2
 wrong_answers:
 - {answer: kubectl autoscale deployment $(name) --cpu=$(target)% --max=$(maximum.number), fails: [2], misconception: An HPA keeps two replicas by default.}

@@ -44,3 +44,23 @@ goals:
   - Correct the key with `kubectl edit triggerauthentication rabbitmq`.
 solution: |
   kubectl patch triggerauthentication rabbitmq --type=json -p '[{"op": "replace", "path": "/spec/secretTargetRef/0/key", "value": "url"}]'
+walkthrough:
+- symptom: The ScaledObject is not ready.
+  run: kubectl get scaledobject
+  shows: "False"
+- diagnose: The scaler has no `host`, which should come from the TriggerAuthentication.
+  run: kubectl events --types=Warning
+  shows: host
+- diagnose: That asks for the key `uri`, and the Secret has `url`.
+  run: |
+    kubectl get triggerauthentication rabbitmq -o yaml
+    kubectl describe secret rabbitmq
+  shows: ["key: uri", "url:"]
+- fix: Use the key that the Secret has.
+  run: kubectl edit triggerauthentication rabbitmq
+  replace:
+    "key: uri": "key: url"
+- verify: KEDA has tried again, and forty messages get four Pods.
+  minutes: 3
+  run: kubectl get deployment $(name)
+  shows: 4/4

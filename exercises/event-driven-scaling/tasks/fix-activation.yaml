@@ -60,6 +60,14 @@ solution:
               value: "10"
               activationValue: "0"
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: KEDA starts the first Pod only when the queue is longer than this.
+  run: grep activation $(name).yaml
+  shows: activationValue
+- fix: With 0, one message is enough.
+- verify: The ScaledObject is ready.
+  run: kubectl get scaledobject
+  shows: "True"
 wrong_answers:
 - answer: |
     sed -i 's/activationValue: "$(threshold)"/activationValue: "1"/' $(name).yaml

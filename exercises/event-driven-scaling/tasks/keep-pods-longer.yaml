@@ -77,3 +77,8 @@ solution:
           scaleDown:
             stabilizationWindowSeconds: 900
   run: kubectl apply -f $(name)-hpa.yaml
+walkthrough:
+- fix: The HPA uses its highest recommendation within the window. Fifteen minutes are longer than a pause.
+- verify: The window applies to scaling down.
+  run: kubectl describe hpa
+  shows: 900 seconds

@@ -76,6 +76,11 @@ solution:
               mode: QueueLength
               value: "10"
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: Eight Pods only keep up, so a few more are needed to catch up. A photo waits for about as many seconds as the target.
+- verify: The HPA has the new target and maximum. Check runs the sale.
+  run: kubectl get hpa
+  shows: /10*12
 alternatives:
 - replace: ["minReplicaCount: 0", "idleReplicaCount: 0\n  minReplicaCount: 9"]
   description: A high minimum that applies only while there are messages.

@@ -71,3 +71,8 @@ solution:
               mode: QueueLength
               value: "1"
   run: kubectl apply -f calendars.yaml
+walkthrough:
+- fix: "`value` is the number of messages for each Job, and `maxReplicaCount` limits the Jobs at a time."
+- verify: Four Jobs run.
+  run: kubectl get jobs
+  shows: Running

@@ -70,5 +70,13 @@ solution:
                   requests:
                     cpu: 200m
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: Utilization is a percentage of the CPU request, and the container has none.
+  run: kubectl describe hpa $(name)
+  shows: ScalingActive False
+- fix: Add the request. Also remove `replicas`, so that applying the file leaves that field to the HPA.
+- verify: The HPA can calculate now.
+  run: kubectl describe hpa $(name)
+  shows: ScalingActive True
 wrong_answers:
 - {answer: kubectl set resources deployment $(name) --requests=cpu=200m, fails: [2], misconception: An HPA takes precedence over `replicas` in a manifest.}

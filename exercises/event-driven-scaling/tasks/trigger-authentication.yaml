@@ -79,6 +79,14 @@ solution:
             authenticationRef:
               name: $(secret)
   run: kubectl apply -f mailer.yaml
+walkthrough:
+- diagnose: Find the key of the Secret.
+  run: kubectl describe secret $(secret)
+  shows: "address:"
+- fix: The TriggerAuthentication supplies that key as the parameter `host`, and the trigger refers to it.
+- verify: The ScaledObject is ready without the password.
+  run: kubectl get scaledobject
+  shows: "True"
 wrong_answers:
 - replace: ["authenticationRef:\n        name: $(secret)", "  host: http://rabbitmq.default:15672/"]
   fails: [3]

@@ -68,6 +68,11 @@ solution:
               mode: QueueLength
               value: "25"
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: "`value` is the number of messages for each Pod. The minimum is zero by default."
+- verify: The ScaledObject is ready.
+  run: kubectl get scaledobject
+  shows: "True"
 wrong_answers:
 - replace: ["\"25\"", "\"30\""]
   fails: [2]

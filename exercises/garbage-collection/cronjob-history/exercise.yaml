@@ -106,6 +106,12 @@ solution: |
             containers:
               - name: main
                 image: registry.example/$(job):1.0
+walkthrough:
+- fix: The history limit belongs to the CronJob. The time to live belongs to each Job, so it also works while the CronJob is suspended.
+- verify: After four runs, only the newest are left.
+  minutes: 45
+  run: kubectl get jobs
+  shows: Complete
 alternatives:
 - description: The limit for failed Jobs has no effect if no Job fails.
   answer: |

@@ -96,6 +96,11 @@ solution: |
         containers:
           - name: main
             image: registry.example/$(job):1.0
+walkthrough:
+- fix: Only a Job has a time to live. The Pod's `spec` becomes that of its template.
+- verify: The Job runs. The two hours begin when it ends.
+  run: kubectl get jobs
+  shows: Running
 alternatives:
 - description: OnFailure also works, and a few more seconds are within the tolerance.
   answer: |

@@ -127,6 +127,15 @@ solution:
           containers:
             - name: main
               image: registry.example/$(app):1.0
+walkthrough:
+- diagnose: The new Deployment keeps the Pods only if it has the same selector and template.
+  run: kubectl describe deployment $(app)-old
+  shows: ["Selector:", "Image:"]
+- fix: "`orphan` leaves the ReplicaSet without an owner, and the new Deployment adopts it."
+- verify: The old ReplicaSet has a new owner.
+  run: |
+    kubectl describe replicaset | grep -e ^Name: -e Controlled
+  shows: Deployment/$(app)
 alternatives:
 - description: The deletion does not need to wait.
   answer:

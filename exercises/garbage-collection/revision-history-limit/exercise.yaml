@@ -113,6 +113,11 @@ solution: |
         containers:
           - name: main
             image: registry.example/$(app):1.0
+walkthrough:
+- fix: "The limit counts only old revisions: here, those from 4 down to $(reach.back)."
+- verify: The limit is stored. Check performs the four updates.
+  run: kubectl get deployment $(app) -o yaml
+  shows: "revisionHistoryLimit: $(reach.limit)"
 alternatives:
 - description: The update strategy does not affect the history.
   answer: |

@@ -84,6 +84,19 @@ goals:
 solution: |
   kubectl create configmap $(key) -n archive --from-literal=total=$(total)
   kubectl patch configmap $(key) -n $(team) --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'
+walkthrough:
+- symptom: The conditions name the kind that remains, and its finalizer.
+  run: kubectl describe namespace $(team)
+  shows: Remaining True
+- diagnose: Read its data while it still exists.
+  run: kubectl get configmaps -n $(team) -o yaml
+  shows: ["name: $(key)", "total: \""]
+- fix: Do the work of the finalizer first, and then remove it.
+- verify: The namespace is gone, and the copy exists.
+  run: |
+    kubectl get namespace $(team)
+    kubectl get configmaps -n archive
+  shows: ["NotFound", "$(key)"]
 alternatives:
 - description: A merge patch can remove the whole list of finalizers.
   answer: |

@@ -27,5 +27,13 @@ goals:
   - Select Undo, and try your selector with `kubectl get pods` before you delete.
   - *hint-1
 solution: kubectl delete pods --field-selector=status.phase=Failed
+walkthrough:
+- diagnose: Evicted Pods are in the phase `Failed`, and `report` is not. Try the selector with `get` first.
+  run: kubectl get pods --field-selector=status.phase=Failed
+  shows: $(name)-
+- fix: Use the same selector to delete them.
+- verify: "`report` and the replacements remain."
+  run: kubectl get pods
+  shows: report
 wrong_answers:
 - {answer: "kubectl delete pods --field-selector=status.phase!=Running", fails: [2], misconception: Every Pod that does not run has failed.}

@@ -17,3 +17,16 @@ goals:
   - The lesson shows how to list a node's images. `kubectl describe pods | grep Image:` lists those in use.
   - The kubelet never deletes an image that a container uses. Save your answer with `echo NAME > image.txt`.
 solution: echo httpd:2.4 > image.txt
+walkthrough:
+- diagnose: The node has three images.
+  run: kubectl get node n1 -o yaml
+  shows: ["httpd:2.4", "redis:8.0", "nginx:1.27"]
+- diagnose: Containers use two of them, and the kubelet never deletes those.
+  run: |
+    kubectl describe pods | grep Image:
+  shows: "Image:"
+- fix: Save the name of the third.
+- verify: The file has only that name.
+  minutes: 0
+  run: cat image.txt
+  shows: httpd

@@ -59,5 +59,15 @@ solution:
                   - echo
                   - Database migrated
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: The time counts from the end of the Job. Fifteen minutes lie between the two limits.
+- verify: The Job is still there.
+  minutes: 10
+  run: kubectl get jobs
+  shows: Complete
+- verify: Now it is gone.
+  minutes: 10
+  run: kubectl get jobs
+  shows: No resources
 wrong_answers:
 - {answer: kubectl apply -f $(name).yaml, fails: [2], misconception: Finished Jobs are deleted by default.}

@@ -21,6 +21,11 @@ goals:
   - *hint-1
   - Select Undo, and delete the Deployment with `--cascade=orphan`.
 solution: kubectl delete deployment $(name) --cascade=orphan
+walkthrough:
+- fix: The policy `orphan` deletes only the owner.
+- verify: The ReplicaSet and its Pods remain.
+  run: kubectl get deployments,replicasets,pods
+  shows: Running
 wrong_answers:
 - {answer: kubectl delete deployment $(name) --cascade=foreground, fails: [2], misconception: Foreground deletion keeps the dependents.}
 - answer: |

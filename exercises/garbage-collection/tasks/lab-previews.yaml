@@ -49,6 +49,29 @@ solution: |
   kubectl patch service web -n $(namespace) --type=json -p '[{"op": "remove", "path": "/metadata/finalizers/0"}]'
   kubectl patch job import -p '{"spec": {"ttlSecondsAfterFinished": 60}}'
   kubectl delete deployment preview --cascade=orphan
+walkthrough:
+- symptom: The namespace waits until everything in it is gone.
+  run: kubectl get namespaces
+  shows: Terminating
+- diagnose: Its conditions name the kind that remains, and the finalizer.
+  run: |
+    kubectl describe namespace $(namespace)
+    kubectl get services -n $(namespace)
+  shows: ["Remaining True", "web"]
+- fix: The cleanup has been done, so remove the finalizer from the Service.
+  run: kubectl edit service web -n $(namespace)
+  replace:
+    "  finalizers:\n  - example.com/dns-record\n": ""
+- fix: A time to live also works for a Job that has already finished.
+  run: |
+    kubectl patch job import -p '{"spec": {"ttlSecondsAfterFinished": 60}}'
+- fix: The policy `orphan` deletes only the owner.
+  run: kubectl delete deployment preview --cascade=orphan
+- verify: Only the two Pods are left.
+  run: |
+    kubectl get namespace $(namespace)
+    kubectl get jobs,deployments,pods
+  shows: ["NotFound", "Running"]
 takeaway: "**Solved.** The ReplicaSet is now an orphan. It keeps replacing its Pods until you delete it."
 equivalent_mutants:
 - {mutation: "append kubectl delete namespace/$(namespace)*", reason: The namespace has already been deleted.}

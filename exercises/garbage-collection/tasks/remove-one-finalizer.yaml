@@ -23,6 +23,14 @@ goals:
   - Delete one line with `kubectl edit secret preview-tls`, or use a JSON patch. The second item has the number 1.
 solution: |
   kubectl patch secret preview-tls --type=json -p '[{"op": "remove", "path": "/metadata/finalizers/1"}]'
+walkthrough:
+- diagnose: The finalizer to remove is the second in the list.
+  run: kubectl get secret preview-tls -o yaml
+  shows: "- example.com/"
+- fix: A JSON patch counts from 0.
+- verify: The Secret still waits for the other controller.
+  run: kubectl get secret preview-tls -o yaml
+  shows: "- example.com/"
 wrong_answers:
 - {answer: kubectl delete secret preview-tls --force --wait=false, fails: [1], misconception: "`--force` removes finalizers."}
 equivalent_mutants:

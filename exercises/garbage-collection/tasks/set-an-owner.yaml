@@ -36,3 +36,8 @@ solution: |
         uid: $OWNER
   EOF
   kubectl patch secret $(name)-token --patch-file owner.yaml
+walkthrough:
+- fix: A reference needs the name and the UID of the owner. These commands put the UID into the file; you can also paste it in the editor.
+- verify: The Secret has an owner, and has not been collected.
+  run: kubectl get secret $(name)-token -o yaml
+  shows: ["ownerReferences:", "kind: Job"]

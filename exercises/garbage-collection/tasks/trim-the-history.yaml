@@ -26,6 +26,14 @@ goals:
   - *hint-1
 solution: |
   kubectl patch deployment $(name) -p '{"spec": {"revisionHistoryLimit": 3}}'
+walkthrough:
+- fix: The limit counts the old ReplicaSets, and applies after every release.
+  run: kubectl edit deployment $(name)
+  replace:
+    "revisionHistoryLimit: 10": "revisionHistoryLimit: 3"
+- verify: Three old ones remain beside the current one.
+  run: kubectl get replicasets
+  shows: 0 0 0
 wrong_answers:
 - answer: |
     kubectl patch deployment $(name) -p '{"spec": {"revisionHistoryLimit": 4}}'

@@ -66,6 +66,12 @@ solution:
     teardown.sh: |
       kubectl delete deployment $(name) --cascade=foreground
   run: sh teardown.sh
+walkthrough:
+- fix: kubectl waits until the Deployment is gone. With `foreground`, that happens only after its Pods are gone.
+- verify: No Pod is left when the script ends.
+  minutes: 0
+  run: kubectl get pods -l app=$(name)
+  shows: No resources
 alternatives:
 - answer: echo 'kubectl wait --for=delete pods -l app=$(name) --timeout=5m' >> teardown.sh
   description: The script waits for the Pods itself.

@@ -189,6 +189,11 @@ solution: |
                 app: $(caller)
         ports:
           - port: $(port)
+walkthrough:
+- fix: The client's egress is already allowed, so only the server's ingress is missing. A new policy adds to the existing ones.
+- verify: The rule has one peer and one port.
+  run: kubectl describe networkpolicy allow-$(caller) -n office
+  shows: ["To Port:", "app=$(caller)"]
 alternatives:
 - description: The existing policy can get a second peer.
   answer: |

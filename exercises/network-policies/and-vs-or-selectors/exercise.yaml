@@ -140,6 +140,14 @@ solution: |
                 type: monitoring
         ports:
           - port: $(port)
+walkthrough:
+- diagnose: There are two peers, each under its own `From`. A client needs to match only one.
+  run: kubectl describe networkpolicy metrics -n app
+  shows: ["team=", "type="]
+- fix: Without the second dash, both selectors belong to one peer.
+- verify: A client must now match both.
+  run: kubectl describe networkpolicy metrics -n app
+  shows: ["team=", "type="]
 alternatives:
 - description: matchExpressions can express the same conditions.
   answer: |

@@ -156,6 +156,11 @@ solution: |
           - podSelector:
               matchLabels:
                 app: $(own)
+walkthrough:
+- fix: Exclude the metadata service and the ranges of the Pods and nodes. DNS and `$(own)` are in those ranges, so they get their own rules.
+- verify: The policy has the three exceptions, and leaves ingress alone.
+  run: kubectl describe networkpolicy restrict-egress -n $(ns)
+  shows: ["Except:", "Policy Types:"]
 alternatives:
 - description: Three policies allow the same connections.
   answer: |

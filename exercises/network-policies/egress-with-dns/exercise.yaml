@@ -149,6 +149,14 @@ solution: |
             port: 53
           - protocol: TCP
             port: 53
+walkthrough:
+- diagnose: The API server has added the type `Ingress`, which blocks the shop. And the only egress rule does not cover DNS.
+  run: kubectl describe networkpolicy allow-gateway
+  shows: ["Policy Types:", "To Port:"]
+- fix: State the type, and add a rule for the DNS server.
+- verify: Port 53 is allowed, and ingress is no longer affected.
+  run: kubectl describe networkpolicy allow-gateway
+  shows: ["53/", "Not affecting ingress"]
 alternatives:
 - description: DNS can have its own policy.
   answer: |

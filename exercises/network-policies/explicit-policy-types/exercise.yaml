@@ -150,6 +150,14 @@ solution:
       ingress:
         - from:
             - podSelector: {}
+walkthrough:
+- diagnose: The API server has stored a default. It would stay when you add an egress rule.
+  run: kubectl describe networkpolicy $(app)
+  shows: "Policy Types:"
+- fix: "State the types in both files: first both directions, and then only ingress."
+- verify: Egress is unrestricted again.
+  run: kubectl describe networkpolicy $(app)
+  shows: Not affecting egress
 alternatives:
 - description: An empty egress rule allows all egress.
   answer:

@@ -325,6 +325,16 @@ solution: |
     policyTypes:
       - Ingress
       - Egress
+walkthrough:
+- symptom: Each error names a field and its value.
+  run: kubectl apply -f answer.yaml
+  shows: spec.
+- fix: >-
+    A quoted port is a name. Protocols and types are case-sensitive. An exception must lie inside its range, and `endPort` is the last
+    port.
+- verify: All five exist.
+  run: kubectl get networkpolicies -n $(ns)
+  shows: app=
 alternatives:
 - description: TCP can be stated explicitly.
   answer: |

@@ -157,6 +157,14 @@ solution: |
                 app: frontend
         ports:
           - port: http
+walkthrough:
+- diagnose: The policy allows port 80, but it sees the ports of the Pods.
+  run: kubectl describe service $(app)
+  shows: ["TargetPort:", "Endpoints:"]
+- fix: A name is looked up in each Pod, so it fits every version.
+- verify: The rule has the name.
+  run: kubectl describe networkpolicy $(app)
+  shows: http/TCP
 alternatives:
 - description: TCP can be stated explicitly.
   answer: |

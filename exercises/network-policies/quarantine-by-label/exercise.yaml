@@ -158,6 +158,11 @@ solution: |
     policyTypes:
       - Ingress
       - Egress
+walkthrough:
+- fix: A policy without rules isolates the marked Pods. Policies add up, so `web` must also stop selecting them.
+- verify: No Pod can match both selectors.
+  run: kubectl get networkpolicies -n $(ns)
+  shows: $(mark)
 alternatives:
 - description: NotIn also matches Pods without the label.
   answer: |

@@ -109,6 +109,14 @@ solution:
             ports:
               - port: 22
   run: kubectl apply -f policy.yaml
+walkthrough:
+- diagnose: The stored policy still has the default from before the rule was added, so the rule is ignored.
+  run: kubectl describe networkpolicy $(name)
+  shows: ["Not affecting egress", "Policy Types:"]
+- fix: State both types.
+- verify: The egress rule is in effect.
+  run: kubectl describe networkpolicy $(name)
+  shows: ["192.0.2.0/24", "Policy Types:"]
 wrong_answers:
 - replace: ["192.0.2.0/24", "192.0.0.0/8"]
   fails: [1]

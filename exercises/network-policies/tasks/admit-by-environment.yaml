@@ -107,6 +107,11 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f policy.yaml
+walkthrough:
+- fix: "`In` lists the allowed values, so a new namespace without one of them stays out."
+- verify: These namespaces match the same selector.
+  run: kubectl get namespaces -l 'env in (production,$(name))'
+  shows: Active
 wrong_answers:
 - answer: |
     sed -i 's/{}/{matchExpressions: [{key: env, operator: Exists}, {key: env, operator: NotIn, values: [test]}]}/' policy.yaml

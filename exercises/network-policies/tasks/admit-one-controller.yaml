@@ -96,6 +96,14 @@ solution:
             ports:
               - port: 80
   run: kubectl apply -f policy.yaml
+walkthrough:
+- diagnose: Find the label of the controller.
+  run: kubectl get pods -n $(name) --show-labels
+  shows: app=proxy
+- fix: Both selectors are in one list item, so a client must match both.
+- verify: There is one peer, and one port.
+  run: kubectl describe networkpolicy allow-controller -n shop
+  shows: ["To Port:", "NamespaceSelector:", "app=proxy"]
 wrong_answers:
 - replace: ["- port: 80", "- {port: 80, endPort: 90}"]
   fails: [2]

@@ -93,6 +93,11 @@ solution:
         policyTypes:
           - Ingress
   run: kubectl apply -f policy.yaml
+walkthrough:
+- fix: The empty selector matches every Pod, also future ones. Without rules, the policy allows nothing, and the other policies still apply.
+- verify: All Pods are isolated.
+  run: kubectl describe networkpolicy default-deny-ingress
+  shows: <none>
 wrong_answers:
 - replace: ["podSelector: {}", "podSelector: {}\n  ingress: [{ports: [{port: 8080}]}]"]
   fails: [1]

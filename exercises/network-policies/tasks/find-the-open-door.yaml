@@ -3,6 +3,31 @@ diagnosis: true
 variables:
   name: [lockdown, hardening, strict]
   database: [orders, sales-db, purchases]
+  fault:
+  - name: empty-rule
+    policy: $(name)
+    rules: [{}]
+    public_pods: &web {matchLabels: {app: web}}
+    public_rule: &http {ports: [{port: 80}]}
+    clients: &albums {matchLabels: {app: albums}}
+    fix: delete networkpolicy $(name)
+  - name: all-pods-public
+    policy: public
+    rules: []
+    public_pods: {}
+    public_rule: {}
+    clients: *albums
+    fix: >-
+      patch networkpolicy public -p '{"spec": {"podSelector": {"matchLabels": {"app": "web"}}}}'
+  - name: empty-peer
+    policy: database
+    rules: []
+    public_pods: *web
+    public_rule: *http
+    clients: {}
+    fix: >-
+      patch networkpolicy database --type=json
+      -p '[{"op": "add", "path": "/spec/ingress/0/from/0/podSelector/matchLabels", "value": {"app": "albums"}}]'
 task: >-
   The namespace has a default-deny policy, and yet `web` can reach the database. A colleague has added a second deny policy, which changed
   nothing. The names of the policies may not tell the truth.
@@ -34,19 +59,16 @@ setup:
       podSelector:
         matchLabels: {app: $(database)}
       policyTypes: [Ingress]
-      ingress:
-      - {}
+      ingress: $(fault.rules)
 - apply:
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
     metadata: {name: public}
     spec:
-      podSelector:
-        matchLabels: {app: web}
+      podSelector: $(fault.public_pods)
       policyTypes: [Ingress]
       ingress:
-      - ports:
-        - {port: 80}
+      - $(fault.public_rule)
 - apply:
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
@@ -71,8 +93,7 @@ setup:
       policyTypes: [Ingress]
       ingress:
       - from:
-        - podSelector:
-            matchLabels: {app: albums}
+        - podSelector: $(fault.clients)
         ports:
         - {port: 6379}
 - run: 1m
@@ -81,7 +102,7 @@ opening:
 - kubectl get networkpolicies
 rules:
   allow:
-  - {kind: NetworkPolicy, name: $(name)}
+  - {kind: NetworkPolicy, name: $(fault.policy)}
   - {kind: NetworkPolicy, name: deny-$(database)}
 goals:
 - goal: "`web` cannot connect to `$(database)`."
@@ -93,8 +114,13 @@ goals:
   expect:
   - output: {stdout: blocked}
   hints:
-  - No policy can take away what another one allows. You must change or delete the one that allows it.
-  - "Look for `From: <any>` in the descriptions."
+  - No policy can take away what another one allows. Describe each policy that selects `$(database)`, also with an empty selector.
+  - when: empty-rule
+    hint: "Look for `From: <any>`, and delete the policy that has it for the database."
+  - when: all-pods-public
+    hint: The policy for customers selects every Pod. Limit it to `web` with `kubectl edit`.
+  - when: empty-peer
+    hint: An empty `podSelector` under `from` admits every Pod. Limit it to `albums` with `kubectl edit`.
 - goal: Customers reach `web`, `web` reaches `albums`, and only `albums` reaches `$(database)`.
   after: [1]
   expect:
@@ -108,13 +134,49 @@ goals:
       - podSelector: {matchLabels: {app: $(database)}}
         ingress: [{from: [{podSelector: {matchLabels: {app: albums}}}]}]
   hints:
-  - Select Undo, and remove only the rule that admits other clients than `albums` to the database.
-solution: kubectl delete networkpolicy $(name)
+  - Select Undo, and take away only what admits other clients than `albums` to the database.
+solution: kubectl $(fault.fix)
+walkthrough:
+- symptom: "`web` can connect. Policies only add permissions, so one of them allows this."
+  run: kubectl exec web -- nc -zv -w 2 $(database) 6379
+  shows: open
+- diagnose: These policies select the database. `<none>` is an empty selector, which selects every Pod. Describe each of them.
+  run: kubectl get networkpolicies
+  shows: ["app=$(database)", "<none>"]
+- diagnose: Despite its name, this one has an empty rule, which allows every source and port.
+  when: empty-rule
+  run: kubectl describe networkpolicy $(name)
+  shows: <any>
+- fix: The policy `database` already admits `albums`, so this one can go.
+  when: empty-rule
+- diagnose: This one is meant for `web`, but opens every Pod to every source.
+  when: all-pods-public
+  run: kubectl describe networkpolicy public
+  shows: ["PodSelector:", "<any>"]
+- fix: Customers still need it, so limit it to `web`.
+  when: all-pods-public
+  run: kubectl edit networkpolicy public
+  replace:
+    "podSelector: {}": "podSelector:\n    matchLabels:\n      app: web"
+- diagnose: The peer of this one is an empty selector, which admits every Pod in the namespace.
+  when: empty-peer
+  run: kubectl describe networkpolicy database
+  shows: "PodSelector: <none>"
+- fix: "`albums` still needs it, so narrow the peer."
+  when: empty-peer
+  run: kubectl edit networkpolicy database
+  replace:
+    "podSelector: {}": "podSelector:\n        matchLabels:\n          app: albums"
+- verify: "`web` is blocked, and `albums` is not."
+  run: |
+    kubectl exec web -- nc -zv -w 2 $(database) 6379
+    kubectl exec albums -- nc -zv -w 2 $(database) 6379
+  shows: ["timed out", "open"]
 wrong_answers:
 - answer: kubectl delete networkpolicy deny-$(database)
   fails: [1]
   misconception: An empty list of rules allows everything.
 - answer: |
-    kubectl patch networkpolicy $(name) -p '{"spec": {"ingress": [{"from": [{"podSelector": {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["web"]}]}}]}]}}'
+    kubectl patch networkpolicy $(fault.policy) -p '{"spec": {"ingress": [{"from": [{"podSelector": {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["web"]}]}}]}]}}'
   fails: [2]
   misconception: Excluding the one known client closes the door.

@@ -145,6 +145,13 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f policies.yaml
+walkthrough:
+- fix: Each part gets a policy that admits only its client. `orders` also has the type `Egress`, without a rule.
+- verify: "`web` reaches the API, but not the database."
+  run: |
+    kubectl exec web -- nc -zv -w 2 $(name) 8080
+    kubectl exec web -- nc -zv -w 2 orders 6379
+  shows: ["open", "timed out"]
 takeaway: >-
   **Solved.** An attacker in `web` now reaches only one port of `$(name)`, and one in `orders` cannot send the data anywhere.
 wrong_answers:

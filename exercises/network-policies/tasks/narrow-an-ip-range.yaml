@@ -108,6 +108,11 @@ solution:
               - protocol: TCP
                 port: 53
   run: kubectl apply -f policy.yaml
+walkthrough:
+- fix: "`except` removes the company's network from the first block. A second block adds one address again."
+- verify: The rule has both blocks.
+  run: kubectl describe networkpolicy $(name)
+  shows: ["CIDR:", "Except: 192"]
 wrong_answers:
 - replace: ["- 192.168.0.0/16", "- 192.168.0.0/20\n              - 192.168.255.0/24"]
   fails: [2]

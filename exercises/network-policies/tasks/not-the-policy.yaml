@@ -74,3 +74,17 @@ solution:
           - port: 80
             targetPort: 8080
   run: kubectl apply -f service.yaml
+walkthrough:
+- symptom: A policy drops packets, which causes a timeout. A refusal is a reply, so look elsewhere.
+  run: kubectl exec web -- nc -zv -w 2 $(name) 80
+  shows: refused
+- diagnose: A Service without endpoints refuses connections.
+  run: kubectl describe service $(name)
+  shows: ["Selector:", "Endpoints:"]
+- diagnose: A Pod must have all labels of the selector, and this one has no `version`.
+  run: kubectl get pods --show-labels
+  shows: app=$(name)
+- fix: Remove that label from the selector.
+- verify: The connection works, with all policies in place.
+  run: kubectl exec web -- nc -zv -w 2 $(name) 80
+  shows: open

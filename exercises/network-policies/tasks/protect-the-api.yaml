@@ -112,6 +112,13 @@ solution:
             ports:
               - port: 8080
   run: kubectl apply -f policy.yaml
+walkthrough:
+- fix: Change the name, so that the first policy stays. Then change the protected Pods, the client and the port.
+- verify: The client connects, and the intruder does not.
+  run: |
+    kubectl exec $(client) -- nc -zv -w 2 $(name) 8080
+    kubectl exec intruder -- nc -zv -w 2 $(name) 8080
+  shows: ["open", "timed out"]
 wrong_answers:
 - replace: ["matchLabels:\n              app: $(client)", "matchExpressions: [{key: app, operator: NotIn, values: [intruder, orders]}]"]
   fails: [1]

@@ -91,6 +91,13 @@ solution:
               - protocol: TCP
                 port: 53
   run: kubectl apply -f policy.yaml
+walkthrough:
+- fix: "Allow only what is needed: the database, and the DNS server to find it."
+- verify: The database is reachable, and the outside address is not.
+  run: |
+    kubectl exec $(name) -- nc -zv -w 2 orders 6379
+    kubectl exec $(name) -- nc -zv -w 2 198.51.100.7 443
+  shows: ["open", "timed out"]
 wrong_answers:
 - replace: ["  egress:\n", "  egress:\n    - ports: [{port: 53}]\n"]
   fails: [1]

@@ -66,6 +66,15 @@ solution:
     kubectl apply -f policy.yaml
     kubectl exec -n probe client -- nc -zv -w 2 server 80
     echo ignored > verdict.txt
+walkthrough:
+- fix: An empty rule allows everything. Without it, the policy should block every connection.
+  edit: policy.yaml
+  run: kubectl apply -f policy.yaml
+- verify: The connection still succeeds, so nothing enforces the policy.
+  run: kubectl exec -n probe client -- nc -zv -w 2 server 80
+  shows: open
+- fix: Write down the result.
+  run: echo ignored > verdict.txt
 wrong_answers:
 - replace: ["podSelector: {}", "podSelector: {matchLabels: {app: nothing}}"]
   fails: [1]

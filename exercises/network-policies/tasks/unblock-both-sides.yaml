@@ -175,6 +175,23 @@ solution:
             ports:
               - port: 8080
   run: kubectl apply -f policies.yaml
+walkthrough:
+- symptom: The name resolves, and then the connection times out. That is how a policy blocks.
+  run: kubectl exec web -- nc -zv -w 2 $(name) 80
+  shows: timed out
+- diagnose: Policies see the Pod behind the Service. Note its label and its port.
+  run: kubectl describe service $(name)
+  shows: ["Selector:", "Endpoints:"]
+- diagnose: The client's side allows another label, that of the Service.
+  run: kubectl describe networkpolicy web-egress
+  shows: app=$(name)
+- diagnose: The server's side allows another port, that of the Service.
+  run: kubectl describe networkpolicy $(name)-ingress
+  shows: "To Port: 80/TCP"
+- fix: Use the label and the port of the Pod on both sides.
+- verify: The connection works.
+  run: kubectl exec web -- nc -zv -w 2 $(name) 80
+  shows: open
 alternatives:
 - replace: ["port: 8080", "port: http"]
   description: The name of the container port.

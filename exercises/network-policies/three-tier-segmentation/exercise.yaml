@@ -310,6 +310,11 @@ solution: |
                 tier: api
         ports:
           - port: $(db)
+walkthrough:
+- fix: The first policy isolates all Pods and allows DNS. Each connection between two tiers then needs an egress rule and an ingress rule.
+- verify: There is one policy for all Pods, and one for each tier.
+  run: kubectl get networkpolicies -n $(ns)
+  shows: tier=
 alternatives:
 - description: Default deny and DNS can be separate policies.
   answer: |

@@ -157,6 +157,13 @@ solution: |
     - apiGroups: ["$(kind.group)"]
       resources: ["$(kind.plural)"]
       verbs: ["create", "patch", "delete"]
+walkthrough:
+- fix: The default roles collect the rules of ClusterRoles with these labels. `edit` includes everything in `view`.
+- verify: Both have the new resource.
+  run: |
+    kubectl describe clusterrole view
+    kubectl describe clusterrole edit
+  shows: $(kind.plural)
 alternatives:
 - description: The role for edit can repeat the verbs for reading.
   answer: |

@@ -103,6 +103,16 @@ solution: |
   kubectl delete clusterrolebinding $(installer)
   kubectl create clusterrole crd-installer --verb=get,list,create,patch --resource=customresourcedefinitions
   kubectl create clusterrolebinding $(installer) --clusterrole=crd-installer --serviceaccount=$(ns):$(installer)
+walkthrough:
+- symptom: Any Pod with this ServiceAccount can do everything.
+  run: kubectl auth can-i '*' '*' --as=system:serviceaccount:$(ns):$(installer)
+  shows: "yes"
+- fix: Give it only what it needs. `roleRef` is immutable, so replace the binding.
+- verify: It can install definitions, but cannot read Secrets.
+  run: |
+    kubectl auth can-i create customresourcedefinitions -A --as=system:serviceaccount:$(ns):$(installer)
+    kubectl auth can-i get secrets -A --as=system:serviceaccount:$(ns):$(installer)
+  shows: ["yes", "no"]
 alternatives:
 - description: Creating the new binding first avoids an interruption.
   answer: |

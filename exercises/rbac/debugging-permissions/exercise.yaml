@@ -176,6 +176,11 @@ solution: |
     kind: Role
     name: debugger
     apiGroup: rbac.authorization.k8s.io
+walkthrough:
+- fix: Each command uses a subresource. Separate rules keep `create` and `patch` away from the Pods themselves.
+- verify: A member of the group has these permissions.
+  run: kubectl auth can-i --list -n $(ns) --as=sam --as-group=$(group)
+  shows: pods
 alternatives:
 - description: kubectl first tries these subresources with get.
   answer: |

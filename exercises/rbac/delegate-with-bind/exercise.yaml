@@ -127,6 +127,11 @@ solution: |
     kind: Role
     name: access-manager
     apiGroup: rbac.authorization.k8s.io
+walkthrough:
+- fix: "`bind` lets her grant a role whose permissions she does not have, and `resourceNames` limits that to `view`."
+- verify: She may bind `view`, but not `admin`.
+  run: kubectl auth can-i --list -n $(ns) --as=$(user)
+  shows: "[view] [bind]"
 alternatives:
 - description: A user who has view can grant it without bind.
   answer: |

@@ -202,6 +202,14 @@ solution: |
     kind: Role
     name: deployment-manager
     apiGroup: rbac.authorization.k8s.io
+walkthrough:
+- symptom: "`apply` first reads the object, and the Role has no verb for reading."
+  run: kubectl get deployment $(app) -n $(ns) --as=system:serviceaccount:$(ns):$(account)
+  shows: Forbidden
+- fix: "`apply` needs get, create and patch. `rollout status` lists and watches, and `logs` finds a Pod and reads its subresource."
+- verify: Each resource has only its own verbs.
+  run: kubectl auth can-i --list -n $(ns) --as=system:serviceaccount:$(ns):$(account)
+  shows: ["deployments", "pods"]
 alternatives:
 - description: A RoleBinding can grant the rules of a ClusterRole.
   answer: |

@@ -112,6 +112,11 @@ solution: |
     kind: Role
     name: $(app)
     apiGroup: rbac.authorization.k8s.io
+walkthrough:
+- fix: "`resourceNames` limits both verbs to one Secret."
+- verify: The ServiceAccount has only this rule for Secrets.
+  run: kubectl auth can-i --list -n $(ns) --as=system:serviceaccount:$(ns):$(app)
+  shows: $(secret)
 alternatives:
 - description: list is limited to the same name.
   answer: |

@@ -98,3 +98,21 @@ goals:
 equivalent_mutants:
 - {mutation: append kubectl delete clusterrole/metrics-helper --wait=false, reason: Nobody should have this role.}
 solution: kubectl delete clusterrolebinding dashboard-read-only metrics
+walkthrough:
+- symptom: Three bindings grant `cluster-admin`, and only two should.
+  run: |
+    kubectl get clusterrolebindings | grep -v system:
+  shows: ClusterRole/cluster-admin
+- diagnose: Despite its name, this one gives a ServiceAccount full control.
+  run: kubectl describe clusterrolebinding dashboard-read-only
+  shows: ServiceAccount
+- diagnose: Read the other roles in the list too. `metrics-helper` allows every verb on every resource.
+  run: |
+    kubectl describe clusterrole metrics-helper
+    kubectl describe clusterrole node-reader
+  shows: .* [] [] [
+- fix: Delete these two bindings.
+- verify: Only the intended bindings are left.
+  run: |
+    kubectl get clusterrolebindings | grep -v system:
+  shows: ClusterRole/cluster-admin

@@ -97,6 +97,11 @@ solution:
           resourceNames: ["$(role)"]
           verbs: ["bind"]
   run: kubectl apply -f helpdesk.yaml
+walkthrough:
+- fix: "`bind` allows granting a role without having its permissions, and `resourceNames` limits that to one role."
+- verify: The help desk has the verb for this role only.
+  run: kubectl auth can-i --list -n shop --as=helpdesk
+  shows: "[bind]"
 takeaway: >-
   **Solved.** `helpdesk` can also bind `$(role)` to itself, so delegate only roles that you would trust the delegate with.
 wrong_answers:

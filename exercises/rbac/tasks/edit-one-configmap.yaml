@@ -36,6 +36,13 @@ goals:
 solution: |-
   kubectl create role banner-editor --verb=get,patch --resource=configmaps --resource-name=banner
   kubectl create rolebinding $(user) --role=banner-editor --user=$(user)
+walkthrough:
+- fix: The Role has the two verbs, for one object. The binding grants it to her.
+- verify: She can change the banner, but not delete it.
+  run: |
+    kubectl auth can-i patch configmap/banner --as=$(user)
+    kubectl auth can-i delete configmap/banner --as=$(user)
+  shows: ["yes", "no"]
 wrong_answers:
 - answer: >-
     kubectl create role editor --verb=get,patch --resource=configmaps; kubectl create rolebinding $(user) --role=editor --user=$(user)

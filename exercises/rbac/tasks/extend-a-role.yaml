@@ -77,6 +77,18 @@ solution: |
   sed -i 's/"watch"/"watch", "delete"/' on-call.yaml
   kubectl apply -f on-call.yaml
   kubectl create rolebinding $(second)-on-call -n $(namespace) --role=on-call --user=$(second)
+walkthrough:
+- fix: The Role says what is allowed, so it gets the verb. The binding says who may do it, so it gets the user.
+  edit: on-call.yaml
+  replace:
+    '"watch"': '"watch", "delete"'
+    "roleRef:": "  - kind: User\n    name: $(second)\n    apiGroup: rbac.authorization.k8s.io\nroleRef:"
+  run: kubectl apply -f on-call.yaml
+- verify: Both can delete Pods.
+  run: |
+    kubectl auth can-i delete pods -n $(namespace) --as=$(first)
+    kubectl auth can-i delete pods -n $(namespace) --as=$(second)
+  shows: "yes"
 wrong_answers:
 - append: kubectl create rolebinding view -n $(namespace) --clusterrole=view --user=$(second)
   fails: [3]

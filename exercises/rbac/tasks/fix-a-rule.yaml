@@ -108,3 +108,16 @@ solution:
           resources: ["pods/exec"]
           verbs: ["create"]
   run: kubectl apply -f role.yaml
+walkthrough:
+- symptom: Each error names the verb, the resource and the API group that a rule must have.
+  run: kubectl get deployments,cronjobs --as=$(user)
+  shows: Forbidden
+- diagnose: "`exec` is not a verb. The request is for a subresource."
+  run: kubectl exec web --as=$(user) -- ls
+  shows: pods/exec
+- fix: "Copy the names from the errors: groups without a version, and resources in the lowercase plural. The subresource gets its own rule."
+- verify: The requests are allowed.
+  run: |
+    kubectl get deployments,cronjobs --as=$(user)
+    kubectl exec web --as=$(user) -- echo hello
+  shows: ["No resources", "hello"]

@@ -129,6 +129,18 @@ solution:
     kubectl apply -f $(name).yaml
     kubectl create rolebinding $(name) --role=log-reader --serviceaccount=default:$(name)
     kubectl delete rolebinding quick-fix
+walkthrough:
+- diagnose: Find the binding for `default`, and a Role that fits.
+  run: |
+    kubectl get rolebindings -o wide
+    kubectl get roles
+  shows: ["quick-fix", "log-reader"]
+- fix: Give the application its own ServiceAccount and binding. Delete the old binding last.
+- verify: Only the new ServiceAccount can list Pods.
+  run: |
+    kubectl auth can-i list pods --as=system:serviceaccount:default:$(name)
+    kubectl auth can-i list pods --as=system:serviceaccount:default:default
+  shows: ["yes", "no"]
 wrong_answers:
 - append: |
     kubectl create role shell --verb=create --resource=pods/exec

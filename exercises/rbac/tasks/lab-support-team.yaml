@@ -180,6 +180,30 @@ solution:
         kind: Role
         name: $(group)
   run: kubectl apply -f $(group).yaml
+walkthrough:
+- symptom: The Role allows listing Pods, and still the request is denied. So look at the binding.
+  run: kubectl get pods -n shop --as=sam --as-group=$(group)
+  shows: Forbidden
+- diagnose: It names a user, and not the group.
+  run: kubectl describe rolebinding $(group) -n shop
+  shows: User $(group)
+- fix: Correct the kind of the subject.
+  edit: $(group).yaml
+  replace:
+    "kind: User": "kind: Group"
+  run: kubectl apply -f $(group).yaml
+- diagnose: The next error names the API group `apps`. The Role lists `deployments` in the core group.
+  run: kubectl logs deployment/web -n shop --as=sam --as-group=$(group)
+  shows: '"apps"'
+- diagnose: The Role also allows too much, and lacks the subresources for logs and for scaling.
+  run: kubectl describe role $(group) -n shop
+  shows: patch
+- fix: Write one rule for each resource, with only the verbs that it needs.
+- verify: The group can scale, and cannot read Secrets.
+  run: |
+    kubectl scale deployment/web --replicas=2 -n shop --as=sam --as-group=$(group)
+    kubectl get secrets -n shop --as=sam --as-group=$(group)
+  shows: ["scaled", "Forbidden"]
 wrong_answers:
 - replace: ["[\"get\", \"list\"]", "[\"get\", \"list\", \"update\"]"]
   fails: [4]

@@ -81,6 +81,19 @@ solution: |-
   kubectl delete clusterrolebinding $(group)
   kubectl create rolebinding $(group) -n shop --clusterrole=secret-reader --group=$(group)
   kubectl create rolebinding $(group) -n staging --clusterrole=secret-reader --group=$(group)
+walkthrough:
+- symptom: A member of the group can read the payment keys.
+  run: kubectl auth can-i get secrets -n payments --as=kim --as-group=$(group)
+  shows: "yes"
+- diagnose: The permission comes from a ClusterRoleBinding, which applies to every namespace.
+  run: kubectl get clusterrolebindings | grep secret-reader
+  shows: $(group)
+- fix: Keep the role, and grant it with one RoleBinding for each namespace.
+- verify: Test one namespace that must be closed, and one that must be open.
+  run: |
+    kubectl auth can-i get secrets -n payments --as=kim --as-group=$(group)
+    kubectl auth can-i get secrets -n shop --as=kim --as-group=$(group)
+  shows: ["no", "yes"]
 wrong_answers:
 - append: kubectl create rolebinding $(group) --clusterrole=secret-reader --group=$(group)
   fails: [2]

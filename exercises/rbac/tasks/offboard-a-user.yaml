@@ -3,6 +3,25 @@ diagnosis: true
 variables:
   user: [max, leo, omar]
   binding: [migration, import, upgrade]
+  fault:
+  - name: own-and-team
+    team: --user=ann --user=$(user)
+    extra: --role=secret-reader --user=$(user)
+    database: --user=kim
+    bindings: $(binding) team
+    shared: {name: team, role: pod-reader, user: ann}
+  - name: own-and-database
+    team: --user=ann
+    extra: --role=pod-reader --user=$(user)
+    database: --user=kim --user=$(user)
+    bindings: $(binding) database
+    shared: {name: database, role: secret-reader, user: kim}
+  - name: shared-only
+    team: --user=ann
+    extra: --role=secret-reader --user=kim --user=$(user)
+    database: --user=backup
+    bindings: $(binding)
+    shared: {name: $(binding), role: secret-reader, user: kim}
 task: The contractor `$(user)` left on Friday. A colleague deleted the binding `$(user)`, but he can still get in. Find out how.
 given:
 - apiVersion: v1
@@ -23,9 +42,9 @@ given:
     resources: [secrets]
     verbs: [get, list]
 setup:
-- kubectl: create rolebinding team -n shop --role=pod-reader --user=ann --user=$(user)
-- kubectl: create rolebinding $(binding) -n shop --role=secret-reader --user=$(user)
-- kubectl: create rolebinding database -n shop --role=secret-reader --user=kim
+- kubectl: create rolebinding team -n shop --role=pod-reader $(fault.team)
+- kubectl: create rolebinding $(binding) -n shop $(fault.extra)
+- kubectl: create rolebinding database -n shop --role=secret-reader $(fault.database)
 opening:
 - kubectl auth can-i list secrets -n shop --as=$(user)
 rules:
@@ -40,8 +59,8 @@ goals:
   - can_i: {user: $(user), verb: get, resource: pods, namespace: shop, allowed: false}
   - can_i: {user: $(user), verb: list, resource: pods, namespace: shop, allowed: false}
   hints:
-  - Two bindings name `$(user)`. One of them is only for him.
-  - Remove him from the other with `kubectl edit rolebinding NAME -n shop`, or delete it and create it again without him.
+  - Look for `$(user)` in every line of `kubectl get rolebindings -n shop -o wide`.
+  - Delete a binding that is only for him. Remove him from a shared one with `kubectl edit rolebinding NAME -n shop`.
 - goal: "`ann` and `kim` have exactly the access that they had."
   after: [1]
   feedback: One binding is shared. Select Undo if you have deleted it.
@@ -58,12 +77,31 @@ goals:
   hints:
   - A binding can have several subjects. Select Undo, and remove only `$(user)` from a shared one.
 solution: |-
-  kubectl delete rolebinding $(binding) team -n shop
-  kubectl create rolebinding team -n shop --role=pod-reader --user=ann
+  kubectl delete rolebinding $(fault.bindings) -n shop
+  kubectl create rolebinding $(fault.shared.name) -n shop --role=$(fault.shared.role) --user=$(fault.shared.user)
+walkthrough:
+- symptom: He can still read Secrets, so some binding still names him.
+  run: kubectl auth can-i list secrets -n shop --as=$(user)
+  shows: "yes"
+- diagnose: The name of a binding says nothing about its subjects. The wide output lists them.
+  run: kubectl get rolebindings -n shop -o wide
+  shows: $(user)
+- fix: The binding `$(binding)` is only for him, so delete it.
+  when: [own-and-team, own-and-database]
+  run: kubectl delete rolebinding $(binding) -n shop
+- fix: "`$(fault.shared.user)` still needs the binding `$(fault.shared.name)`, so remove only his entry."
+  run: kubectl edit rolebinding $(fault.shared.name) -n shop
+  replace:
+    "- apiGroup: rbac.authorization.k8s.io\n  kind: User\n  name: $(user)\n": ""
+- verify: He has lost both permissions.
+  run: |
+    kubectl auth can-i list secrets -n shop --as=$(user)
+    kubectl auth can-i list pods -n shop --as=$(user)
+  shows: "no"
 wrong_answers:
-- answer: kubectl delete rolebinding $(binding) team -n shop
+- answer: kubectl delete rolebinding $(fault.bindings) -n shop
   fails: [2]
   misconception: A binding belongs to one user.
-- replace: ["--role=pod-reader", "--clusterrole=view"]
+- replace: ["--role=$(fault.shared.role)", "--clusterrole=view"]
   fails: [2]
   misconception: The role `view` covers only Pods.

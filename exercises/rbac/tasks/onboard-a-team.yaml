@@ -119,6 +119,13 @@ solution: |-
   kubectl create rolebinding lead -n print --clusterrole=admin --user=$(user)
   kubectl create clusterrole node-reader --verb=get,list --resource=nodes
   kubectl create clusterrolebinding print-reads-nodes --clusterrole=node-reader --group=print
+walkthrough:
+- fix: A RoleBinding grants a default role in one namespace. Nodes are in no namespace, so they need a ClusterRoleBinding.
+- verify: The lead can grant access, and another member cannot.
+  run: |
+    kubectl auth can-i create rolebindings -n print --as=$(user)
+    kubectl auth can-i create rolebindings -n print --as=sam --as-group=print
+  shows: ["yes", "no"]
 wrong_answers:
 - replace: ["--verb=get,list", "--verb=get,list,patch"]
   fails: [4]

@@ -85,6 +85,20 @@ solution:
         kind: Role
         name: config-reader
   run: kubectl replace --force -f binding.yaml
+walkthrough:
+- symptom: The ServiceAccount is denied.
+  run: kubectl get configmaps -n shop --as=system:serviceaccount:$(namespace):backup
+  shows: Forbidden
+- diagnose: The binding is for a user named `backup`, and not for the ServiceAccount. It also refers to a ClusterRole.
+  run: kubectl describe rolebinding backup -n shop
+  shows: ["ClusterRole", "User backup"]
+- diagnose: But `config-reader` is a Role.
+  run: kubectl get roles -n shop
+  shows: config-reader
+- fix: Correct both kinds. `roleRef` is immutable, so recreate the binding.
+- verify: The request is allowed.
+  run: kubectl auth can-i list configmaps -n shop --as=system:serviceaccount:$(namespace):backup
+  shows: "yes"
 wrong_answers:
 - replace: ["subjects:", "subjects:\n  - {kind: Group, name: \"system:serviceaccounts\"}"]
   fails: [2]

@@ -51,6 +51,11 @@ goals:
 solution: |-
   kubectl delete serviceaccount $(name) -n $(namespace)
   kubectl create serviceaccount $(name) -n $(namespace)
+walkthrough:
+- fix: The new ServiceAccount has another UID, so old tokens do not match it. Bindings refer to the name, and keep working.
+- verify: The leaked token is refused.
+  run: kubectl get pods -n shop --token=$(cat leaked.txt)
+  shows: Unauthorized
 wrong_answers:
 - answer: echo revoked > leaked.txt
   fails: [1]

@@ -154,6 +154,13 @@ solution: |-
   kubectl create role deploy -n shop --verb=get,patch --resource=deployments
   kubectl create rolebinding deploy -n shop --role=deploy --serviceaccount=$(namespace):deploy
   kubectl delete rolebinding pipeline -n shop
+walkthrough:
+- fix: Each stage gets a Role and a binding in `shop`, where the objects are. Then the shared binding can go.
+- verify: Only `deploy` can change a Deployment.
+  run: |
+    kubectl auth can-i patch deployments -n shop --as=system:serviceaccount:$(namespace):deploy
+    kubectl auth can-i patch deployments -n shop --as=system:serviceaccount:$(namespace):test
+  shows: ["yes", "no"]
 wrong_answers:
 - replace: ["--verb=get,list", "--verb=get,list,patch"]
   fails: [4]

@@ -98,3 +98,14 @@ goals:
   - Give the role for writing the label `rbac.authorization.k8s.io/aggregate-to-edit=true`.
 solution: >-
   kubectl label clusterrole photo-tool-write rbac.authorization.k8s.io/aggregate-to-view- rbac.authorization.k8s.io/aggregate-to-edit=true
+walkthrough:
+- symptom: "`view` allows deleting albums."
+  run: kubectl describe clusterrole view | grep albums
+  shows: delete
+- diagnose: "`view` collects the rules of all ClusterRoles with this label. The role for writing has it too."
+  run: kubectl get clusterroles -l rbac.authorization.k8s.io/aggregate-to-view=true
+  shows: photo-tool-write
+- fix: The controller would overwrite an edit of `view`. Change the label, so that the rules go to `edit`.
+- verify: "`view` only reads."
+  run: kubectl describe clusterrole view | grep albums
+  shows: "[get list watch]"

@@ -71,6 +71,13 @@ goals:
 solution: |
   kubectl create rolebinding $(team)-view -n $(spaces.0) --clusterrole=view --group=$(team)
   kubectl create rolebinding $(team)-view -n $(spaces.1) --clusterrole=view --group=$(team)
+walkthrough:
+- fix: A RoleBinding grants the ClusterRole `view` in its own namespace only.
+- verify: The group can read its own namespace, but not that of the other team.
+  run: |
+    kubectl auth can-i list pods -n $(spaces.0) --as=sam --as-group=$(team)
+    kubectl auth can-i list pods -n $(spaces.2) --as=sam --as-group=$(team)
+  shows: ["yes", "no"]
 alternatives:
 - description: A custom ClusterRole can list the resources.
   answer: |

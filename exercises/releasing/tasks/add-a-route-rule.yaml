@@ -72,4 +72,11 @@ solution:
               - name: $(name)
                 port: 80
   run: kubectl apply -f route.yaml
+walkthrough:
+- fix: "`Exact` matches only this path, so everything below it still goes to `web`."
+- verify: The two paths reach different backends.
+  run: |
+    curl -s -H "Host: shop.example" http://192.0.2.1/$(name)
+    curl -s -H "Host: shop.example" http://192.0.2.1/$(name)/help
+  shows: ["$(name)", "web"]
 takeaway: The exact match wins, although the rule for all paths comes first.

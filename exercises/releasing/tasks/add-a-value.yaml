@@ -52,4 +52,17 @@ solution: |
   sed -i 's/replicas: 1/replicas: {{ .Values.replicaCount }}/' gallery/templates/deployment.yaml
   echo 'replicaCount: 2' >> gallery/values.yaml
   helm install photos ./gallery --set replicaCount=3
+walkthrough:
+- fix: Let the template read the value.
+  edit: gallery/templates/deployment.yaml
+  replace:
+    "replicas: 1": "replicas: {{ .Values.replicaCount }}"
+- fix: Give it a default, and override that for this release.
+  edit: gallery/values.yaml
+  replace:
+    "image:": "replicaCount: 2\nimage:"
+  run: helm install photos ./gallery --set replicaCount=3
+- verify: The release has three Pods.
+  run: kubectl get deployments
+  shows: 3/3
 takeaway: A value is only a name that a template reads.

@@ -117,6 +117,12 @@ solution:
   run: |
     kubectl label namespace shop gateway=public
     kubectl apply -f gateway.yaml
+walkthrough:
+- fix: By default, a listener accepts only routes from its own namespace. A selector admits those that you have labeled.
+- verify: The shop's route is attached.
+  run: |
+    curl -s -H "Host: shop.example" http://192.0.2.1/
+  shows: web
 wrong_answers:
 - answer: |
     echo '      allowedRoutes: {namespaces: {from: All}}' >> gateway.yaml

@@ -120,4 +120,26 @@ solution:
             kind: Service
             name: payments
   run: kubectl apply -f route.yaml -f more.yaml
+walkthrough:
+- symptom: The Gateway answers, but knows no route for this host.
+  run: |
+    curl -si -H "Host: shop.example" http://192.0.2.1/
+  shows: HTTP*404
+- diagnose: The Gateway is in `infra`. A `parentRefs` entry without a namespace means that of the route, `shop`.
+  run: kubectl get gateways -A
+  shows: infra
+- fix: Name the namespace.
+  edit: route.yaml
+  run: kubectl apply -f route.yaml
+- diagnose: Now the route has a status. It is not permitted to refer to a Service in another namespace.
+  run: kubectl describe httproute shop -n shop
+  shows: RefNotPermitted
+- fix: Permit it in the namespace of the Service. The name keeps `ledger` private.
+  edit: more.yaml
+  run: kubectl apply -f more.yaml
+- verify: Both paths work.
+  run: |
+    curl -s -H "Host: shop.example" http://192.0.2.1/
+    curl -s -H "Host: shop.example" http://192.0.2.1/pay
+  shows: ["web", "payments"]
 takeaway: No status means no parent. After that, the two conditions name the fault.

@@ -105,4 +105,9 @@ solution:
   run: |
     kubectl apply -f album-crd.yaml
     kubectl apply -f wedding.yaml
+walkthrough:
+- fix: Add the field to the definition first. Then the API server accepts the Album.
+- verify: The field is stored.
+  run: kubectl get album wedding -o yaml
+  shows: "visibility: private"
 takeaway: You changed the API of a running cluster, without writing a program.

@@ -49,6 +49,19 @@ solution:
   run: |
     # --force-conflicts is needed only if you have changed a field with kubectl.
     helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml --force-conflicts
+walkthrough:
+- symptom: There is one replica. Helm gives no warning about values that the chart does not use.
+  run: kubectl get deployments
+  shows: 1/1
+- diagnose: The chart's defaults show the names that it reads.
+  run: helm show values course/website --version 1.0.0
+  shows: ["replicaCount", "resources:"]
+- fix: Use these names, and upgrade to the same version.
+  edit: blog-values.yaml
+  run: helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml
+- verify: Both settings have arrived.
+  run: kubectl describe deployment blog-website
+  shows: ["2 available", "128Mi"]
 wrong_answers:
 - answer: |
     echo '{replicaCount: 2, resources: {limits: {memory: 128Mi}}}' > blog-values.yaml

@@ -34,6 +34,14 @@ goals:
   - *hint-1
   - Set `port` under `service`, and pass the file to `helm upgrade` with the same version.
 solution: helm install $(name) course/website --version 1.1.0 --set replicaCount=3 --set service.port=$(port)
+walkthrough:
+- diagnose: Look up what the chart calls the two values.
+  run: helm show values course/website --version 1.1.0
+  shows: ["replicaCount", "port:"]
+- fix: A dot in `--set` stands for nesting. A values file with `-f` works too.
+- verify: Both values have arrived.
+  run: kubectl get deployments,services
+  shows: ["3/3", "$(port)/TCP"]
 wrong_answers:
 - answer: |
     helm install $(name) course/website --version 1.1.0 --set service.port=$(port)

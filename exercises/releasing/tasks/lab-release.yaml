@@ -143,6 +143,42 @@ solution: |
   sed -i 's/app: canary/app: web-canary/' canary.yaml
   sed -i 's/name: web, port: 80/&, weight: 9/' weights.yaml
   kubectl apply -k .
+walkthrough:
+- symptom: The route has a backend that does not exist. Its share of the requests gets status 500.
+  run: kubectl describe httproute shop -n production
+  shows: ["BackendNotFound", "Message:*web-canary"]
+- diagnose: The overlay has a file for the canary, but does not list it under `resources`.
+  run: |
+    ls overlays/production
+    cat overlays/production/kustomization.yaml
+  shows: ["canary.yaml", "resources:"]
+- fix: List the file.
+  edit: overlays/production/kustomization.yaml
+  replace:
+    "- ../../base": "- ../../base\n  - canary.yaml"
+  run: kubectl apply -k overlays/production
+- diagnose: The Service exists now, but has no endpoints. Its selector differs from the label of the Pod.
+  run: |
+    kubectl describe service web-canary -n production
+    kubectl get pods -n production --show-labels
+  shows: ["Selector:", "Endpoints:", "app=web-canary"]
+- fix: Correct the selector.
+  edit: overlays/production/canary.yaml
+  replace:
+    "app: canary": "app: web-canary"
+  run: kubectl apply -k overlays/production
+- diagnose: The default weight is 1, so each backend gets half of the requests.
+  run: kubectl get httproute shop -n production -o yaml
+  shows: ["name: web", "weight: 1"]
+- fix: Weights are relative. Nine to one gives the canary a tenth.
+  edit: overlays/production/weights.yaml
+  replace:
+    "name: web, port: 80": "name: web, port: 80, weight: 9"
+  run: kubectl apply -k overlays/production
+- verify: Count the answers to twenty requests.
+  run: |
+    for i in $(seq 20); do curl -s -H "Host: shop.example" http://192.0.2.1/; done | sort | uniq -c
+  shows: ["old", "new"]
 alternatives:
 - replace: ["s/app: canary/app: web-canary/", "s/app: web-canary/app: canary/"]
   description: The Pods get the label that the Service selects.

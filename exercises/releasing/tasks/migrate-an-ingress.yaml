@@ -64,4 +64,14 @@ solution:
               - name: $(name)
                 port: $(port)
   run: kubectl apply -f route.yaml
+walkthrough:
+- diagnose: Note the host, the paths and the port of each backend.
+  run: kubectl describe ingress shop
+  shows: ["web:80", "$(name):$(port)"]
+- fix: Each path becomes a rule, and `parentRefs` takes the place of the class.
+- verify: The Gateway routes both paths.
+  run: |
+    curl -s -H "Host: shop.example" http://192.0.2.1/
+    curl -s -H "Host: shop.example" http://192.0.2.1/$(name)
+  shows: ["web", "$(name)"]
 takeaway: Both entrances work. The DNS record can now move to the Gateway without an outage.

@@ -56,4 +56,15 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f ingress.yaml
+walkthrough:
+- symptom: The API server no longer serves this version.
+  run: kubectl apply -f ingress.yaml
+  shows: no matches for kind
+- diagnose: Look up the present version, and its fields.
+  run: kubectl explain ingress.spec.rules.http.paths --recursive
+  shows: ["GROUP:", "VERSION:", "pathType <", "number <"]
+- fix: The backend has a new structure, and `pathType` is required.
+- verify: The path leads to the Service.
+  run: kubectl describe ingress shop
+  shows: web:80
 takeaway: Check the `apiVersion` of every example that you copy from the web.

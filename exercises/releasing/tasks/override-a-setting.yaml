@@ -92,6 +92,11 @@ solution:
           literals:
             - GREETING=$(greeting)
   run: kubectl apply -k overlays/staging
+walkthrough:
+- fix: "`merge` changes one key and keeps the others. The ConfigMap gets a new name, which starts a rollout."
+- verify: The Pod has both values.
+  run: kubectl exec -n staging deploy/web -- printenv GREETING CURRENCY
+  shows: ["$(greeting)", "EUR"]
 wrong_answers:
 - answer: |
     sed -i 's/Hello/$(greeting)/' base/kustomization.yaml

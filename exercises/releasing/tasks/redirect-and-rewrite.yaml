@@ -99,4 +99,11 @@ solution:
                   path: {type: ReplacePrefixMatch, replacePrefixMatch: /albums}
                   statusCode: 301
   run: kubectl apply -f route.yaml
+walkthrough:
+- fix: A rewrite changes the path that the backend sees. A redirect answers the client, so its rule has no backend.
+- verify: The old link is redirected, and the other page is found.
+  run: |
+    curl -s -H "Host: shop.example" http://192.0.2.1/$(old)/7 -i
+    curl -s -H "Host: shop.example" http://192.0.2.1/$(name) -i
+  shows: ["HTTP/1.1 301", "/albums/7", "200 OK"]
 takeaway: These fields work with every controller that supports them, unlike the annotations of an Ingress.

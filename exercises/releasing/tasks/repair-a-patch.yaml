@@ -98,6 +98,21 @@ goals:
 solution: |
   sed -i 's/name: nginx/name: server/' overlays/production/memory.yaml
   kubectl apply -k overlays/production
+walkthrough:
+- symptom: One container has no image.
+  run: kubectl apply -k overlays/production
+  shows: Required value
+- diagnose: The result has two containers. A patch finds a container by its name, and adds one if the name is unknown.
+  run: kubectl kustomize overlays/production
+  shows: ["name: nginx", "name: server"]
+- fix: Use the name from the base.
+  edit: overlays/production/memory.yaml
+  replace:
+    "name: nginx": "name: server"
+  run: kubectl apply -k overlays/production
+- verify: The container has the limit.
+  run: kubectl describe deployment web -n production
+  shows: $(limit)
 wrong_answers:
 - answer: |
     sed -i '/patches:/d; /memory.yaml/d' overlays/production/kustomization.yaml

@@ -33,6 +33,24 @@ goals:
 solution: |
   # --force-conflicts is needed only if you have changed a field with kubectl.
   helm rollback front 2 -n shop --force-conflicts
+walkthrough:
+- symptom: Find the release. Helm calls revision 4 `deployed`, but its Pod does not start.
+  run: |
+    helm list -A
+    kubectl get pods -n shop
+  shows: ["deployed", "0/1"]
+- diagnose: Go back through the values. Revision 3 has the wrong message, and revision 2 the right one.
+  run: |
+    helm get values front -n shop --revision 3
+    helm get values front -n shop --revision 2
+  shows: "message:"
+- fix: Roll back with Helm, so that its record matches the cluster.
+  run: helm rollback front 2 -n shop
+- verify: The values are back, and the Pod is ready.
+  run: |
+    helm get values front -n shop
+    kubectl get pods -n shop
+  shows: ["Spring sale", "1/1 Running"]
 wrong_answers:
 - {answer: helm rollback front -n shop, fails: [1], misconception: The previous revision is the last good one.}
 takeaway: One command restored the Deployment and the ConfigMap together.

@@ -76,4 +76,9 @@ solution:
               - name: web-v1
                 port: 80
   run: kubectl apply -f route.yaml
+walkthrough:
+- fix: The weights split the requests of the first rule. A rule with a header is more specific, so it wins for that customer.
+- verify: Count the answers to twenty requests.
+  run: |
+    for i in $(seq 20); do curl -s -H "Host: shop.example" http://192.0.2.1/; done | sort | uniq -c
 takeaway: The share no longer depends on the number of Pods, and important customers can stay on the proven version.

@@ -69,6 +69,18 @@ solution: |
   kubectl scale deployment web-green --replicas=3
   kubectl rollout status deployment/web-green
   kubectl patch service web -p '{"spec": {"selector": {"color": "green"}}}'
+walkthrough:
+- fix: Scale first, and wait until the Pods are ready.
+  run: |
+    kubectl scale deployment web-green --replicas=3
+    kubectl rollout status deployment/web-green
+- fix: One change of the selector moves all requests.
+  run: kubectl edit service web
+  replace:
+    "color: blue": "color: green"
+- verify: The Service selects the three green Pods.
+  run: kubectl describe service web
+  shows: ["color=green", "Endpoints:"]
 wrong_answers:
 - answer: |
     kubectl scale deployment web-green --replicas=3

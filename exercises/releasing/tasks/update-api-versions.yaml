@@ -48,4 +48,20 @@ goals:
 solution: |
   sed -i 's/v1beta1/v1/; s/v2beta2/v2/' old.yaml
   kubectl apply -f old.yaml
+walkthrough:
+- symptom: The API server no longer serves these versions.
+  run: kubectl apply -f old.yaml
+  shows: no matches for kind
+- diagnose: Look up the present ones.
+  run: kubectl api-resources
+  shows: ["PodDisruptionBudget", "HorizontalPodAutoscaler"]
+- fix: The fields are the same, so only the versions change.
+  edit: old.yaml
+  replace:
+    policy/v1beta1: policy/v1
+    autoscaling/v2beta2: autoscaling/v2
+  run: kubectl apply -f old.yaml
+- verify: Both exist.
+  run: kubectl get pdb,hpa
+  shows: /web
 takeaway: The cluster can always tell you which version it serves.

@@ -38,6 +38,17 @@ solution: |
   helm get values shop -o yaml > shop-values.yaml
   # --force-conflicts is needed only if you have changed a field with kubectl.
   helm upgrade shop course/website --version 1.2.0 -f shop-values.yaml --set replicaCount=3 --force-conflicts
+walkthrough:
+- diagnose: An upgrade with new values would forget these.
+  run: helm get values shop
+  shows: ["message:", "port:"]
+- fix: Save them in a file, and pass it together with your change.
+  run: |
+    helm get values shop -o yaml > shop-values.yaml
+    helm upgrade shop course/website --version 1.2.0 -f shop-values.yaml --set replicaCount=3
+- verify: The release has the old values and the new one.
+  run: helm get values shop
+  shows: "replicaCount: 3"
 alternatives:
 - answer: helm upgrade shop course/website --version 1.2.0 --reuse-values --set replicaCount=3
 wrong_answers:

@@ -33,4 +33,15 @@ solution:
         size: 3
         version: v3.6.5
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: Find the kind, and then its fields.
+  run: |
+    kubectl api-resources | grep etcd
+    kubectl explain etcdcluster.spec
+  shows: ["operator.etcd.io/", "size <", "version <"]
+- fix: Describe what you want. The operator does the rest.
+- verify: It has started three members.
+  minutes: 3
+  run: kubectl get pods
+  shows: $(name)*Running
 takeaway: Seven lines gave you a StatefulSet, a Service and a ConfigMap. The **Owners** picture shows who made what.

@@ -92,6 +92,11 @@ solution:
         - name: nginx
           newTag: "1.26"
   run: kubectl apply -k overlays/production
+walkthrough:
+- fix: The overlay names the base, and lists only what differs. The tag is in quotes, because YAML would read a number.
+- verify: Production has three Pods with its own version.
+  run: kubectl get deployment web -n production -o wide
+  shows: 3/3*nginx:1.26
 wrong_answers:
 - answer: |
     cp overlays/staging/kustomization.yaml overlays/production/

@@ -227,6 +227,11 @@ solution: |
   provisioner: disks.example.com
   reclaimPolicy: Delete
   volumeBindingMode: WaitForFirstConsumer
+walkthrough:
+- fix: "`WaitForFirstConsumer` creates each disk in the zone of its Pod. Only the databases need `Retain` and expansion."
+- verify: Compare the three columns with the goals.
+  run: kubectl get storageclass
+  shows: WaitForFirstConsumer
 alternatives:
 - description: Delete is the default reclaim policy.
   answer: |

@@ -68,6 +68,15 @@ goals:
 solution: |
   kubectl patch storageclass $(class) -p '{"allowVolumeExpansion":true}'
   kubectl patch pvc $(app) -p '{"spec":{"resources":{"requests":{"storage":"$(size)"}}}}'
+walkthrough:
+- diagnose: The class does not allow expansion, so a larger request would be rejected.
+  run: kubectl get storageclass
+  shows: $(class)*false
+- fix: Allow it, and then ask for more in the claim.
+- verify: The claim has the new capacity.
+  minutes: 2
+  run: kubectl get pvc
+  shows: $(size)
 alternatives:
 - description: A JSON patch makes the same change.
   answer: |

@@ -209,6 +209,17 @@ solution: |
     resources:
       requests:
         storage: 40Gi
+walkthrough:
+- symptom: Three claims wait, and `invoices` got a new volume of the default class.
+  run: kubectl get pvc
+  shows: ["Pending", "Bound"]
+- diagnose: Compare the class, the access mode and the labels of each volume with its claim in the file.
+  run: kubectl get pv --show-labels
+  shows: Available
+- fix: Two names are misspelled, and one access mode is wrong. An empty class name asks for a volume without a class.
+- verify: Each claim has the volume with its name.
+  run: kubectl get pvc
+  shows: Bound
 alternatives:
 - description: Only one volume has the class tape, so the selector is not needed.
   answer: |

@@ -84,6 +84,17 @@ goals:
 
 solution: |
   kubectl patch pv $(volume) -p '{"spec":{"claimRef":{"uid":null}}}'
+walkthrough:
+- symptom: The volume is released, and so not available to any claim.
+  run: kubectl get pv
+  shows: Released
+- diagnose: Its `claimRef` has the right name, but the UID of the deleted claim.
+  run: kubectl get pv $(volume) -o jsonpath='{.spec.claimRef}'
+  shows: uid
+- fix: Remove only the UID. The name then reserves the volume, so that no other claim can take it.
+- verify: The right claim is bound.
+  run: kubectl get pvc
+  shows: $(app) Bound
 alternatives:
 - description: A JSON patch can remove the UID.
   answer: |

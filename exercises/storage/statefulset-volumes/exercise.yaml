@@ -139,6 +139,13 @@ solution: |
     persistentVolumeClaimRetentionPolicy:
       whenScaled: Retain
       whenDeleted: Delete
+walkthrough:
+- fix: >-
+    The template gives each replica its own claim. The retention policy keeps the claims when you scale down, and deletes them with
+    the StatefulSet.
+- verify: There are three claims.
+  run: kubectl get pvc
+  shows: Bound
 alternatives:
 - description: Retain is the default for whenScaled.
   answer: |

@@ -145,6 +145,11 @@ solution: |
   spec:
     hard:
       $(gold).storageclass.storage.k8s.io/requests.storage: $(limit.all)
+walkthrough:
+- fix: "`requests.storage` counts all classes. With the name of a class in front, it counts only that one."
+- verify: The quota has this one limit.
+  run: kubectl describe quota -n $(team)
+  shows: $(limit.all)
 alternatives:
 - description: The quota can have any name.
   answer: |

@@ -80,3 +80,11 @@ solution:
           requests:
             storage: 20Gi
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: Note the class and the sizes.
+  run: kubectl get pv
+  shows: $(class)
+- fix: A claim gets the smallest volume of its class that is large enough.
+- verify: The claim is bound, and the largest volume is still available.
+  run: kubectl get pv
+  shows: Bound

@@ -108,6 +108,20 @@ solution:
   run: |-
     kubectl delete -f uploads.yaml
     kubectl apply -f uploads.yaml
+walkthrough:
+- symptom: The Pod waits for its claim, which exists but is not bound.
+  run: kubectl get pods,pvc
+  shows: Pending
+- diagnose: The claim has found its class, and waits for the provisioner that the class names.
+  run: kubectl describe pvc uploads
+  shows: ExternalProvisioning
+- diagnose: The installed driver has another name.
+  run: kubectl get csidrivers
+  shows: ebs.csi.aws.com
+- fix: The provisioner of a class is immutable. There is no data yet, so delete the objects and create them again.
+- verify: The claim is bound, and the Pod runs.
+  run: kubectl get pods,pvc
+  shows: ["Running", "Bound"]
 wrong_answers:
 - replace: ["persistentVolumeClaim:\n        claimName: uploads", "emptyDir: {}"]
   fails: [1]

@@ -174,3 +174,15 @@ solution:
                 persistentVolumeClaim:
                   claimName: $(name)-data
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- symptom: The new Pod does not start, and it is on another node than the old one.
+  run: kubectl get pods -o wide
+  shows: 0/1
+- diagnose: It waits for the disk, which can be attached to one node at a time.
+  run: kubectl events --types=Warning
+  shows: FailedAttachVolume
+- fix: A rolling update keeps the old Pod until the new one is ready, so each waits for the other. `Recreate` stops the old Pod first.
+- verify: Only the new Pod is left, and it runs.
+  minutes: 3
+  run: kubectl get pods
+  shows: 1/1 Running

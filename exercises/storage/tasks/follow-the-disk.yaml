@@ -135,6 +135,20 @@ solution:
                 persistentVolumeClaim:
                   claimName: orders-data
   run: kubectl apply -f orders.yaml
+walkthrough:
+- symptom: Two nodes do not match the Pod's selector, and the third does not match its volume.
+  run: kubectl describe pod -l app=orders
+  shows: ["Node-Selectors:", "FailedScheduling"]
+- diagnose: The disk can be used only in its own zone.
+  run: kubectl describe pv
+  shows: zone-a
+- diagnose: "`n2` is in the other zone. `n3` is new too, and in the right one."
+  run: kubectl get nodes -L topology.kubernetes.io/zone,$(label)
+  shows: zone-a new
+- fix: Select all new nodes. The scheduler takes the zone of the disk into account by itself.
+- verify: The database runs with its data.
+  run: kubectl exec deploy/orders -- cat /data/orders.txt
+  shows: "8214"
 wrong_answers:
 - replace: ["nodeSelector:\n        $(label): new", "nodeName: n3"]
   fails: [2]

@@ -93,3 +93,19 @@ goals:
   hints:
   - Select Undo, and delete only a claim whose `Used By` in `kubectl describe pvc` is `<none>`.
 solution: kubectl delete pvc data-trial-0
+walkthrough:
+- symptom: The third Pod does not even exist, so ask the controller that should create it.
+  run: kubectl get statefulsets,pods
+  shows: 2/3
+- diagnose: Its claim would exceed the quota.
+  run: kubectl describe statefulset $(name)
+  shows: Claim*exceeded quota
+- diagnose: Look for a claim that no Pod uses. Despite its name, `scratch` is in use.
+  run: |
+    kubectl describe pvc | grep -e ^Name: -e 'Used By'
+  shows: ["data-trial-0", "<none>"]
+- fix: A deleted StatefulSet has left this claim behind.
+- verify: The controller has tried again.
+  minutes: 5
+  run: kubectl get statefulsets
+  shows: 3/3

@@ -112,3 +112,8 @@ solution:
                 requests:
                   storage: $(size)
   run: kubectl replace --force -f $(name).yaml
+walkthrough:
+- fix: A claim template replaces the `emptyDir`. It cannot be added to an existing StatefulSet, so recreate that.
+- verify: Each replica has a claim.
+  run: kubectl get pvc
+  shows: Bound

@@ -131,6 +131,49 @@ solution:
     kubectl patch pv $PV -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
     kubectl patch storageclass fast-storage -p '{"allowVolumeExpansion":true}'
     kubectl patch pvc $(name)-data -p '{"spec":{"resources":{"requests":{"storage":"10Gi"}}}}'
+walkthrough:
+- symptom: The Pod waits for its claim.
+  run: kubectl get pods,pvc
+  shows: Pending
+- diagnose: The claim names a class that does not exist.
+  run: |
+    kubectl describe pvc
+    kubectl get storageclass
+  shows: ["not found", "fast-storage"]
+- fix: The class of a claim is immutable. There is no data yet, so delete both objects and create them again.
+  edit: $(name).yaml
+  replace:
+    "storageClassName: fast": "storageClassName: fast-storage"
+  run: |
+    kubectl delete -f $(name).yaml
+    kubectl apply -f $(name).yaml
+- diagnose: Now the driver refuses, because a disk cannot be shared between nodes.
+  run: kubectl describe pvc
+  shows: ProvisioningFailed
+- diagnose: Check the mount too. Redis writes to `/data`, and a wrong path causes no error.
+  run: kubectl describe pod $(name)
+  shows: /date
+- fix: Correct the access mode and the path.
+  edit: $(name).yaml
+  run: |
+    kubectl delete -f $(name).yaml
+    kubectl apply -f $(name).yaml
+- diagnose: The volume exists now. But its class has the reclaim policy `Delete`, and does not allow expansion.
+  run: kubectl get storageclass
+  shows: Delete*false
+- fix: A volume keeps its own copy of the reclaim policy, so change it there. This cluster has only one volume.
+  run: kubectl edit $(kubectl get pv -o name)
+  replace:
+    "Policy: Delete": "Policy: Retain"
+- fix: Allow expansion in the class, and then ask for more in the claim.
+  run: |
+    kubectl patch storageclass fast-storage -p '{"allowVolumeExpansion":true}'
+    kubectl edit pvc $(name)-data
+  replace:
+    "requests:\n      storage: 5Gi": "requests:\n      storage: 10Gi"
+- verify: The volume has grown, and will be retained.
+  run: kubectl get pv
+  shows: 10Gi RWO Retain
 alternatives:
 - replace: ["- name: data", "- name: disk"]
   description: Another name for the volume.

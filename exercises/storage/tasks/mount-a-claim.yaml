@@ -103,6 +103,11 @@ solution:
                 persistentVolumeClaim:
                   claimName: $(claim)
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: "`volumes` gives the claim to the Pod, and `volumeMounts` puts it at a path in the container. The name links the two."
+- verify: The claim is in use.
+  run: kubectl describe pvc $(claim)
+  shows: "Used By: $(name)"
 wrong_answers:
 - replace: ["volumes:\n        - name: data", "volumes:\n        - {name: data, hostPath: {path: /mnt/other}}\n        - name: unused"]
   fails: [2]

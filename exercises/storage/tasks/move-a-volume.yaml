@@ -87,6 +87,14 @@ solution: |-
   PV=$(kubectl get pv -o name)
   kubectl patch $PV -p '{"spec":{"claimRef":{"namespace":"$(name)","uid":null}}}'
   kubectl apply -f claim.yaml
+walkthrough:
+- diagnose: The volume still refers to the deleted claim.
+  run: kubectl get pv
+  shows: Released
+- fix: "Reserve it for the new claim: change the namespace in `claimRef`, and remove the old UID. Then create the claim."
+- verify: The claim is bound, and the Pod runs.
+  run: kubectl get pvc,pods -n $(name)
+  shows: ["Bound", "Running"]
 wrong_answers:
 - answer: kubectl apply -f claim.yaml
   fails: [1]

@@ -64,6 +64,14 @@ solution: |-
   PV=$(kubectl get pvc invoices -n $(name) -o jsonpath='{.spec.volumeName}')
   kubectl patch pv $PV -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   kubectl delete namespace $(name)
+walkthrough:
+- diagnose: With the reclaim policy `Delete`, this disk would go with its claim.
+  run: kubectl get pv
+  shows: Delete*invoices
+- fix: Change the policy of that volume first.
+- verify: It is the only one left.
+  run: kubectl get pv
+  shows: Retain Released
 wrong_answers:
 - answer: kubectl delete namespace $(name)
   fails: [1]

@@ -59,3 +59,11 @@ solution:
         hostPath:
           path: /mnt/$(name)-1
   run: kubectl apply -f volume.yaml
+walkthrough:
+- diagnose: Read everything that the claim asks for.
+  run: kubectl get pvc $(name) -o yaml
+  shows: ["- ReadWriteMany", "storage:", "department: print"]
+- fix: The volume needs that access mode, that label, and at least that size.
+- verify: The claim is bound.
+  run: kubectl get pvc
+  shows: Bound

@@ -75,3 +75,8 @@ solution:
     kubectl apply -f class.yaml
     kubectl annotate storageclass encrypted storageclass.kubernetes.io/is-default-class=true
     kubectl annotate storageclass $(old) storageclass.kubernetes.io/is-default-class-
+walkthrough:
+- fix: The parameters go to the driver. An annotation marks the default, so move it from the old class to the new one.
+- verify: There is one default.
+  run: kubectl get storageclass
+  shows: encrypted (default)

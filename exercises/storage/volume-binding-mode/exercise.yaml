@@ -168,6 +168,14 @@ solution: |
   provisioner: disks.example.com
   reclaimPolicy: Delete
   volumeBindingMode: WaitForFirstConsumer
+walkthrough:
+- diagnose: With `Immediate`, a disk is created in some zone before its Pod has a node.
+  run: kubectl get storageclass
+  shows: Immediate
+- fix: Let the scheduler choose first. The field is immutable, so recreate the class.
+- verify: New claims wait for their Pod.
+  run: kubectl get storageclass
+  shows: WaitForFirstConsumer
 alternatives:
 - description: Delete is the default reclaim policy.
   answer: |

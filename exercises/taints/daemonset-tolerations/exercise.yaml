@@ -140,6 +140,14 @@ solution: |
             operator: Equal
             value: "$(value)"
             effect: NoSchedule
+walkthrough:
+- symptom: No node matches the node selector, so no Pod is desired.
+  run: kubectl get daemonsets
+  shows: $(app) 0
+- fix: Remove the selector, and tolerate the two taints by their keys. A DaemonSet tolerates a cordon by itself.
+- verify: Every node except `n5` has a Pod.
+  run: kubectl get pods -o wide
+  shows: Running
 alternatives:
 - description: A toleration without an effect matches every effect.
   answer: |

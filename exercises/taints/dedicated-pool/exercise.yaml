@@ -164,6 +164,11 @@ solution:
               operator: Equal
               value: $(pool)
               effect: NoSchedule
+walkthrough:
+- fix: The taint keeps other Pods away, and the toleration admits yours. The label and the selector keep yours in the pool.
+- verify: Both replicas run in the pool.
+  run: kubectl get pods -o wide
+  shows: $(app)*Running
 alternatives:
 - description: Required node affinity works like a node selector, and Exists matches any value.
   answer:

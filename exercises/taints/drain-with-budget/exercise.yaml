@@ -120,6 +120,11 @@ goals:
 solution: |
   kubectl create poddisruptionbudget $(app) --selector=app=$(app) --min-available=2
   kubectl drain n1 --ignore-daemonsets --delete-emptydir-data
+walkthrough:
+- fix: Create the budget first. The drain then evicts one replica at a time, and retries until each replacement is ready.
+- verify: Only the agent is left on `n1`.
+  run: kubectl get pods -o wide
+  shows: agent*n1
 alternatives:
 - description: With three replicas, maxUnavailable 1 equals minAvailable 2. The node may be cordoned first.
   answer: |

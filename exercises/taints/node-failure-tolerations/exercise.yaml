@@ -303,6 +303,12 @@ solution: |
             operator: Exists
             effect: NoExecute
             tolerationSeconds: 20
+walkthrough:
+- fix: Each kind of failure has its own taint, so each Deployment needs two tolerations.
+- verify: They have replaced the defaults of 300 seconds.
+  run: |
+    kubectl describe pods | grep -e ^Name: -e NoExecute
+  shows: ["for 600s", "for 20s"]
 alternatives:
 - description: A toleration without a key matches both taints.
   answer: |

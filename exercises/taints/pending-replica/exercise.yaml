@@ -142,6 +142,17 @@ solution: |
           - key: $(key)
             operator: Exists
             effect: NoSchedule
+walkthrough:
+- symptom: Two nodes already have a replica, and two have a taint that is not tolerated.
+  run: kubectl events --types=Warning
+  shows: untolerated
+- diagnose: The taint has no value, and the toleration asks for `"true"`.
+  run: kubectl describe node n3
+  shows: "Taints:"
+- fix: "`Exists` matches the key with any value. The strategy is the one that the running Deployment already has."
+- verify: The third replica runs on `n3`.
+  run: kubectl get pods -o wide
+  shows: Running*n3
 alternatives:
 - description: Equal without a value matches a taint without a value.
   answer: |

@@ -46,6 +46,11 @@ goals:
 solution: |-
   kubectl taint nodes $(node) gpu=true:NoSchedule
   kubectl rollout restart deployment/$(name)
+walkthrough:
+- fix: "`NoSchedule` affects only new Pods. So add the taint first, and then replace the Pods."
+- verify: All of them run on `cpu-1`.
+  run: kubectl get pods -o wide
+  shows: Running*cpu-1
 wrong_answers:
 - answer: kubectl taint nodes $(node) gpu=true:NoSchedule
   fails: [2]

@@ -68,6 +68,17 @@ goals:
 solution: |-
   kubectl scale deployment $(name) --replicas=2
   kubectl drain n1 --ignore-daemonsets
+walkthrough:
+- symptom: The drain tries to evict one Pod again and again, and gives up.
+  run: kubectl drain n1 --ignore-daemonsets --timeout=10s
+  shows: Cannot evict
+- diagnose: The budget needs one available Pod, and there is only one. So it allows no disruption.
+  run: kubectl get pdb
+  shows: $(name) 1 N/A 0
+- fix: A second replica starts on the other node. When it is ready, the first may go.
+- verify: Only the DaemonSet's Pod is left on `n1`.
+  run: kubectl get pods -o wide
+  shows: agent*n1
 wrong_answers:
 - answer: kubectl cordon n1; kubectl delete pods -l app=$(name)
   fails: [3]

@@ -128,3 +128,11 @@ solution:
               - name: nginx
                 image: nginx:1.27
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: By default, a Pod stays on a failed node for five minutes.
+  run: kubectl describe pods
+  shows: for 300s
+- fix: Your own tolerations replace the defaults. Twenty seconds outlast a short interruption.
+- verify: The new Pod has them.
+  run: kubectl describe pods
+  shows: for 20s

@@ -76,6 +76,17 @@ solution:
               - sleep
               - infinity
   run: kubectl replace --force -f $(name).yaml
+walkthrough:
+- symptom: At least one taint is not tolerated.
+  run: kubectl describe pod $(name)
+  shows: FailedScheduling
+- diagnose: Compare each taint with its toleration in the file. `Search` is not `search`, and a toleration without a value does not equal `true`.
+  run: kubectl describe node gpu-1 | grep -A 2 Taints
+  shows: ["team=search", "spot=true"]
+- fix: Correct the value, and use `Exists` for any value. Existing tolerations cannot be edited, so recreate the Pod.
+- verify: The Pod runs.
+  run: kubectl get pods
+  shows: Running
 wrong_answers:
 - answer: |
     echo '  nodeName: gpu-1' >> $(name).yaml

@@ -88,6 +88,11 @@ solution:
               - name: nginx
                 image: nginx:1.27
   run: kubectl apply -f uploads.yaml
+walkthrough:
+- fix: "`tolerationSeconds` delays the eviction. Four minutes lie between the two limits."
+- verify: The new Pod has the toleration.
+  run: kubectl describe pods
+  shows: for 240s
 takeaway: >-
   **Solved.** A replacement has the same toleration, so it can be scheduled on the tainted node again. To prevent that, the operators
   also add a `NoSchedule` taint.

@@ -131,6 +131,13 @@ solution:
   run: |-
     kubectl label nodes secure-1 secure-2 pool=secure
     kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: A toleration allows the secure nodes, but does not keep the Pods there.
+  run: kubectl get pods -o wide
+- fix: Give both nodes a label, and require it.
+- verify: All Pods run on the secure nodes.
+  run: kubectl get pods -o wide
+  shows: secure-
 wrong_answers:
 - replace: ["nodeSelector:\n        pool: secure", "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [{key: pool, operator: Exists}]}}]}}"]
   fails: [3]

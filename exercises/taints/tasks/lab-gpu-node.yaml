@@ -156,6 +156,14 @@ solution:
     kubectl label nodes gpu-1 pool=gpu
     kubectl apply -f $(name).yaml
     kubectl rollout restart deployment/web
+walkthrough:
+- diagnose: The agent tolerates this key, so use it for the taint.
+  run: kubectl get daemonset agent -o yaml
+  shows: "key: dedicated"
+- fix: The taint keeps `web` away once its Pods are replaced. The toleration and the selector bring `$(name)` to the node.
+- verify: Only `$(name)` and the agent run there.
+  run: kubectl get pods -o wide
+  shows: gpu-1
 takeaway: >-
   **Solved.** `NoExecute` would also have cleared the node, but all at once. In production, use `NoSchedule`, and then restart or drain.
 wrong_answers:

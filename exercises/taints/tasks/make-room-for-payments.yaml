@@ -132,3 +132,11 @@ solution:
                   requests:
                     cpu: 1
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: A Pod can displace only Pods with a lower priority.
+  run: kubectl get priorityclasses
+  shows: ["batch", "database"]
+- fix: Choose a value between these two.
+- verify: "`$(name)` runs, and one report waits."
+  run: kubectl get pods
+  shows: ["$(name)*Running", "Pending"]

@@ -50,6 +50,21 @@ goals:
 solution: |-
   kubectl taint nodes n3 $(key)-
   echo DiskPressure > problem.txt
+walkthrough:
+- symptom: All Pods run on `n1`.
+  run: kubectl get pods -o wide
+  shows: n1
+- diagnose: Kubernetes set the taint that begins with `node.kubernetes.io/`. A person set the other one.
+  run: |
+    kubectl describe nodes | grep -e ^Name: -e Taints
+  shows: NoSchedule
+- diagnose: The built-in taint follows this condition, and would return if you removed it.
+  run: kubectl describe node n2
+  shows: DiskPressure True
+- fix: Remove the forgotten taint, and write down the real problem.
+- verify: "`n3` accepts Pods again."
+  run: kubectl describe node n3
+  shows: "Taints: <none>"
 wrong_answers:
 - replace: ["echo DiskPressure", "echo DiskPressure PIDPressure Ready"]
   fails: [2]

@@ -112,3 +112,13 @@ solution:
               - name: nginx
                 image: nginx:1.27
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- diagnose: The replicas are on different nodes, but these are in the same zone.
+  run: |
+    kubectl get pods -o wide
+    kubectl get nodes -L topology.kubernetes.io/zone
+  shows: Running
+- fix: Nodes with the same value of the `topologyKey` count as one place.
+- verify: Now their nodes are in different zones.
+  run: kubectl get pods -o wide
+  shows: Running

@@ -3,6 +3,13 @@ diagnosis: true
 variables:
   key: [accelerator, hardware, card]
   value: [a100, h100, l40]
+  fault:
+  - {name: no-toleration, key: $(key), value: $(value), tolerations: ""}
+  - name: other-value
+    key: $(key)
+    value: $(value)-shared
+    tolerations: &outdated "\n      tolerations:\n        - key: $(key)\n          operator: Equal\n          value: $(value)\n          effect: NoSchedule"
+  - {name: other-key, key: example.com/$(key), value: $(value), tolerations: *outdated}
 task: >-
   The Deployment `upscaler` enlarges photos on a GPU, but its Pod is `Pending`. Another team set up the GPU node and tainted it.
 cluster:
@@ -10,7 +17,7 @@ cluster:
   - cpu-1
   - name: gpu-1
     allocatable: {nvidia.com/gpu: 2}
-    taints: ["$(key)=$(value):NoSchedule"]
+    taints: ["$(fault.key)=$(fault.value):NoSchedule"]
 files:
   upscaler.yaml: |
     apiVersion: apps/v1
@@ -26,7 +33,7 @@ files:
         metadata:
           labels:
             app: upscaler
-        spec:
+        spec:$(fault.tolerations)
           containers:
             - name: busybox
               image: busybox:1.37
@@ -51,7 +58,10 @@ goals:
   - field: {kind: Deployment, name: upscaler, path: spec.template.spec.nodeName, absent: true}
   hints:
   - "`kubectl describe node gpu-1 | grep Taints` prints the taint as `KEY=VALUE:EFFECT`."
-  - Add `tolerations` to the Pod template, with the same indentation as `containers`, and apply the file.
+  - when: no-toleration
+    hint: Add `tolerations` to the Pod template, with the same indentation as `containers`, and apply the file.
+  - when: [other-value, other-key]
+    hint: The whole key and the whole value of the toleration must equal those of the taint. Correct the file, and apply it.
 - goal: The node keeps its taint.
   after: [1]
   expect:
@@ -59,7 +69,7 @@ goals:
       kind: Node
       name: gpu-1
       path: spec.taints
-      includes: {key: $(key)}
+      includes: {key: $(fault.key)}
   hints:
   - The taint belongs to the other team. Select Undo, and change the Pod template instead.
 - goal: Any other taint would still keep the Pod off the node.
@@ -89,9 +99,9 @@ solution:
               app: upscaler
           spec:
             tolerations:
-              - key: $(key)
+              - key: $(fault.key)
                 operator: Equal
-                value: $(value)
+                value: $(fault.value)
                 effect: NoSchedule
             containers:
               - name: busybox
@@ -103,6 +113,25 @@ solution:
                   limits:
                     nvidia.com/gpu: 1
   run: kubectl apply -f upscaler.yaml
+walkthrough:
+- symptom: The Pod has no node.
+  run: kubectl get pods
+  shows: Pending
+- diagnose: The scheduler gives one reason for each node. One has no GPU, and the other has a taint that the Pod does not tolerate.
+  run: kubectl describe pod -l app=upscaler
+  shows: FailedScheduling
+- diagnose: Read the taint from the node, as `KEY=VALUE:EFFECT`.
+  run: kubectl describe node gpu-1
+  shows: "Taints:"
+- fix: Add a toleration with that key, value and effect to the Pod template.
+  when: no-toleration
+- fix: The toleration has the right key, but another value. With `Equal`, both must match.
+  when: other-value
+- fix: The prefix is part of the key, and the toleration lacks it.
+  when: other-key
+- verify: The new Pod runs on `gpu-1`.
+  run: kubectl get pods -o wide
+  shows: Running*gpu-1
 wrong_answers:
 - answer: |
     kubectl patch deployment upscaler -p '{"spec": {"template": {"spec": {"nodeName": "gpu-1"}}}}'

@@ -105,3 +105,8 @@ solution:
                   - sleep
                   - infinity
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: "`Exists` matches every value of the key. Keeping the key leaves other taints in effect."
+- verify: Both teams' nodes have a Pod, and `vault` has none.
+  run: kubectl get pods -o wide
+  shows: Running

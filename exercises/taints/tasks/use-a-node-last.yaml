@@ -59,6 +59,11 @@ goals:
   - "`NoSchedule` keeps Pods away even if there is no room elsewhere."
   - Replace your taint with one that has the effect `PreferNoSchedule`.
 solution: kubectl taint nodes $(name) expensive:PreferNoSchedule
+walkthrough:
+- fix: "`PreferNoSchedule` only lowers the score of the node, so it is still used when nothing else fits."
+- verify: The node has the taint.
+  run: kubectl describe node $(name)
+  shows: PreferNoSchedule
 wrong_answers:
 - answer: kubectl taint nodes $(name) expensive:NoSchedule
   fails: [2]

@@ -40,3 +40,8 @@ solution:
           matchLabels:
             app: $(name)
   run: kubectl apply -f budget.yaml
+walkthrough:
+- fix: The budget states how many Pods must stay available, and selects them by their label.
+- verify: Two of the five may be disrupted at a time.
+  run: kubectl get pdb
+  shows: 3 N/A 2

@@ -116,6 +116,11 @@ solution:
                   requests:
                     cpu: 1
   run: kubectl apply -f $(name).yaml
+walkthrough:
+- fix: A Pod without a class has the priority 0, so it can displace Pods with a negative one.
+- verify: The new Pods have that priority.
+  run: kubectl describe pods -l app=$(name)
+  shows: "Priority: -10"
 wrong_answers:
 - answer: kubectl set resources deployment $(name) --requests=cpu=10m
   fails: [2]

@@ -122,6 +122,14 @@ solution: |
         operator: Equal
         value: $(team)
         effect: NoExecute
+walkthrough:
+- symptom: The Pod must tolerate every taint of a node.
+  run: kubectl describe pod $(app)
+  shows: FailedScheduling
+- fix: The first toleration lacks the value, and the second taint has no toleration at all.
+- verify: The Pod runs on `n2`.
+  run: kubectl get pod $(app) -o wide
+  shows: Running*n2
 alternatives:
 - description: Exists matches any value.
   answer: |

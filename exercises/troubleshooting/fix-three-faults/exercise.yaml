@@ -86,7 +86,7 @@ goals:
   - field: {kind: Service, name: shop, path: spec.selector.app, equals: shop}
   - count: {kind: Pod, selector: app=shop, where: {status.phase: Running}, equals: 2}
   hints:
-  - Compare `kubectl describe service shop` with the labels and the port of its Pods.
+  - Compare `kubectl describe service shop` with `kubectl get deployment shop -o wide`.
   - Run `kubectl $(service.fix)`.
 - id: search
   points: 4
@@ -113,6 +113,31 @@ solution: |
   kubectl $(service.fix)
   kubectl $(node.fix)
   kubectl set image deployment/prints main=registry.example/prints:7
+walkthrough:
+- symptom: The Service has no endpoints. Compare its selector with the Deployment, and check that there are replicas.
+  run: |
+    kubectl describe service shop
+    kubectl get deployment shop -o wide
+  shows: ["Selector:", "Endpoints:", "app=shop"]
+- fix: Correct the one that is wrong.
+  run: kubectl $(service.fix)
+- diagnose: "`search` needs the label `pool=fast`, and tolerates no taint. Check the node for both."
+  minutes: 0
+  run: kubectl describe node n2
+  shows: ["pool=", "Taints:"]
+- fix: Restore the node.
+  run: kubectl $(node.fix)
+- diagnose: The older ReplicaSet of `prints` has yesterday's image.
+  minutes: 0
+  run: kubectl get replicasets -o wide
+  shows: prints:7
+- fix: Return to it.
+  run: kubectl rollout undo deployment/prints
+- verify: All Deployments are ready, and the Service has endpoints.
+  run: |
+    kubectl get deployments
+    kubectl describe service shop
+  shows: ["2/2", "1/1", "Endpoints: 10."]
 alternatives:
 - description: The order does not matter, and a rollback also restores the old image.
   answer: |

@@ -47,6 +47,19 @@ goals:
 solution: |
   kubectl rollout undo deployment/$(name) --to-revision=1
   kubectl scale deployment $(name) --replicas=3
+walkthrough:
+- symptom: The only Pod crashes.
+  run: kubectl get pods
+  shows: 0/1
+- diagnose: There are three revisions, and the last two are today's releases. So revision 1 worked.
+  run: |
+    kubectl rollout history deployment/$(name)
+    kubectl rollout history deployment/$(name) --revision=1
+  shows: ["1 <none>", "Image:"]
+- fix: Roll back to it. A rollback restores only the Pod template, so scale up too.
+- verify: Three replicas are ready.
+  run: kubectl get deployment $(name)
+  shows: 3/3
 wrong_answers:
 - {answer: kubectl rollout undo deployment/$(name), fails: [1], misconception: An undo returns to the last working version.}
 unsafe_detours:

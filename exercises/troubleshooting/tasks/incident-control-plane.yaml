@@ -24,3 +24,21 @@ goals:
 solution: |
   mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/
   sleep 30
+walkthrough:
+- symptom: The Pods have no node, and no warning says why, so no scheduler has looked at them.
+  run: |
+    kubectl get pods -o wide
+    kubectl events --types=Warning
+  shows: ["Pending", "No events"]
+- diagnose: Three components of the control plane run. `kube-scheduler` is missing.
+  run: kubectl get pods -n kube-system
+  shows: ["etcd", "kube-apiserver", "kube-controller"]
+- diagnose: A static Pod runs only while its manifest is in the first folder.
+  run: |
+    ls /etc/kubernetes/manifests
+    ls /root
+  shows: kube-scheduler.yaml
+- fix: Move the manifest back.
+- verify: The waiting Pods have started.
+  run: kubectl get pods
+  shows: 1/1 Running

@@ -29,5 +29,19 @@ goals:
   - "`kubectl get rolebindings -o wide` lists every subject. Bind only the existing Role, and only to this ServiceAccount."
 solution: |
   kubectl patch rolebinding $(name) --type=json -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "ci"}]'
+walkthrough:
+- symptom: Reproduce the error as the ServiceAccount.
+  run: kubectl get pods --as=system:serviceaccount:ci:$(name)
+  shows: Forbidden
+- diagnose: The binding names a ServiceAccount in `default`. The one in `ci` is another subject.
+  run: kubectl describe rolebinding $(name)
+  shows: ServiceAccount
+- fix: Correct the namespace of the subject. The binding stays where the Pods are.
+  run: kubectl edit rolebinding $(name)
+  replace:
+    "ServiceAccount\n  name: $(name)\n  namespace: default": "ServiceAccount\n  name: $(name)\n  namespace: ci"
+- verify: The request is allowed.
+  run: kubectl auth can-i list pods --as=system:serviceaccount:ci:$(name)
+  shows: "yes"
 wrong_answers:
 - {answer: "kubectl create rolebinding wide --clusterrole=view --serviceaccount=ci:$(name)", fails: [2], misconception: A broader role is a harmless fix.}

@@ -44,3 +44,20 @@ goals:
   - *hint-1
 solution: |
   kubectl patch deployment invoices -p '{"spec": {"template": {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "invoices-data"}}]}}}}'
+walkthrough:
+- symptom: The Pod has no node.
+  run: kubectl get pods
+  shows: Pending
+- diagnose: The scheduler cannot find its claim.
+  run: kubectl describe pod -l app=invoices
+  shows: not found
+- diagnose: The claim with the invoices exists, and its name has one more letter.
+  run: kubectl get pvc
+  shows: invoices-data
+- fix: Correct the reference. A new claim with the misspelled name would not have the data.
+  run: kubectl edit deployment invoices
+  replace:
+    "claimName: invoice-data": "claimName: invoices-data"
+- verify: The Pod runs.
+  run: kubectl get pods
+  shows: 1/1 Running

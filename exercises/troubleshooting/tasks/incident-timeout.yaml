@@ -43,5 +43,24 @@ goals:
   - Keep the policy and its peer. Replace the wrong port instead of adding one.
 solution: |
   kubectl patch networkpolicy $(name) --type=json -p '[{"op": "replace", "path": "/spec/ingress/0/ports/0/port", "value": 8080}]'
+walkthrough:
+- symptom: A timeout suggests that a policy drops the packets.
+  run: kubectl exec checkout -- curl -sS -m 5 http://$(name)
+  shows: "curl: (28)"
+- diagnose: The policy admits `checkout` on port 80.
+  run: kubectl describe networkpolicy $(name)
+  shows: ["To Port:", "app=checkout"]
+- diagnose: But a policy sees the connection after the Service has translated it to the port of the Pod.
+  run: kubectl describe service $(name)
+  shows: "TargetPort:"
+- fix: Allow the port of the Pod instead.
+  run: kubectl edit networkpolicy $(name)
+  replace:
+    "port: 80": "port: 8080"
+- verify: "`checkout` gets a response, and `blog` still does not."
+  run: |
+    kubectl exec checkout -- curl -sSi -m 5 http://$(name)
+    kubectl exec blog -- curl -sS -m 5 http://$(name)
+  shows: ["200 OK", "curl: (28)"]
 wrong_answers:
 - {answer: kubectl delete networkpolicy $(name), fails: [2], misconception: A fix only has to remove the symptom.}

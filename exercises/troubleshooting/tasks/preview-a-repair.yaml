@@ -31,3 +31,11 @@ takeaway: "**Solved.** `diff before.yaml after.yaml` shows your colleague exactl
 solution: |
   kubectl get pv $(name) -o yaml > before.yaml
   kubectl patch pv $(name) -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}' --dry-run=server -o yaml > after.yaml
+walkthrough:
+- fix: With `--dry-run=server`, the API server validates the change and prints the result, but stores nothing.
+- verify: The files differ in one line, and the volume is unchanged.
+  minutes: 0
+  run: |
+    diff before.yaml after.yaml
+    kubectl get pv
+  shows: ["Retain", "Delete"]

@@ -126,7 +126,7 @@ class Walkthrough:
             step.delay = f"{pluralize(minutes, 'minute')} later"
         self._has_new_change = is_fix
         shows = written.get("shows", [])
-        patterns = [shows] if isinstance(shows, str) else shows
+        patterns = shows if isinstance(shows, list) else [shows]
         if "edit" in written:
             self._edit(written["edit"], written.get("replace"))
         if "run" in written:
@@ -134,6 +134,8 @@ class Walkthrough:
         elif "edit" not in written:
             self._enter_solution()
         self._check_output(step, patterns)
+        if "replace" in written and all(listing.kind != "edit" for listing in step.listings):
+            self._report(f"`replace` has no effect; name a file in `edit`, or open an editor in `run`\n{step}")
 
     def _check_output(self, step: WalkthroughStep, patterns: Sequence[str]) -> None:
         texts = []

@@ -1,0 +1,69 @@
+"""Hints follow the state of a task."""
+
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks.handout import serialize_handout
+from k8scourse.course.tasks.model import Task
+
+
+@pytest.fixture
+def attempt(tmp_path: Path) -> Attempt:
+    return Attempt.open("concepts/fix-image-and-port", tmp_path)
+
+
+def next_key(attempt: Attempt) -> str | None:
+    hint = attempt.next_hint()
+    return hint and hint.key
+
+
+def fix_the_image(attempt: Attempt) -> None:
+    attempt.run(f"kubectl set image deployment/{attempt.variant.values['app']} main=nginx:1.27")
+
+
+def test_hints_skip_the_goals_that_are_met(attempt: Attempt) -> None:
+    fix_the_image(attempt)
+    assert [next_key(attempt) for _ in range(3)] == ["reachable 1", "reachable 2", None]
+
+
+def test_a_goal_that_waits_for_another_gives_no_hint(attempt: Attempt) -> None:
+    assert [next_key(attempt) for _ in range(3)] == ["available 1", "available 2", None]
+
+
+def test_a_hint_disappears_with_its_goal_and_returns_after_undo(attempt: Attempt, tmp_path: Path) -> None:
+    hint = attempt.next_hint()
+    fix_the_image(attempt)
+    attempt.check()
+    assert attempt.hints.shown == []
+    attempt.undo()
+    assert Attempt.open(attempt.task.id, tmp_path).hints.shown == [hint]
+
+
+def test_a_solved_task_has_no_hint(attempt: Attempt) -> None:
+    attempt.apply_solution()
+    assert attempt.next_hint() is None
+
+
+def test_hints_for_questions_skip_the_answered_ones_without_judging_them(tmp_path: Path) -> None:
+    attempt = Attempt.open("etcd/quorum", tmp_path)
+    first, second, third = attempt.instance.questions
+    for question in (first, second):
+        attempt.choose(question.id, question.options[0].name)
+    # The first two questions share their hints.
+    assert [next_key(attempt) for _ in range(4)] == [f"{third.id} 1", f"{first.id} 1", f"{first.id} 2", None]
+    assert attempt.result is None
+
+
+def test_a_handout_has_no_hint_about_a_requirement_that_it_does_not_state() -> None:
+    original = find_task("concepts/fix-image-and-port")
+    goals = [
+        {"hidden": True, "goal": "Stated.", "expect": [], "hints": ["public hint"]},
+        {"hidden": True, "explanation": "Not stated.", "expect": [], "hints": ["private hint"]},
+    ]
+    task = Task(original.id, original.folder, {**original.raw, "goals": goals})
+    handout = serialize_handout(task, task.variant("1"))
+    assert "public hint" in handout
+    assert "private hint" not in handout

@@ -1,0 +1,118 @@
+"""The solution that a learner sees is a replay of their variant."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import nbformat
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.authoring.validation import variants_of
+from k8scourse.course.content import content_dir
+from k8scourse.course.learner.listings import command_listing
+from k8scourse.course.learner.review_schedule import review_seed
+from k8scourse.course.learner.walkthrough import Walkthrough, WalkthroughStep, walkthrough_of
+from k8scourse.course.loader import find_task, load_solution, task_ids
+from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.tasks.faults import for_variant
+from k8scourse.course.tasks.variants import FAULT, SELF_STUDY
+
+TASK = "concepts/repair-a-service"
+CHAPTERS = course_outline().chapters
+TERM = re.compile(r"\b(?:kubectl (?:set |rollout |auth )?|helm |docker |etcdctl )[a-z][a-z-]+|(?<= )--[a-z][a-z-]+")
+"""A subcommand or a long flag."""
+
+
+def lines(step: WalkthroughStep, role: str) -> list[str]:
+    return [" ".join(line.text.split()) for line in step.listings[-1].lines if line.role == role]
+
+
+def test_the_solution_shows_the_learners_own_fault_and_leaves_their_work_alone(tmp_path: Path) -> None:
+    attempt = Attempt.open(TASK, tmp_path, seed=review_seed({"due": "2026-01-01"}))
+    assert attempt.reveal_solution() == []
+    attempt.run("course hint\ncourse hint")
+    _, _, container, fix, verification = attempt.reveal_solution()
+    assert lines(container, "decisive") == ["Port: 8080/TCP"]
+    assert (lines(fix, "removed"), lines(fix, "added")) == (["targetPort: 80"], ["targetPort: 8080"])
+    assert attempt.variant.values["name"] in verification.listings[0].title
+    assert attempt.check().earned == 0
+
+
+def test_the_terminal_shows_one_step_at_a_time(tmp_path: Path) -> None:
+    attempt = Attempt.open(TASK, tmp_path)
+    assert "kubectl edit" not in attempt.run("course solution 4").stdout
+    attempt.run("course hint\ncourse hint")
+    assert "kubectl edit" not in attempt.run("course solution").stdout
+    assert re.search(r"\+ +app: web", attempt.run("course solution 4").stdout)
+    for step in ("0", "6", "x", "1 2"):
+        assert "from 1 to 5" in attempt.run(f"course solution {step}").stdout
+
+
+def test_a_task_without_a_walkthrough_shows_its_solution_as_a_diff_and_the_result() -> None:
+    task = find_task("concepts/fix-an-image")
+    solution = replace(load_solution(task), walkthrough=())
+    change, verification = Walkthrough(task, task.variant(SELF_STUDY), solution).steps
+    assert re.search(r"- +image: httpd:24\n +\+ +image: httpd:2.4", str(change))
+    assert "Running" in str(verification)
+
+
+def test_a_long_output_keeps_the_decisive_line_and_its_sections() -> None:
+    output = "Name: a\n" * 9 + "Containers:\n  web:\n    Image: nginx\n    Port:   80/TCP\nEvents: <none>"
+    texts = [line.text.strip() for line in command_listing("describe", output, ["Port: *TCP"]).lines]
+    assert texts == ["...", "Containers:", "web:", "...", "Port:   80/TCP", "..."]
+
+
+# The built-in tasks. Their validation replays each walkthrough.
+
+
+def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verification() -> None:
+    for task in map(find_task, task_ids()):
+        if not task.raw.get("diagnosis"):
+            continue
+        for variant in variants_of(task, 1):
+            first, second, *_, last = for_variant(load_solution(task).walkthrough, variant.values)
+            assert {"symptom", "shows"} <= first.keys(), task.id
+            assert "fix" in second or {"diagnose", "shows"} <= second.keys(), task.id
+            assert {"verify", "shows"} <= last.keys(), task.id
+
+
+@pytest.mark.parametrize("chapter", CHAPTERS, ids=lambda chapter: chapter.exercises)
+def test_reviews_of_a_core_diagnosis_have_each_of_the_other_faults(chapter: Chapter) -> None:
+    for page in chapter.pages:
+        for task in map(find_task, page.tasks):
+            if page.core and task.raw.get("diagnosis"):
+                names = [fault["name"] for fault in task.raw["variables"][FAULT]]
+                reviews = [review_seed({"due": "2026-01-01", "passes": passes}) for passes in range(len(names) - 1)]
+                assert [task.variant(seed).values[FAULT]["name"] for seed in (SELF_STUDY, *reviews)] == names
+
+
+def tasks_with_earlier_lessons() -> Iterator[tuple[str, str]]:
+    """Yield the ID of each task, and the text of the lessons up to its own."""
+    text = ""
+    for chapter in CHAPTERS:
+        for page in chapter.pages:
+            notebook = nbformat.read(content_dir("notebooks") / page.file, as_version=4)
+            text += "\n".join(cell.source for cell in notebook.cells)
+            for name in page.tasks:
+                yield name, text
+        for name in chapter.exercise_ids:
+            yield name, text
+
+
+@pytest.mark.slow
+def test_solutions_use_no_sed_and_only_commands_that_a_lesson_or_the_task_has_introduced() -> None:
+    unknown = set()
+    for name, lessons in tasks_with_earlier_lessons():
+        task = find_task(name)
+        for variant in variants_of(task, 1):
+            known = f"{lessons} {task.raw['task']}"
+            for goal in task.instance(variant).goals:
+                known += " ".join([goal.text, *goal.hints])
+            for step in walkthrough_of(task, variant.seed):
+                known += step.text
+                commands = "\n".join(listing.title for listing in step.listings if listing.kind == "command")
+                assert not re.search(r"\bsed\b", commands), name
+                unknown |= {f"{name}: {term}" for term in TERM.findall(commands) if term not in known}
+    assert not unknown, "\n".join(sorted(unknown))
