@@ -145,8 +145,11 @@ walkthrough:
   run: kubectl describe service $(app)
   shows: "9376"
 - fix: "`targetPort` is the port of the container."
-- verify: A temporary Pod gets the page.
-  run: kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- wget -qO- http://$(app)
+- verify: A test Pod gets the page.
+  run: |
+    kubectl run test --image=busybox:1.37 -- sleep infinity
+    sleep 10
+    kubectl exec test -- wget -qO- http://$(app)
   shows: <title>Welcome
 alternatives:
 - description: targetPort defaults to the value of port.

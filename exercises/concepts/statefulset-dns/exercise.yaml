@@ -158,9 +158,12 @@ solution: |
       - port: $(port)
 walkthrough:
 - fix: The DNS names come from a headless Service, which the StatefulSet names in `serviceName`.
-- verify: A temporary Pod can look up one member.
+- verify: A test Pod can look up one member.
   minutes: 2
-  run: kubectl run test --rm -i --restart=Never --image=busybox:1.37 -- nslookup $(app)-1.$(app).default.svc.cluster.local
+  run: |
+    kubectl run test --image=busybox:1.37 -- sleep infinity
+    sleep 10
+    kubectl exec test -- nslookup $(app)-1.$(app).default.svc.cluster.local
   shows: "Address: 10.244"
 alternatives:
 - description: A headless Service needs no port, and the order of the documents does not matter.

@@ -88,12 +88,14 @@ walkthrough:
     kubectl events --types=Warning
   shows: /bin/sh
 - fix: Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
-- verify: The image has the program and its default argument in separate fields.
+- verify: The container of a Pod with its own argument starts.
   minutes: 0
   run: |
     docker build -q -t app:2 .
-    docker history app:2
-  shows: ["ENTRYPOINT", "CMD ["]
+    kubectl run new --image=app:2 -- --port=$(other)
+    sleep 5
+    kubectl events --for pod/new
+  shows: Started
 alternatives:
 - description: The order of the instructions does not matter, and scratch is sufficient.
   answer: |

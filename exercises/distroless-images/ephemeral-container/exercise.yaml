@@ -73,7 +73,7 @@ walkthrough:
 - fix: The new container brings its own `cat`. With `--target`, it sees the application as process 1, whose files are under `/proc/1/root`.
 - verify: Its log has the file.
   run: kubectl logs $(app) -c look
-  shows: "*$(port)"
+  shows: port = $(port)
 alternatives:
 - description: Any image with cat works, and the command can use its shell.
   answer: |

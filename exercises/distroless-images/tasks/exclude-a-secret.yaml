@@ -50,7 +50,7 @@ solution:
   run: docker build -t $(name):2 .
 walkthrough:
 - fix: A file that `.dockerignore` lists is not part of the build context, so no instruction can copy it.
-- verify: The image has the program, and no `.env`.
+- verify: The image has the program, and no `.env`. `--command` runs `ls` in place of the program.
   minutes: 0
   run: kubectl run trial --rm -i --restart=Never --image=$(name):2 --command -- ls -A
   shows: server.js

@@ -50,8 +50,15 @@ walkthrough:
   run: kubectl get pods --show-labels
   shows: owner=ben
 - fix: Select the label of the Deployment's Pods.
-  when: [other-application, shared-label]
-  run: kubectl set selector service $(name) app=$(name)
+  when: other-application
+  run: kubectl edit service $(name)
+  replace:
+    "app: $(other)": "app: $(name)"
+- fix: Select a label that only the Deployment's Pods have.
+  when: shared-label
+  run: kubectl edit service $(name)
+  replace:
+    "tier: frontend": "app: $(name)"
 - fix: Ben's Pod has the same label as the shop. He may still need the Pod, so change only the label.
   when: copied-label
   run: kubectl label pod $(other) app=$(other) --overwrite

@@ -47,7 +47,8 @@ export class WalkthroughView {
 
 function listing([kind, title, lines]) {
   const rows = lines.map(([role, text]) => element(LINE_TAGS[role] ?? "span", { "data-role": role }, text));
-  const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind }, element("figcaption", {}, title));
+  const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind });
+  figure.append(element("figcaption", {}, title));
   if (rows.length) figure.append(element("div", {}, ...rows));
   return figure;
 }

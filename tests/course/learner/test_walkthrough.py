@@ -74,7 +74,7 @@ def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verificat
         for variant in variants_of(task, 1):
             first, second, *_, last = for_variant(load_solution(task).walkthrough, variant.values)
             assert {"symptom", "shows"} <= first.keys(), task.id
-            assert "fix" in second or {"diagnose", "shows"} <= second.keys(), task.id
+            assert {"diagnose", "shows"} <= second.keys(), task.id
             assert {"verify", "shows"} <= last.keys(), task.id
 
 
