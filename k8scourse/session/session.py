@@ -60,6 +60,7 @@ class Session:
         choices: The chosen option of each question.
         scrollback: The most recent terminal content.
         max_action_steps: The simulation steps that one action may take.
+        first_step: The number of simulation steps before the first action.
         image_tag: What Build calls an image. If it is empty, the image is named after its folder.
     """
 
@@ -74,7 +75,7 @@ class Session:
         self.max_action_steps = MAX_ACTION_STEPS
         self.image_tag = ""
         self.started_at = cluster.now
-        self._first_step = cluster.view.steps
+        self.first_step = cluster.view.steps
         self._command: Step | None = None
         self._state_before_command: object = None
 
@@ -113,7 +114,7 @@ class Session:
         self.files = TrackedFiles(self.cluster.workspace, files)
         self.actions = []
         self.changes = []
-        self._first_step = self.cluster.view.steps
+        self.first_step = self.cluster.view.steps
         self._command = None
 
     def file_command(self, path: str) -> tuple[str, str]:
@@ -186,7 +187,7 @@ class Session:
         return ""
 
     def _renew_limit(self) -> None:
-        if self.cluster.view.steps - self._first_step > MAX_SESSION_STEPS:
+        if self.cluster.view.steps - self.first_step > MAX_SESSION_STEPS:
             raise ActionError(f"the actions take more than {MAX_SESSION_STEPS} simulation steps")
         self.cluster.limit_steps(self.max_action_steps)
 

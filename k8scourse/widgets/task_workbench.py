@@ -10,7 +10,7 @@ from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
+from k8scourse.course.learner.goals import GoalView, goals_of, problems_of, summary_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
@@ -149,7 +149,7 @@ class TaskWorkbench(BaseWorkbench):
     def _needs_live_check(self) -> bool:
         attempt = self.attempt
         if not self._is_live:
-            return False
+            return self._live_check is not None and self._checked_work == self._work_signature()
         if self._live_check is not None or self._checked_work != self._work_signature():
             return True
         is_solved = attempt.result is not None and attempt.result.complete
@@ -165,7 +165,7 @@ class TaskWorkbench(BaseWorkbench):
 
     def _continue_live_check(self) -> None:
         if self._live_check is None or self._checked_work != self._work_signature():
-            self._live_check = self.attempt.check_in_steps()
+            self._live_check = self.attempt.check_in_steps(diagnoses=self._has_feedback)
             self._checked_work = self._work_signature()
             self._check_seconds = 0
         steps = self._live_check
@@ -183,7 +183,11 @@ class TaskWorkbench(BaseWorkbench):
         self._live_check = None
         self._checked_work = self._work_signature()
         self._has_feedback = True
-        self.attempt.check()
+        result = self.attempt.check()
+        goals = zip(self.attempt.instance.goals, result.goals, strict=True)
+        if not self._is_timed and any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
+            # The search for the cause runs between the learner's requests, so that the terminal stays usable.
+            self._live_check = self.attempt.check_in_steps(diagnoses=True)
         self._show_result()
 
     def _show_result(self) -> None:
@@ -254,7 +258,7 @@ class TaskWorkbench(BaseWorkbench):
         attempt = self.attempt
         task, instance = attempt.task, attempt.instance
         result = attempt.result if self._is_live or attempt.is_result_current else None
-        goals = [goal._asdict() for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
+        goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
         for goal, check in zip(goals, instance.goals, strict=False):
             if check.question:
                 goal["options"] = [{"name": option.name, "label": option.text} for option in check.options]
@@ -317,6 +321,13 @@ class TaskWorkbench(BaseWorkbench):
     def _finish_exam(self, _message: Message) -> None:
         self.attempt.remember("finished", True)
         self._check({})
+
+
+def _goal_message(goal: GoalView) -> Message:
+    message = goal._asdict()
+    if (diagnosis := goal.diagnosis) is not None:
+        message["diagnosis"] = {**vars(diagnosis), "place": diagnosis.place, "advice": diagnosis.advice}
+    return message
 
 
 class PracticeExam(TaskWorkbench):

@@ -41,7 +41,7 @@ EXAMPLES = (
 
 RAW_MATERIAL = re.compile(r"\w\[\d+\]|\w\['|\{\w+: |\.\*|^\[|goal-\d")
 """A path with an index or a key, a mapping, a regular expression, a list, or a generated ID."""
-PROGRAM_OUTPUT = re.compile(r"(prints|denied|rejected): .*", re.DOTALL)
+PROGRAM_OUTPUT = re.compile(r"(output is|error is|denied|rejected): .*", re.DOTALL)
 
 
 def raw_material_in_feedback(task: Task) -> list[str]:

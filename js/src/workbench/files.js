@@ -125,6 +125,18 @@ export class FileEditor {
     return result;
   }
 
+  /** Opens a file, and puts the cursor at the end of a line, counted from 1. */
+  showLine(path, number) {
+    const tab = this.#tabs.get(path);
+    if (!tab) return;
+    this.#select(tab);
+    this.reveal();
+    const { doc } = tab.view.state;
+    const anchor = doc.line(Math.min(number, doc.lines)).to;
+    tab.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+    tab.view.focus();
+  }
+
   cancelEdit() {
     this.#modal?.finish(null);
   }

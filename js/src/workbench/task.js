@@ -10,6 +10,8 @@ const VERDICTS = {
   hidden: ["?", "checked by your instructor"],
 };
 
+const hasDiagnosis = (task) => task?.goals?.some((goal) => goal.diagnosis);
+
 /** The task: its goals, feedback, hints and solution. */
 export class TaskPane {
   #task;
@@ -19,9 +21,10 @@ export class TaskPane {
   #scrollTarget = "";
 
   /** @param {Record<string, any>} options `emit(name, detail)` tells the page, and returns whether it took over. */
-  constructor({ send, emit, storage, libraries, id, isDocked, isInCard }) {
+  constructor({ send, emit, showLine, storage, libraries, id, isDocked, isInCard }) {
     this.send = send;
     this.emit = emit;
+    this.showLine = showLine;
     this.id = id;
     this.isDocked = isDocked;
     this.isInCard = isInCard;
@@ -52,6 +55,7 @@ export class TaskPane {
     if (text === this.#shown) return;
     if (task.warnings?.length > (this.#task?.warnings?.length ?? 0) || task.solved > this.#task?.solved)
       this.#scrollTarget = ":scope > *";
+    if (hasDiagnosis(task) && !hasDiagnosis(this.#task)) this.#scrollTarget ||= ".k8s-wb-failed";
     this.#shown = text;
     this.#task = task;
     this.#draw();
@@ -141,6 +145,7 @@ export class TaskPane {
       const lines = goal.feedback.map((line) => element("p", {}, this.#inline(line)));
       content.append(element("div", { className: "k8s-wb-feedback" }, ...lines));
     }
+    if (goal.diagnosis) content.append(this.#diagnosis(goal.diagnosis));
     // The solution says what the hints say, and needs their room.
     const hints = this.#showsSolution ? [] : this.#task.hints.filter((hint) => hint.goal === goal.id);
     for (const { title, text, is_latest } of hints) {
@@ -148,6 +153,17 @@ export class TaskPane {
       content.append(element("aside", { className, role: "note" }, this.#inline(`**${title}.** ${text}`)));
     }
     return element("li", { className: `k8s-wb-goal k8s-wb-${goal.verdict}` }, mark, content);
+  }
+
+  #diagnosis({ cause, place, file, line, quoted, effect, advice }) {
+    const node = element("div", { className: "k8s-wb-feedback" }, element("p", {}, this.#inline(cause)));
+    if (place) {
+      const onclick = () => this.showLine(file, line);
+      const label = line ? element("button", { className: "k8s-wb-link", "data-key": "line", onclick }, place) : place;
+      node.append(element("p", {}, label, ": ", element("code", {}, quoted)));
+    }
+    for (const text of [effect, advice].filter(Boolean)) node.append(element("p", {}, this.#inline(text)));
+    return node;
   }
 
   #question(goal) {

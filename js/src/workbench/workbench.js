@@ -93,7 +93,9 @@ class Workbench {
     this.menu = this.#createMenu(initial, dock, send);
     const emit = (name, detail) => this.#emit(name, detail);
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
-    this.task = new TaskPane({ send, emit, storage, libraries, isDocked, isInCard, id: this.connection.channel.view });
+    const showLine = (path, line) => this.editor.showLine(path, line);
+    const id = this.connection.channel.view;
+    this.task = new TaskPane({ send, emit, showLine, storage, libraries, isDocked, isInCard, id });
     // The page puts these into the task's card.
     this.goals = isInCard ? frame(element("div"), "card-goals", initial.task.title) : null;
     this.goals?.append(this.task.dom);

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from k8scourse.analysis.explain.checks import CHECKS
 from k8scourse.api import Cluster
-from k8scourse.course.checking.diagnosis import diagnose_object, diagnose_pod
+from k8scourse.course.checking.object_health import describe_object, describe_pod
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PollingPhase, apply_phase
 from k8scourse.kube.apiserver.request import SUPERUSER, Request, Response
@@ -81,10 +81,10 @@ class AnswerBackend(ClusterBackend):
     def why(self, kind: str, namespace: str, name: str) -> str:
         """Describe an object's problems, or its journal decisions if its kind has no health check."""
         if kind == "Pod":
-            return diagnose_pod(self.cluster, namespace, name)
+            return describe_pod(self.cluster, namespace, name)
         resource = self._resource(kind, None)
         if resource.group_resource in CHECKS:
-            return diagnose_object(self.cluster, resource, namespace if resource.namespaced else "", name)
+            return describe_object(self.cluster, resource, namespace if resource.namespaced else "", name)
         return super().why(kind, namespace, name)
 
     def shell(self, script: str) -> ActionResponse:

@@ -8,7 +8,7 @@ from posixpath import basename
 from typing import NamedTuple
 
 from k8scourse.cluster.manifests import items_of
-from k8scourse.course.checking.error_location import line_without_colon
+from k8scourse.course.checking.manifest_errors import syntax_remedy
 from k8scourse.course.checking.result import AnswerProblem, ProblemKind
 from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
 from k8scourse.course.tasks.model import AnswerPart, Goal
@@ -102,12 +102,9 @@ def parse_documents(part: AnswerPart, text: str) -> list[Document]:
     try:
         documents = read_documents(text, "answer")
     except ManifestError as error:
-        colon = line_without_colon(text, error.line, error.message)
-        if colon is not None:
-            line, remedy = colon
-            raise AnswerParseError(part.name, error.message, line, remedy) from error
-        where = f"column {error.column}: " if error.column > 1 else ""
-        raise AnswerParseError(part.name, f"{where}{error.message}", error.line, error.remedy) from error
+        line, remedy = syntax_remedy(text, error)
+        where = f"column {error.column}: " if error.column > 1 and remedy == error.remedy else ""
+        raise AnswerParseError(part.name, f"{where}{error.message}", line, remedy) from error
     if not documents:
         raise AnswerParseError(part.name, "the answer contains no objects", 1, "write a manifest")
     for document in documents:

@@ -8,21 +8,31 @@ counted in simulation steps.
 
 from __future__ import annotations
 
-import json
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import TypeVar
 
-from k8scourse.course.checking.answer_log import Entry, ParsedAnswer, actions_for, parse_answer
+from k8scourse.course.checking.answer_log import ParsedAnswer, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
 from k8scourse.course.checking.assumed_programs import own_assumptions, unsimulated_static_pods, without_images
+from k8scourse.course.checking.diagnosis.search import diagnose
+from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.evaluation_cache import cached_evaluation
-from k8scourse.course.checking.goal_runner import Effort, GoalRunner, UncheckableError, Work
-from k8scourse.course.checking.locations import failed_command, located_result, violation_note
+from k8scourse.course.checking.goal_runner import Effort, GoalRunner, Steps, UncheckableError, Work
+from k8scourse.course.checking.locations import located_result, violation_note
 from k8scourse.course.checking.phases import PHASES, PollingPhase
-from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, GoalStatus, ResultCache, TaskResult
+from k8scourse.course.checking.replay import Replay, Submitted
+from k8scourse.course.checking.result import (
+    AnswerProblem,
+    Diagnosis,
+    Evaluation,
+    GoalResult,
+    GoalStatus,
+    ResultCache,
+    TaskResult,
+)
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.exemptions import outcome_violations, without_excused
 from k8scourse.course.checking.starting_state import BrokenTaskError
@@ -33,13 +43,19 @@ from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
-from k8scourse.session.actions import Action, ActionError
-from k8scourse.session.session import MAX_ACTION_STEPS
+from k8scourse.session.actions import Action
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 
 T = TypeVar("T")
-Steps = Generator[None, None, T]
-"""A computation that pauses after each goal, so that its caller can serve the terminal."""
+
+
+@dataclass
+class CheckedWork:
+    """The evaluation of one checkpoint, which a session keeps between checks, and its latest diagnosis."""
+
+    runner: GoalRunner
+    evaluation: Evaluation
+    diagnoses: dict[object, Diagnosis] = field(default_factory=dict)
 
 
 def check_answer(
@@ -50,6 +66,7 @@ def check_answer(
     max_steps: int = DEFAULT_MAX_STEPS,
     phases: Sequence[PollingPhase] = PHASES,
     stops_at_failure: bool = False,
+    diagnoses: bool = False,
     cache: ResultCache | None = None,
 ) -> TaskResult:
     """Grade an answer. One that is invalid or hostile gets a result that says so.
@@ -62,6 +79,7 @@ def check_answer(
         max_steps: The simulation steps that the goals may take. Each action of the answer gets ten times as many.
         phases: The timings of the autoscalers with which the answer must work.
         stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
+        diagnoses: Search for the mistake behind the first failed goal. This never changes the score.
         cache: Shares evaluations between processes and runs.
 
     Returns:
@@ -77,23 +95,25 @@ def check_answer(
         return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, error.problem))
     if sum(note.kind == "missing" for note in parsed.notes) == len(task.parts):
         return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, None, "unanswered"))
-    submitted = _Submitted.of(task, variant, parsed)
-    effort = Effort(max_steps, tuple(phases), stops_at_failure)
+    submitted = Submitted.of(task, variant, parsed)
+    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses)
     inputs = submitted.values, submitted.entries, effort
     evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
     return located_result(task, variant, answers, parsed, evaluation)
 
 
-def check_session(session: TaskSession, answers: Mapping[str, str], known: dict[Work, Evaluation]) -> Steps[TaskResult]:
+def check_session(
+    session: TaskSession, answers: Mapping[str, str], known: dict[Work, CheckedWork], *, diagnoses: bool = False
+) -> Steps[TaskResult]:
     """Grade a session that has already run the log in *answers*. *known* keeps evaluations between calls."""
     if not any(part.is_about_cluster for part in session.task.parts):
         # Only the final files and choices count, whatever happened in the terminal.
-        return check_answer(session.task, session.variant, answers)
+        return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
     try:
         parsed = parse_answer(session.task, session.instance, answers)
     except AnswerParseError:
-        return check_answer(session.task, session.variant, answers)
-    evaluation = yield from _evaluate(session, Effort(), known)
+        return check_answer(session.task, session.variant, answers, diagnoses=diagnoses)
+    evaluation = yield from _evaluate(session, Effort(diagnoses=diagnoses), known)
     # The steps of a session are not lines of the answer cell, which leaves out some actions.
     notes = tuple(replace(note, step=None) for note in evaluation.notes)
     return located_result(session.task, session.variant, answers, parsed, replace(evaluation, notes=notes))
@@ -113,70 +133,6 @@ def finish(steps: Steps[T]) -> T:
 # 1. Replay the answer
 
 
-@dataclass(frozen=True, slots=True)
-class _Submitted:
-    """An answer as a cache key. Many seeds have the same values, and share it."""
-
-    task: Task
-    values: str
-    entries: tuple[Entry, ...]
-    variant: Variant = field(compare=False)
-
-    @classmethod
-    def of(cls, task: Task, variant: Variant, parsed: ParsedAnswer) -> _Submitted:
-        return cls(task, json.dumps(variant.values), parsed.normalized, variant)
-
-
-class Replay:
-    """Performs the entries of an answer in a new session, whose `actions` are then the answer's log.
-
-    Attributes:
-        failures: What failed, unless the learner has seen it at the workbench and it is their own mistake.
-        entry_at: The index of the entry to which each action of the log belongs.
-        is_too_long: Whether the replay stopped at a limit. The session cannot be used then.
-    """
-
-    def __init__(
-        self,
-        task: Task,
-        variant: Variant,
-        entries: Sequence[Entry],
-        effort: Effort,
-        files: Mapping[str, str] | None = None,
-    ) -> None:
-        log = [entry for entry in entries if isinstance(entry, Action)]
-        self.session = TaskSession(task, variant, log, files, is_watched=False)
-        self.session.max_action_steps = MAX_ACTION_STEPS * effort.max_steps // DEFAULT_MAX_STEPS
-        self.failures: list[AnswerProblem] = []
-        self.entry_at: dict[int | None, int] = {}
-        self.is_too_long = False
-        try:
-            for index, entry in enumerate(entries):
-                self._perform(index, entry)
-        except (StepLimitError, ActionError):
-            self.is_too_long = True
-
-    def _perform(self, index: int, entry: Entry) -> None:
-        session = self.session
-        previous_result = session.last_result
-        is_typed = not isinstance(entry, Action)
-        for action in actions_for(entry, session):
-            if is_typed:
-                self.entry_at[len(session.actions)] = index
-            session.apply(action)
-            if is_typed and action.kind == "cancel":
-                session.unsimulated.append("an editor in a script")
-        result = session.last_result
-        if session.unsimulated:
-            self.failures.append(
-                AnswerProblem("not simulated", f"`{session.unsimulated[0]}` cannot run here", step=index)
-            )
-            session.unsimulated.clear()
-        # A command such as `grep` or `kubectl auth can-i` uses its exit code as a result, without an error message.
-        elif is_typed and result is not previous_result and result.stderr and (result.exit_code or result.missing):
-            self.failures.append(failed_command(result, index))
-
-
 def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Action]:
     """Return the actions that have the effect of *answers*. Text that cannot be read is only saved as a file."""
     try:
@@ -190,7 +146,7 @@ def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Act
 
 @lru_cache(maxsize=1024)
 @gc_paused()
-def _replay_and_evaluate(submitted: _Submitted, effort: Effort) -> Evaluation:
+def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
     replay = Replay(submitted.task, submitted.variant, submitted.entries, effort)
     if replay.is_too_long:
         problem = AnswerProblem("too long", "the answer exceeds the limit on simulation steps")
@@ -203,25 +159,43 @@ def _replay_and_evaluate(submitted: _Submitted, effort: Effort) -> Evaluation:
 # 2. Check the goals
 
 
-def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, Evaluation]) -> Steps[Evaluation]:
+def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWork]) -> Steps[Evaluation]:
     """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
     # The learner may go on while this pauses, so everything is read from the session first.
     log = list(session.actions)
     works = _works(session)
     for outdated in known.keys() - works:
         del known[outdated]
-    best = _unchecked(session.instance, None)
+    snapshot = Snapshot(session) if effort.diagnoses else None
+    checked: list[CheckedWork] = []
     for work in works:
         if work not in known:
             runner, evaluation = yield from _best_goals(session.task, work, effort)
             evaluation = _hold_assumed_goals(session.variant, log, runner, evaluation)
             notes = map(violation_note, _violations(session.variant, runner, evaluation))
-            known[work] = replace(evaluation, notes=(*evaluation.notes, *notes))
-        if known[work].earned >= best.earned:
-            best = known[work]
-        if best.is_solved:
+            known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
+        checked.append(known[work])
+        if known[work].evaluation.is_solved:
             break
-    return best
+    best = max(reversed(checked), key=lambda work: work.evaluation.earned)
+    if snapshot is None:
+        return best.evaluation
+    return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
+
+
+def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Diagnosis]) -> Steps[Evaluation]:
+    """Add a diagnosis to the first failed goal. *known* spares the search while only time passes."""
+    results = list(checked.evaluation.goals)
+    for index, goal in enumerate(checked.runner.instance.goals):
+        if results[index].verdict == "failed" and not goal.question:
+            key = goal.id, len(snapshot.commands), tuple(snapshot.files.items())
+            if key not in known:
+                diagnosis = yield from diagnose(Case(snapshot, checked.runner, goal, results[index]))
+                known.clear()
+                known[key] = diagnosis
+            results[index] = replace(results[index], diagnosis=known[key])
+            break
+    return replace(checked.evaluation, goals=tuple(results))
 
 
 def _works(session: TaskSession) -> list[Work]:
@@ -345,11 +319,11 @@ def _reference_keys(task: Task, variant: Variant) -> Iterator[frozenset[str]]:
         # Validation reports a solution that cannot run.
         with suppress(AnswerParseError, UncheckableError, NotSimulatedError, StepLimitError):
             parsed = parse_answer(task, task.instance(variant), as_answers(task, answer, variant))
-            yield _violation_keys(_Submitted.of(task, variant, parsed))
+            yield _violation_keys(Submitted.of(task, variant, parsed))
 
 
 @lru_cache(maxsize=4096)
-def _violation_keys(solution: _Submitted) -> frozenset[str]:
+def _violation_keys(solution: Submitted) -> frozenset[str]:
     work = _works(Replay(solution.task, solution.variant, solution.entries, Effort()).session)[-1]
     runner = GoalRunner(solution.task, work, Effort(), work.checkpoint.extras)
     evidence = replace(work.checkpoint.evidence, after=runner.final_state.cluster)

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, ResultCache
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, ResultCache
 from k8scourse.course.tasks.model import Task
 
 MAX_ENTRY_LENGTH = 32_000
@@ -33,9 +33,15 @@ def cached_evaluation(
 
 
 def _decode(data: Any) -> Evaluation:
-    goals = tuple(GoalResult(**_with_tuples(goal)) for goal in data["goals"])
+    goals = tuple(map(_decode_goal, data["goals"]))
     notes = tuple(AnswerProblem(**_with_tuples(note)) for note in data["notes"])
     return Evaluation(goals, notes, AnswerProblem(**_with_tuples(data["problem"])) if data["problem"] else None)
+
+
+def _decode_goal(data: Any) -> GoalResult:
+    fields = _with_tuples(data)
+    diagnosis = fields.pop("diagnosis")
+    return GoalResult(**fields, diagnosis=Diagnosis(**diagnosis) if diagnosis else None)
 
 
 def _with_tuples(data: Any) -> dict[str, Any]:

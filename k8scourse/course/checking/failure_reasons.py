@@ -1,48 +1,34 @@
-"""Says why a goal is not met: what was expected, what was found, and the cause if the simulator knows it."""
+"""Puts a failed expectation into words: what was expected, and what was found."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend
-from k8scourse.course.checking.diagnosis import diagnose_pending_pod, diagnose_roles, diagnose_service
 from k8scourse.course.checking.keywords.access_bounds import Counterexample
-from k8scourse.course.checking.objects import WORKLOADS, object_id
+from k8scourse.course.checking.objects import object_id
 from k8scourse.course.checking.result import GoalResult
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.wording.expectations import describe_actual, describe_expected, gives_away
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.fieldpath import format_path
-from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
 from k8scourse.scenario.outcome import Failure
 
 
-def failed_goal(
-    instance: TaskInstance, goal: Goal, failure: Failure, backend: AnswerBackend, written: Sequence[Object]
-) -> GoalResult:
-    """Return the result of a goal, given its first failure, the fork on which it ran, and the learner's objects."""
+def failed_goal(instance: TaskInstance, goal: Goal, failure: Failure, backend: AnswerBackend) -> GoalResult:
+    """Return the result of a goal, given its first failure and the fork on which it ran."""
     result = GoalResult(goal.id, "failed", goal.points, goal.feedback)
     if isinstance(example := failure.found, Counterexample):
         result = replace(result, expected=example.expected, found=example.found, field=format_path(example.path))
-        if example.source:
-            return replace(result, source=object_id(example.source))
-        return replace(result, why=diagnose_roles(backend.cluster, backend.start.view.policy))
-    why = (
-        failure.why
-        or diagnose_roles(backend.cluster, backend.start.view.policy)
-        or diagnose_service(backend.cluster, str(goal.do[-1].value) if goal.do else "")
-        or diagnose_pending_pod(backend.cluster, unrelated=_words(*instance.goals) - _words(goal))
-        or _diagnose_written(backend, failure, written)
-    )
+        return replace(result, source=object_id(example.source) if example.source else "")
     expected = _describe_expected(instance, goal, failure.expected)
     found = describe_actual(failure.found, failure.expected, is_alone=not expected)
     return replace(
-        result, expected=expected, found=found, why=why, cause=_cause(backend, failure), source=_source(failure)
+        result, expected=expected, found=found, why=failure.why, cause=_cause(backend, failure), source=_source(failure)
     )
 
 
@@ -74,28 +60,6 @@ def _describe_expected(instance: TaskInstance, goal: Goal, expected: object) -> 
     follows_last_action = goal.do and any(item.value == step for item in goal.expect)
     command = goal.do[-1].value.get("kubectl", "") if follows_last_action else ""
     return describe_expected(expected, command["command"] if isinstance(command, Mapping) else command)
-
-
-def _diagnose_written(backend: AnswerBackend, failure: Failure, written: Sequence[Object]) -> str:
-    """Describe the problem with the first unhealthy object that the learner wrote."""
-    expected = failure.expected.argument if isinstance(failure.expected, FailedExpectation) else None
-    kinds = [*WORKLOADS, "Job"]
-    if not isinstance(expected, Mapping) or expected.get("kind") != "Pod":
-        kinds += ["Service", "Ingress"]
-    for obj in written:
-        metadata = obj["metadata"]
-        if obj["kind"] in kinds and (why := backend.why(obj["kind"], metadata["namespace"], metadata["name"])):
-            return why
-    return ""
-
-
-def _words(*goals: Goal) -> set[str]:
-    """Return the words in the actions and expectations of *goals*, which include the names of their objects."""
-    words = set()
-    for goal in goals:
-        for step in (*goal.do, *goal.expect):
-            words.update(re.findall(r"[\w-]+", str(step.value)))
-    return words
 
 
 def _source(failure: Failure) -> str:

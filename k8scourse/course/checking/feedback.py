@@ -91,6 +91,8 @@ def _goal(goal: GoalResult) -> str:
 def _goal_message(goal: GoalResult) -> str:
     if goal.verdict == "pending":
         return "Not checked yet. It depends on another goal, which must pass first."
+    if goal.diagnosis is not None:
+        return ""
     return "No answer." if goal.verdict == "unanswered" else goal.sentence
 
 
@@ -111,6 +113,8 @@ def _rows(goal: GoalResult) -> Iterator[tuple[str, str]]:
 def details(goal: GoalResult) -> list[str]:
     """Return the location, expected and actual values, and known cause of a goal's first failure."""
     lines = [f"First thing to fix: {_goal(goal)}"]
+    if goal.diagnosis is not None:
+        return [*lines, indent(str(goal.diagnosis), "  ")]
     rows = list(_rows(goal))
     width = max(len(label) for label, _ in rows) + 1
     for label, text in rows:
@@ -135,7 +139,7 @@ def as_html(result: TaskResult) -> str:
 
 def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
     color = _COLORS.get(goal.verdict, _NEUTRAL_COLOR)
-    is_failed = goal.verdict == "failed"
+    is_failed = goal.verdict == "failed" and goal.diagnosis is None
     return element(
         "li",
         element("span", _STATUS_SYMBOLS[goal.verdict], aria_hidden="true", style=f"color: {color}"),
@@ -144,6 +148,7 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
         " (",
         element("strong", _STATUS_LABELS[goal.verdict]),
         f", {goal.earned} of {goal.points})",
+        [element("div", prose(line)) for line in str(goal.diagnosis or "").splitlines()],
         element("div", prose(goal.sentence)) if is_failed and goal.text else None,
         [_html_row(*row) for row in _rows(goal)] if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",

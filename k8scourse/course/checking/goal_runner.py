@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
@@ -28,6 +28,10 @@ from k8scourse.scenario.model import LocatedValue
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError
 
+T = TypeVar("T")
+Steps = Generator[None, None, T]
+"""A computation that pauses after each goal, so that its caller can serve the terminal."""
+
 TIMING_NOTE = "This goal passes or fails depending on when KEDA and the HPA poll. It must pass with any timing."
 
 
@@ -38,6 +42,7 @@ class Effort(NamedTuple):
     phases: tuple[PollingPhase, ...] = PHASES
     stops_at_failure: bool = False
     """Whether to skip the goals after a failed one, for callers that only ask whether the task is solved."""
+    diagnoses: bool = False
 
 
 class Work(NamedTuple):
@@ -65,6 +70,7 @@ class GoalRunner:
     Attributes:
         ignored: The learner's objects that are deleted first, because they were only a test.
         unsimulated: The steps of the Dockerfile that are not simulated.
+        failures: The first failure of each goal that is not met, by its ID.
     """
 
     task: Task
@@ -72,6 +78,7 @@ class GoalRunner:
     effort: Effort
     ignored: Sequence[Object]
     unsimulated: list[str] = field(default_factory=list)
+    failures: dict[str, Failure] = field(default_factory=dict)
     _by_phase: dict[PollingPhase, AnswerBackend] = field(default_factory=dict)
     _after_wait: dict[object, AnswerBackend] = field(default_factory=dict)
 
@@ -197,7 +204,8 @@ class GoalRunner:
             return None
         if failures[0].kind in ("not simulated", "defect"):
             raise UncheckableError(AnswerProblem(failures[0].kind, str(failures[0].found)))
-        return failed_goal(self.instance, goal, failures[0], backend, self._objects(self.task.parts[-1]))
+        self.failures[goal.id] = failures[0]
+        return failed_goal(self.instance, goal, failures[0], backend)
 
     def _fork_for(
         self, start: AnswerBackend, actions: Sequence[LocatedValue]

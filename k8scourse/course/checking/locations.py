@@ -8,13 +8,15 @@ from dataclasses import replace
 from typing import Any, TypeVar
 
 from k8scourse import __version__
+from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.answer_log import ParsedAnswer, TypedManifest
-from k8scourse.course.checking.error_location import locate_type_error
+from k8scourse.course.checking.manifest_errors import field_error
 from k8scourse.course.checking.objects import is_object, object_id
-from k8scourse.course.checking.result import AnswerProblem, Evaluation, GoalResult, TaskResult
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, TaskResult
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.exemptions import allow_entry
+from k8scourse.course.checking.starting_state import starting_state
 from k8scourse.course.tasks.model import Goal, Task
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.kubectl.output import Output
@@ -67,10 +69,12 @@ def located_result(
         similar = [other for other in notes if other.kind == note.kind]
         is_repeated = note.kind in ("rule violation", "remark") and note.text in (other.text for other in similar)
         if len(similar) < MAX_NOTES and not is_repeated:
-            notes.append(_quoting(answers, _located_note(parsed, note)))
+            notes.append(_quoting(answers, _located_note(task, variant, parsed, note)))
     goals = []
     for goal, result in zip(task.instance(variant).goals, evaluation.goals, strict=True):
         located = _located_goal(parsed, notes, goal, replace(result, text=goal.title or goal.text))
+        if located.diagnosis is not None:
+            located = replace(located, diagnosis=_located_diagnosis(task, answers, parsed, located.diagnosis))
         goals.append(_quoting(answers, located))
     problem = evaluation.problem or _main_problem(parsed, evaluation, notes)
     return TaskResult(
@@ -103,16 +107,20 @@ def _main_problem(parsed: ParsedAnswer, evaluation: Evaluation, notes: Sequence[
 def _quoting(answers: Mapping[str, str], located: _Located) -> _Located:
     if located.line is None:
         return located
-    lines = answers.get(located.part, "").splitlines()[located.line - 1 : located.line]
-    return replace(located, quoted="".join(lines).strip()[:MAX_QUOTE_LENGTH])
+    return replace(located, quoted=_line_text(answers.get(located.part, ""), located.line))
 
 
-def _located_note(parsed: ParsedAnswer, note: AnswerProblem) -> AnswerProblem:
+def _line_text(text: str, line: int) -> str:
+    return "".join(text.splitlines()[line - 1 : line]).strip()[:MAX_QUOTE_LENGTH]
+
+
+def _located_note(task: Task, variant: Variant, parsed: ParsedAnswer, note: AnswerProblem) -> AnswerProblem:
     if note.step is not None:
         part, line = parsed.origins[note.step]
         note = replace(note, part=part, line=line)
     if note.kind == "rejected" and note.part in parsed.documents:
-        line, remedy = _rejected_line(parsed.documents[note.part], note)
+        cluster = starting_state(task, task.instance(variant)).cluster
+        line, remedy = _rejected_line(cluster, parsed.documents[note.part], note)
         return replace(note, line=line, remedy=remedy)
     if note.line is None and note.fields and (place := _field_line(parsed, note.source, note.fields[0])):
         return replace(note, part=place[0], line=place[1])
@@ -132,6 +140,16 @@ def _located_goal(parsed: ParsedAnswer, notes: Sequence[AnswerProblem], goal: Go
         if note.kind in ("rejected", "missing"):
             return replace(result, part=note.part, line=note.line)
     return result
+
+
+def _located_diagnosis(task: Task, answers: Mapping[str, str], parsed: ParsedAnswer, diagnosis: Diagnosis) -> Diagnosis:
+    """Point to the text of a typed manifest, which was replayed without its comments and layout."""
+    if not any(part.file_name == diagnosis.file and part.name in parsed.documents for part in task.parts):
+        return diagnosis
+    if (place := _field_line(parsed, diagnosis.source, diagnosis.field)) is None:
+        return replace(diagnosis, line=None, quoted="")
+    part, line = place
+    return replace(diagnosis, line=line, quoted=_line_text(answers[part], line))
 
 
 def _field_line(parsed: ParsedAnswer, source: str, field: str, fallback: str = "") -> tuple[str, int] | None:
@@ -165,11 +183,11 @@ def _existing_depth(obj: Any, path: Path) -> int:
     return sum(get_path(obj, path[:length]) is not MISSING for length in range(1, len(path) + 1))
 
 
-def _rejected_line(documents: Sequence[Document], note: AnswerProblem) -> tuple[int, str]:
+def _rejected_line(cluster: Cluster, documents: Sequence[Document], note: AnswerProblem) -> tuple[int, str]:
     """Return the line of the field that the API server rejected, and a remedy."""
     for document in documents:
-        if (place := locate_type_error(document, note.text)) is not None:
-            return place
+        if (error := field_error(cluster, document.value)) is not None:
+            return document.positions.nearest(error.path).line, error.text
 
     def depth(document: Document) -> int:
         errors = invalid_fields(document.value, note.text, note.fields)
@@ -182,7 +200,4 @@ def _rejected_line(documents: Sequence[Document], note: AnswerProblem) -> tuple[
     if not errors:
         return document.line, ""
     first = next((error for error in errors if error.name), errors[0])
-    remedy = ""
-    if f'unknown field "{first.field}"' in note.text:
-        remedy = f"the field `{first.path[-1]}` is not valid here: check its spelling and indentation"
-    return position_of(document.positions, first.path, name=first.name).line, remedy
+    return position_of(document.positions, first.path, name=first.name).line, ""

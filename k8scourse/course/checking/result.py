@@ -16,7 +16,7 @@ only the instructor can check the goal."""
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "text")
+_UNREPORTED = ("sentence", "cause", "source", "field", "text", "diagnosis")
 
 ProblemKind = Literal[
     "unreadable", "missing", "rejected", "not built", "too long", "not simulated", "defect", "rule violation", "remark"
@@ -50,6 +50,47 @@ class AnswerProblem:
 
 
 @dataclass(frozen=True)
+class Diagnosis:
+    """Why a goal is not met. The texts are Markdown.
+
+    Attributes:
+        cause: The learner's mistake, or what was observed if none is known.
+        effect: What the mistake leads to, or where to look.
+        file: The file that has the mistake.
+        line: The 1-based line in that file.
+        quoted: The text of that line, or of the responsible command.
+        command: A command that would reveal the mistake on a real cluster.
+        source: The object in the file, as Kind/namespace/name.
+        field: The field of that object.
+    """
+
+    cause: str
+    effect: str = ""
+    file: str = ""
+    line: int | None = None
+    quoted: str = ""
+    command: str = ""
+    source: str = ""
+    field: str = ""
+
+    @property
+    def place(self) -> str:
+        """The file and line, or the words that introduce a quoted command, or ""."""
+        if self.line is not None:
+            return f"{self.file}, line {self.line}" if self.file else f"Line {self.line}"
+        return "You ran" if self.quoted else ""
+
+    @property
+    def advice(self) -> str:
+        """The sentence with the command, or ""."""
+        return self.command and f"To see it, run `{self.command}`."
+
+    def __str__(self) -> str:
+        location = self.place and f"{self.place}: `{self.quoted}`"
+        return "\n".join(filter(None, (self.cause, location, self.effect, self.advice)))
+
+
+@dataclass(frozen=True)
 class GoalResult:
     """The result of one goal. ``expected``, ``found``, ``why`` and ``line`` describe its first failure.
 
@@ -79,6 +120,8 @@ class GoalResult:
     """The responsible field of that object, if it is known exactly."""
     text: str = ""
     """The requirement or the question."""
+    diagnosis: Diagnosis | None = None
+    """Set for the first failed goal, if a diagnosis was asked for."""
 
     @property
     def earned(self) -> int:
@@ -88,7 +131,7 @@ class GoalResult:
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
         reported = {name: value for name, value in vars(self).items() if name not in _UNREPORTED}
-        message = _NOT_EVALUATED.get(self.verdict, self.sentence)
+        message = _NOT_EVALUATED.get(self.verdict, str(self.diagnosis or self.sentence))
         return {**reported, "earned": self.earned, "message": message, "labels": list(self.labels)}
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -14,6 +13,7 @@ from k8scourse.course.checking.guard import AnswerGuard
 from k8scourse.course.checking.objects import manifest_objects, object_title
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.exemptions import command_violations
+from k8scourse.course.checking.rules.writes import Edit
 from k8scourse.course.checking.starting_state import BrokenTaskError, run_steps, starting_state, write_starting_files
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions, combined
@@ -28,11 +28,32 @@ from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
 _WAIT_TIMEOUT = "10m"
 """The default --timeout for `kubectl drain` and `kubectl delete`. Real kubectl would wait for days."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
-_USES_FILES = re.compile(r"\b(apply|create|replace)\b")
+_USES_FILES = re.compile(r"\b(apply|create|replace|patch|install|upgrade|build|sh|bash)\b(?!.*--dry-run[^|]*$)")
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
     "`kubectl replace --force -f FILE` deletes the objects in a file and creates them again."
 )
+
+
+@dataclass(frozen=True, eq=False)
+class CommandRecord:
+    """A command that has ended.
+
+    Attributes:
+        start: The index of its first action.
+        end: The index after its last action.
+        text: Its lines, without backslashes that continue one.
+        result: Its exit code, its errors and the API server's responses.
+        used_files: The files that it tried to apply, build or run, with the text that they had.
+        needs_replace: Whether it failed to change an immutable field.
+    """
+
+    start: int
+    end: int
+    text: str
+    result: Output
+    used_files: Mapping[str, str]
+    needs_replace: bool
 
 
 @dataclass(frozen=True, eq=False)
@@ -94,6 +115,8 @@ class TaskSession(Session):
         is_watched: Whether someone reads the terminal. Otherwise it prints no warnings.
 
     Attributes:
+        commands: The learner's commands, oldest first.
+        saved_at: The index of the action that last changed each file.
         course_commands: The arguments of each `course` command that has run. Their output is not part of the log.
         last_result: The exit code and the errors of the last command.
         needs_replace: Whether the last command failed to change an immutable field.
@@ -120,6 +143,9 @@ class TaskSession(Session):
         if files is not None:
             self.instance = replace(self.instance, files=files)
         self.course_commands: list[list[str]] = []
+        self.commands: list[CommandRecord] = []
+        self.saved_at: dict[str, int] = {}
+        self._read_paths: set[str] = set()
         self.last_result = Output()
         self.needs_replace = False
         self.unsimulated: list[str] = []
@@ -136,7 +162,7 @@ class TaskSession(Session):
         super().__init__(cluster, write_starting_files(task, self.instance, cluster), terminal)
         self.image_tag = self.instance.image_tag
         self._open()
-        self._applied = self.files.texts()
+        self._texts = self.files.texts()
         self._activity_at_last_change = self._activity()
         self._state_at_last_change = super()._state()
         # Only carried files can earn points before the first change, so a replay seldom needs this fork.
@@ -170,17 +196,13 @@ class TaskSession(Session):
         """Return the command that broke a rule, if it can be undone."""
         return next((step for step in self.changes if step.start == violation.step), None)
 
-    def unapplied_files(self) -> list[str]:
-        """Return the manifests that were changed after they were last sent to the cluster."""
-        paths = []
-        for path, text in self.files.texts().items():
-            if path.endswith((".yaml", ".yml")) and text.strip() and text != self._applied.get(path):
-                paths.append(path)
-        return paths
+    def edits(self) -> list[Edit]:
+        """Return the objects that have been written or deleted in the terminal."""
+        return self._guard.tracker.edits()
 
     def changes_outside(self, *paths: str) -> list[tuple[str, str]]:
         """Return the objects, other than Pods, that were last changed without one of the files, with the command."""
-        commands = {step.start: step.title for step in self.changes}
+        commands = {command.start: command for command in self.commands}
         changes = []
         for edit in self._guard.tracker.edits():
             obj = edit.remaining
@@ -188,8 +210,8 @@ class TaskSession(Session):
             is_reverted = edit.original is not None and not any(edit.own_changes())
             if obj is None or obj["kind"] == "Pod" or command is None or is_reverted:
                 continue
-            if not any(_sends_file(command, path) for path in paths):
-                changes.append((object_title(obj), command))
+            if command.used_files.keys().isdisjoint(paths):
+                changes.append((object_title(obj), command.text.partition("\n")[0]))
         return changes
 
     # Commands
@@ -212,7 +234,31 @@ class TaskSession(Session):
     def _perform(self, action: Action, index: int) -> str:
         if self._command is not None:
             self._guard.tracker.step = self._command.start
-        return super()._perform(action, index)
+        version = self.files.version
+        self.cluster.workspace.before_read = self._read_paths.add if self._command else None
+        try:
+            output = super()._perform(action, index)
+        finally:
+            self.cluster.workspace.before_read = None
+        if self.files.version != version:
+            previous = self._texts
+            self._texts = self.files.texts()
+            self.saved_at |= {path: index for path, text in self._texts.items() if text != previous.get(path)}
+        return output
+
+    def _record(self, command: Step, result: Output) -> None:
+        lines = [action.text for action in self.actions[command.start : command.end] if action.kind == "line"]
+        text = re.sub(r" ?\\\n\s*", " ", "\n".join(lines)).strip()
+        read_paths = self._read_paths if _USES_FILES.search(text.partition("\n")[0][:1000]) else ()
+        absolute = self.cluster.workspace.absolute
+        used_files = {path: content for path, content in self._texts.items() if absolute(path) in read_paths}
+        for path in re.findall(r"> *(\S+)$", text[:1000]):
+            used_files.pop(path, None)  # Undo reads a file before a redirection overwrites it.
+        self._read_paths = set()
+        if text and not text.startswith("#"):
+            self.commands.append(
+                CommandRecord(command.start, command.end, text, result, used_files, self.needs_replace)
+            )
 
     def _state(self) -> object:
         return super()._state(), len(self._guard.denied), self._guard.program_runs
@@ -221,12 +267,9 @@ class TaskSession(Session):
         result = self.last_result = self.terminal.take_result()
         if may_work_elsewhere(result.missing, result.is_unknown_command, command.title):
             self.unsimulated.append(result.missing)
-        if result.ok:
-            for path, text in self.files.texts().items():
-                if _sends_file(command.title, path):
-                    self._applied[path] = text
         self.needs_replace = self._guard.has_immutable_rejection
         self._guard.has_immutable_rejection = False
+        self._record(command, result)
         messages = [_REPLACE_NOTE] if self.needs_replace else []
         # On a node, editing a file can change the cluster without any request.
         if self._stages and (self._activity() != self._activity_at_last_change or self._is_on_node):
@@ -292,9 +335,3 @@ class TaskSession(Session):
         )
         finished = tuple(self._finished_stages)
         return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished)
-
-
-def _sends_file(command: str, path: str) -> bool:
-    """Return whether a command line appears to send a manifest, or its whole folder, to the cluster."""
-    names = (re.escape(posixpath.basename(path)), re.escape(posixpath.dirname(path) or ".") + "/?")
-    return bool(_USES_FILES.search(command) and re.search(rf"[ =/]({'|'.join(names)})( |;|$)", command))

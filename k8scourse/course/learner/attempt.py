@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse import __version__
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
-from k8scourse.course.checking.checker import Steps, check_session, finish, log_of
+from k8scourse.course.checking.checker import CheckedWork, Steps, check_session, finish, log_of
 from k8scourse.course.checking.goal_runner import Work
-from k8scourse.course.checking.result import Evaluation, TaskResult
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
@@ -80,7 +80,7 @@ class Attempt(Recording):
         self.progress = Progress(None if folder is None else Path(folder))
         self.result: TaskResult | None = None
         self._result_signature: object = None
-        self._evaluations: dict[Work, Evaluation] = {}
+        self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None
         path = self.progress.folder / _file_name(self.key)
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
@@ -242,19 +242,23 @@ class Attempt(Recording):
         self.sync()
         return all_answers(self.task, self.journal.actions, self._file_answers())
 
-    def check(self) -> TaskResult:
+    def check(self, *, diagnoses: bool = False) -> TaskResult:
         """Check the goals on forks of the present state, and record the score.
+
+        Args:
+            diagnoses: Also search for the mistake behind the first failed goal, unless this is an exam.
 
         Returns:
             The result for each goal, with the broken rules.
         """
-        return finish(self.check_in_steps())
+        return finish(self.check_in_steps(diagnoses=diagnoses))
 
-    def check_in_steps(self) -> Steps[TaskResult]:
+    def check_in_steps(self, *, diagnoses: bool = False) -> Steps[TaskResult]:
         """Do the work of `check`, pausing after each goal. Actions during a pause do not affect the result."""
         answers = self.answers()
         signature = self.signature
-        result = yield from check_session(self.session, answers, self._evaluations)
+        diagnoses = diagnoses and not self.task.is_timed
+        result = yield from check_session(self.session, answers, self._evaluations, diagnoses=diagnoses)
         self.result = result
         self._result_signature = signature
         self._record(result)

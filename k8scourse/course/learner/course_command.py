@@ -43,11 +43,12 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
 
 
 def _check(attempt: Attempt) -> str:
-    result = attempt.check()
+    result = attempt.check(diagnoses=True)
     lines: list[str] = []
     for goal in goals_of(attempt.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
+        lines += [f"      {line}" for line in str(goal.diagnosis or "").splitlines()]
     lines += [f"Warning: {violation.sentence}" for violation in attempt.session.violations]
     lines += [
         f"{problem.heading} {problem.text}".strip() for problem in problems_of(attempt.task, attempt.session, result)

@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 
 from k8scourse.course.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
 from k8scourse.course.checking.objects import object_title
-from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
+from k8scourse.course.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.project_files import UNPORTABLE, project_files, unportable_files
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
@@ -26,6 +26,7 @@ class GoalView(NamedTuple):
     text: str
     verdict: Literal["passed", "failed", "open", "waiting", "hidden"]
     feedback: tuple[str, ...] = ()
+    diagnosis: Diagnosis | None = None
 
 
 class Problem(NamedTuple):
@@ -49,13 +50,12 @@ def goals_of(instance: TaskInstance, result: TaskResult | None, *, has_feedback:
             feedback = (outcome.sentence,) if check.question and outcome.sentence else ()
         elif outcome.verdict == "failed" and has_feedback:
             verdict = "failed"
-            is_first = all(goal.verdict != "failed" for goal in goals)
-            feedback = _feedback(instance, check, outcome) if check.question or is_first else ()
+            feedback = _choice_feedback(instance, outcome) if check.question else ()
         elif outcome.verdict == "pending" and result.problem is None:
             verdict = "waiting"
         elif outcome.verdict == "unanswered" and has_feedback and check.question:
             feedback = ("Choose an option.",)
-        goals.append(GoalView(check.id, _text(check), verdict, feedback))
+        goals.append(GoalView(check.id, _text(check), verdict, feedback, outcome.diagnosis if has_feedback else None))
     return _join_earlier(goals)
 
 
@@ -65,9 +65,12 @@ def _join_earlier(goals: list[GoalView]) -> list[GoalView]:
     if not earlier:
         return goals
     first = next((goal for goal in earlier if goal.verdict != "passed"), earlier[0])
-    feedback = (f"This no longer holds: {first.text}", *first.feedback) if first.feedback else ()
+    feedback = (f"This no longer holds: {first.text}",) if first.verdict == "failed" else ()
     own = goals[: -len(earlier)]
-    return [*own, GoalView(EARLIER, "The goals of the earlier milestones still hold.", first.verdict, feedback)]
+    return [
+        *own,
+        GoalView(EARLIER, "The goals of the earlier milestones still hold.", first.verdict, feedback, first.diagnosis),
+    ]
 
 
 def summary_of(instance: TaskInstance, result: TaskResult) -> str:
@@ -89,13 +92,10 @@ def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Pr
     ]
     if task.project:
         return [*problems, *_milestone_problems(task, session, result)]
-    if result.first_failure is not None:
-        problems += [
-            Problem(f"`{path}` has changes that are not in the cluster yet. Select **Apply**.")
-            for path in session.unapplied_files()
-        ]
-        if extras := [object_title(obj) for obj in session.checkpoints()[-1].extras if obj["kind"] != "Pod"]:
-            problems.append(Problem(f"The task does not ask for {', '.join(extras)}, so the goals ignore that."))
+    if result.first_failure is None:
+        return problems
+    if extras := [object_title(obj) for obj in session.checkpoints()[-1].extras if obj["kind"] != "Pod"]:
+        problems.append(Problem(f"The task does not ask for {', '.join(extras)}, so the goals ignore that."))
     return problems
 
 
@@ -121,17 +121,12 @@ def _text(goal: Goal) -> str:
     return goal.text or "A further requirement of the task."
 
 
-def _feedback(instance: TaskInstance, goal: Goal, outcome: GoalResult) -> tuple[str, ...]:
+def _choice_feedback(instance: TaskInstance, outcome: GoalResult) -> tuple[str, ...]:
     if instance.is_diagnosis and outcome.sentence:
         return (outcome.sentence,)
-    lines = [outcome.sentence]
-    if goal.question:
-        lines += [f"{outcome.labels[1].capitalize()}: {outcome.found}"]
-    elif outcome.expected or outcome.found:
-        lines += [outcome.expected and f"Expected: {outcome.expected}", f"Found: {outcome.found}"]
-    if outcome.line is not None and not goal.question:
-        lines.append(f"Look at line {outcome.line} of the file.")
-    return tuple(line.strip() for line in (*lines, "" if instance.is_diagnosis else outcome.why) if line.strip())
+    found = f"{outcome.labels[1].capitalize()}: {outcome.found}"
+    lines = outcome.sentence, found, "" if instance.is_diagnosis else outcome.why
+    return tuple(line.strip() for line in lines if line.strip())
 
 
 def _problem(heading: str, problem: AnswerProblem) -> Problem:

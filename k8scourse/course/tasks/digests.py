@@ -18,7 +18,7 @@ _PRESENTATION_KEYS = (
     "panels",
     "image_tag",
 )
-_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "explanation", "field", "hints")
+_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "causes", "explanation", "field", "hints")
 _START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening", "starter")
 
 

@@ -84,6 +84,14 @@ class Option:
 
 
 @dataclass(frozen=True, slots=True)
+class Cause:
+    """An author's explanation of a failed goal, which is shown only if the expectations `when` hold."""
+
+    when: tuple[LocatedValue, ...]
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
 class Goal:
     """A graded requirement that an answer must meet."""
 
@@ -92,7 +100,7 @@ class Goal:
     explanation: str
     """Shown when the goal is met."""
     feedback: str
-    """Shown when the goal is not met."""
+    """Where to look. It is shown if the goal is not met and no cause is found."""
     after: tuple[str, ...]
     """The goals that must pass before this one is evaluated."""
     field: str
@@ -111,6 +119,7 @@ class Goal:
     """Whether handouts omit the goal's test."""
     hints: tuple[str, ...] = ()
     """From where to look to what to change."""
+    causes: tuple[Cause, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -379,11 +388,15 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
     item = goals[index]
     path = ("goals", index)
     options = item.get("options", {})
+    causes = []
+    for number, cause in enumerate(item.get("causes", ())):
+        causes.append(Cause(with_paths(cause["when"], (*path, "causes", number, "when")), cause["text"]))
     return Goal(
         id=goal_id(goals, index + 1),
         points=item.get("points", 1),
         explanation=item.get("explanation", item.get("goal", "Correct.")),
         feedback=item.get("feedback", ""),
+        causes=tuple(causes),
         after=goal_ids(goals, item.get("after", ())),
         field=item.get("field", ""),
         do=with_paths(item.get("do", ()), (*path, "do")),

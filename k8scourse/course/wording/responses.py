@@ -33,11 +33,12 @@ def output(argument: Argument, command: str) -> str | None:
 def describe_output(found: CommandOutput) -> str:
     """Describe how a command ended, with the first lines of its error or its output."""
     lines = ((found.exit_code and found.stderr) or found.stdout or found.stderr).splitlines()
+    lines = [line for line in lines if not line.startswith("command terminated with exit code")]
     printed = "\n".join([*lines[:_MAX_LINES], *(["…"] if len(lines) > _MAX_LINES else [])])
     if not printed:
-        return f"the test {'fails' if found.exit_code else 'succeeds'} and prints nothing"
+        return "a failure without any output" if found.exit_code else "no output"
     # A script can succeed although a command in it has failed.
-    return f"the test {'fails and prints' if found.exit_code else 'prints'}: {printed}"
+    return f"the {'error' if found.exit_code else 'output'} is: {printed}"
 
 
 def describe_response(found: ActionResponse) -> str:

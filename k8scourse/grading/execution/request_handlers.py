@@ -92,7 +92,7 @@ def _check(request: WorkerRequest) -> Reply:
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
     try:
         result = run_sandboxed(
-            lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, cache=memory)
+            lambda: check_answer(task, variant, request["answers"], max_steps=max_steps, diagnoses=True, cache=memory)
         )
         # Outside the sandbox: this evaluates only the instructor's own answers.
         shown = misconceptions_of(task, variant, result, max_steps, memory)

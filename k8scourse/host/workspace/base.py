@@ -45,6 +45,8 @@ class Workspace(ABC):
 
     before_change: Callable[[str], None] | None = None
     """Called with the absolute path of an entry before it is written, created or removed. Forks do not inherit it."""
+    before_read: Callable[[str], None] | None = None
+    """Called in the same way before a file in memory is read."""
 
     @abstractmethod
     def absolute(self, path: str) -> str:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
-
 from k8scourse.course.checking.error_location import line_without_colon, locate_type_error, missing_colon_hint
+
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 TEXT = """\

@@ -1,4 +1,4 @@
-"""Briefly diagnoses the object that a failed goal refers to.
+"""What `explain` knows about one object, in a sentence or two.
 
 Suggested edits are omitted because they would often reveal the solution.
 """
@@ -6,18 +6,19 @@ Suggested edits are omitted because they would often reveal the solution.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
 from k8scourse.analysis.explain.checks import find_problems
+from k8scourse.analysis.explain.object import explain_object
 from k8scourse.analysis.explain.pod import explain_pod
 from k8scourse.analysis.manifests.lineage import title
-from k8scourse.analysis.tones import GOOD
+from k8scourse.analysis.tones import BAD, GOOD
 from k8scourse.api import Cluster
-from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
-from k8scourse.kube.kinds.registry import ResourceInfo
+from k8scourse.kube.kinds.registry import ResourceInfo, UnknownResourceError
+from k8scourse.kube.machinery.objects import Object
 
 _LAST_STEPS = 2
 _MAX_ROLE_PROBLEMS = 3
@@ -27,7 +28,7 @@ _ABOUT_PREEMPTION = re.compile(r"\. (no new claims to deallocate, )?preemption: 
 """The end of a scheduler's message, which is the same for nearly every unschedulable Pod."""
 
 
-def diagnose_pod(cluster: Cluster, namespace: str, name: str) -> str:
+def describe_pod(cluster: Cluster, namespace: str, name: str) -> str:
     """Explain a pod's state or deletion. Return "" if it is ready or never existed."""
     reference = ("Pod", namespace, name)
     decisions = cluster.view.journal.about(reference)
@@ -45,7 +46,7 @@ def diagnose_pod(cluster: Cluster, namespace: str, name: str) -> str:
     return "\n".join(lines)
 
 
-def diagnose_object(cluster: Cluster, resource: ResourceInfo, namespace: str, name: str) -> str:
+def describe_object(cluster: Cluster, resource: ResourceInfo, namespace: str, name: str) -> str:
     """Describe an object's problems in one sentence. Return "" if it is healthy or does not exist."""
     obj = cluster.view.informers.get(resource.group_resource, name, namespace)
     if obj is None or resource.group_resource in _UNDIAGNOSED_RESOURCES:
@@ -55,36 +56,27 @@ def diagnose_object(cluster: Cluster, resource: ResourceInfo, namespace: str, na
     return f"{title((resource.kind, namespace, name))}: {text}." if problems else ""
 
 
-def diagnose_pending_pod(cluster: Cluster, unrelated: Set[str]) -> str:
-    """Explain why the first unscheduled pod is pending, or return "". Skip pods whose name or app is *unrelated*."""
-    for pod in cluster.view.informers.list("pods"):
-        metadata = pod["metadata"]
-        is_pending = not pod["spec"].get("nodeName") and not metadata.get("deletionTimestamp")
-        if is_pending and metadata.get("labels", {}).get("app", metadata["name"]) not in unrelated:
-            return diagnose_pod(cluster, metadata["namespace"], metadata["name"])
-    return ""
-
-
-def diagnose_service(cluster: Cluster, command: str) -> str:
-    """Diagnose the Service in the default namespace that a URL in *command* refers to, or return ""."""
-    called = re.search(r"https?://([\w-]+)", command)
-    return diagnose_object(cluster, cluster.view.registry.kind("v1", "Service"), "default", called[1]) if called else ""
-
-
-def diagnose_roles(cluster: Cluster, before: Policy) -> str:
-    """Describe what has no effect in the roles that were written since *before*, or return ""."""
-    policy = cluster.view.policy
-    old_roles = {id(role) for role in (*before.roles.values(), *before.cluster_roles.values())}
-    bound_roles = {id(policy.role_of(binding)) for binding in policy.bindings}
-    lines: list[str] = []
-    for role in (*policy.roles.values(), *policy.cluster_roles.values()):
-        if id(role) in old_roles or role.get("aggregationRule"):
-            continue
-        name = f"{role['kind']} `{role['metadata']['name']}`"
-        lines += [f"In the {name}, {text}." for text in _unmatched_terms(cluster, role.get("rules") or ())]
-        if role["kind"] == "Role" and id(role) not in bound_roles:
-            lines.append(f"No RoleBinding refers to the {name}.")
-    return "\n".join(lines[:_MAX_ROLE_PROBLEMS])
+def object_problems(cluster: Cluster, obj: Object) -> list[str]:
+    """Return a sentence for each problem of the object in *cluster* that has the kind and name of *obj*."""
+    try:
+        resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
+    except UnknownResourceError:
+        return []
+    name = obj["metadata"]["name"]
+    namespace = obj["metadata"].get("namespace", "")
+    current = cluster.view.informers.get(resource.group_resource, name, namespace)
+    if current is None:
+        return []
+    subject = f"{obj['kind']} `{name}`"
+    if obj["kind"] in ("Role", "ClusterRole"):
+        return [f"In the {subject}, {text}" for text in _unmatched_terms(cluster, current.get("rules") or ())]
+    if obj["kind"] == "Pod":
+        problems = describe_pod(cluster, namespace, name).splitlines()[:1]
+    else:
+        explanation = explain_object(cluster, resource, name, namespace)
+        problems = [explanation.headline] if explanation.tone == BAD else []
+        problems += [f"{subject}: {warning.replace('Spec.', 'spec.')}" for warning in explanation.warnings]
+    return [_ABOUT_PREEMPTION.sub("", text) for text in problems]
 
 
 def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:

@@ -1,0 +1,187 @@
+"""Small edits of a learner's work, and the comparison that finds them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from difflib import SequenceMatcher
+from enum import IntEnum
+from typing import Any, Literal, NamedTuple
+
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
+from k8scourse.kube.machinery.text import edit_distance
+from k8scourse.scenario.comparisons import is_same_value
+
+MAX_ENTRIES = 40
+"""The number of list entries, objects, lines or commands that are compared with each other."""
+_MAX_WORD_LENGTH = 200
+
+_ASSIGNED = re.compile(
+    r"""status | metadata\.(?!name|labels|annotations|finalizers|ownerReferences).*
+    | .*annotations\.(kubectl\.kubernetes\.io/last-applied-configuration | deprecated\.daemonset\..*)
+    | .*annotations\.(deployment|pv|volume|volume\.beta)\.kubernetes\.io/.*
+    | spec\.clusterIPs | .*\.(timeAdded|serviceAccount|creationTimestamp) | .*(controller-uid|job-name)""",
+    re.VERBOSE,
+)
+"""The fields that the cluster fills in."""
+_ALWAYS_PRESENT = ("metadata", "spec", "labels", "annotations", "data")
+"""Mappings whose entries are compared one by one, even if one side has none."""
+
+
+class Target(NamedTuple):
+    """What an edit applies to.
+
+    | Kind | Key | Value |
+    |---|---|---|
+    | `object` | Its `object_id` | The object |
+    | `documents`, `lines` | The path of a file | A list of its YAML documents, or of its lines |
+    | `command` | The index of its first action | A list of its words |
+    | `before` | The index of an action | A list of commands to run before it |
+    """
+
+    kind: Literal["object", "documents", "lines", "command", "before"]
+    key: Any
+
+
+class Change(NamedTuple):
+    """Replaces the learner's value `old`. A MISSING `old` is an insertion, and a MISSING `new` is a removal."""
+
+    target: Target
+    path: Path
+    old: Any
+    new: Any
+
+
+class Rank(IntEnum):
+    """The kinds of guesses, in the order in which they are tried."""
+
+    NEAR_MISS = 0
+    WRONG_VALUE = 1
+    LEFT_OUT = 2
+    SURPLUS = 3
+    UNTOUCHED = 4
+    """Something that is as the task provided it. This may be a planted fault."""
+
+
+class Guess(NamedTuple):
+    """A possible mistake: the edit that would correct it, and what to say if the goal is met after that edit."""
+
+    rank: Rank
+    changes: tuple[Change, ...]
+    diagnosis: Diagnosis
+
+
+def compare(target: Target, old: Any, new: Any, path: Path = ()) -> Iterator[Change]:
+    """Yield the changes that turn *old* into *new*. Their paths refer to *old*, and the order in lists is ignored."""
+    if old == new or _is_assigned(path, old, new):
+        return
+    name = path[-1] if path else ""
+    if name in _ALWAYS_PRESENT:
+        old = old or {}
+        new = new or {}
+    if isinstance(old, dict) and isinstance(new, dict):
+        for key in {**old, **new}:
+            yield from compare(target, old.get(key, MISSING), new.get(key, MISSING), (*path, key))
+    elif isinstance(old, list) and isinstance(new, list) and name not in ("command", "args"):
+        partners = pair(old, new)
+        for index, entry in enumerate(old[:MAX_ENTRIES]):
+            yield from compare(target, entry, new[partners[index]] if index in partners else MISSING, (*path, index))
+        for index, entry in enumerate(new[:MAX_ENTRIES]):
+            if index not in partners.values():
+                yield from compare(target, MISSING, entry, (*path, len(old)))
+    elif old is MISSING or new is MISSING or not is_same_value(format_path(path), old, new):
+        yield Change(target, path, old, new)
+
+
+def _is_assigned(path: Path, old: Any, new: Any) -> bool:
+    if path[-1:] == ("clusterIP",):
+        return "None" not in (old, new)
+    if path[-1:] == ("kubectl.kubernetes.io/restartedAt",):
+        return bool(old and new)
+    is_token_volume = str(get_path(old or new, "name")).startswith("kube-api-access-")
+    return is_token_volume or _ASSIGNED.fullmatch(".".join(field_names(path))) is not None
+
+
+def apply_changes(value: Any, changes: Iterable[Change]) -> Any:
+    """Return a changed copy of *value*. Raises FieldPathError if a change does not fit it."""
+
+    def position(change: Change) -> tuple[list[str], bool]:
+        return [f"{segment:>9}" for segment in change.path], change.old is not MISSING
+
+    # Going backward keeps the indexes of the remaining changes valid.
+    for change in reversed(sorted(changes, key=position)):  # noqa: C413 (Insertions at one index keep their order.)
+        if not change.path:
+            return change.new
+        *parent, last = change.path
+        if change.new is MISSING:
+            value = remove_path(value, change.path)
+        elif change.old is MISSING and isinstance(last, int):
+            entries = get_path(value, parent)
+            entries = entries if isinstance(entries, list) else []
+            value = set_path(value, parent, [*entries[:last], change.new, *entries[last:]])
+        else:
+            value = set_path(value, change.path, change.new)
+    return value
+
+
+def pair(old: Sequence[Any], new: Sequence[Any]) -> dict[int, int]:
+    """Return the index of the most similar entry of *new* for each entry of *old*, as long as some are left."""
+    scores = []
+    for old_index, old_entry in enumerate(old[:MAX_ENTRIES]):
+        for new_index, new_entry in enumerate(new[:MAX_ENTRIES]):
+            scores.append((-similarity(old_entry, new_entry), old_index, new_index))
+    partners: dict[int, int] = {}
+    for _, old_index, new_index in sorted(scores):
+        if old_index not in partners and new_index not in partners.values():
+            partners[old_index] = new_index
+    return partners
+
+
+def similarity(first: Any, second: Any) -> float:
+    """Return a number between 0, for values that have nothing in common, and 1, for equal ones."""
+    if first == second:
+        return 1
+    if not isinstance(first, dict | list):
+        return SequenceMatcher(None, str(first)[:_MAX_WORD_LENGTH], str(second)[:_MAX_WORD_LENGTH]).ratio()
+    first_settings = settings(first)
+    second_settings = settings(second)
+    return len(first_settings & second_settings) / (len(first_settings | second_settings) + 1)
+
+
+def settings(value: Any) -> set[tuple[str, ...]]:
+    """Return the field names and the value of each scalar in *value*, wherever it is in a list."""
+    return {(*field_names(path), str(scalar)) for path, scalar in scalars(value)}
+
+
+def scalars(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+    """Yield the path and value of everything in *value* that has no parts, other than what the cluster fills in."""
+    for inner_path, inner in ((path, value), *all_fields(value, path)):
+        has_parts = isinstance(inner, dict | list) and inner
+        if has_parts or inner is MISSING or inner_path[:1] == ("status",):
+            continue
+        if not _is_assigned(inner_path, inner, MISSING):
+            yield inner_path, inner
+
+
+def field_names(path: Path) -> tuple[str, ...]:
+    """Return a path without its list indexes."""
+    return tuple(segment for segment in path if isinstance(segment, str))
+
+
+def is_misspelling(written: Any, word: Any) -> bool:
+    """Return whether a string differs from another only in case, in a letter or two, or in the prefix of a key."""
+    if not isinstance(written, str) or not isinstance(word, str) or written == word:
+        return False
+    shorter, longer = sorted((written.lower(), word.lower()), key=len)
+    if shorter == longer:
+        return True
+    if len(shorter) < 3 or len(longer) > _MAX_WORD_LENGTH:
+        return False
+    if re.match(r"[\w-]+\.[\w.-]+/", longer) and longer.endswith((f"/{shorter}", f".{shorter}")):
+        return True
+    # Another number is another value, and not a slip of the finger.
+    if len(longer) - len(shorter) > 2 or re.sub(r"\D", "", shorter) != re.sub(r"\D", "", longer):
+        return False
+    allowed_edits = 2 if len(longer) > 7 or sorted(shorter) == sorted(longer) else 1
+    return len(set(shorter) ^ set(longer)) <= 2 * allowed_edits and edit_distance(shorter, longer) <= allowed_edits

@@ -1,0 +1,153 @@
+"""Guesses from the differences between the learner's commands and those of a reference solution."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from k8scourse.course.checking.diagnosis.changes import (
+    MAX_ENTRIES,
+    Change,
+    Guess,
+    Rank,
+    Target,
+    is_misspelling,
+    pair,
+)
+from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads, split_words
+from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, at_command, code
+from k8scourse.course.checking.diagnosis.wording import judgment
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.task_session import CommandRecord
+from k8scourse.kube.machinery.fieldpath import MISSING
+
+_REVEALING = {
+    "helm": "helm list -A",
+    "docker": "docker images",
+    "raft": "raft status",
+}
+
+
+def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
+    """Yield the words that differ in corresponding commands, and the missing, misplaced and additional commands."""
+    needed = [command for command in _comparable(reference) if not _edits_file(reference, command)]
+    needed = [command for command in needed if not only_reads(command.text) or command.text.startswith("sleep")]
+    typed = _comparable(case.answer)
+    partners = _partners(needed, typed)
+    position = len(case.answer.actions)
+    following = None
+    guesses: list[Guess] = []
+    for command in reversed(needed):
+        partner = partners.get(command.start)
+        if partner is None:
+            guesses.append(_missing(case, command, position, following))
+            continue
+        guesses += reversed(list(word_guesses(case, partner, command)))
+        if following is not None and partner.start > position:
+            guesses.append(_too_late(partner, following))
+        else:
+            position = partner.start
+            following = partner
+    yield from reversed(guesses)
+    for command in typed:
+        is_additional = command not in partners.values() and not _edits_file(case.answer, command)
+        if is_additional and command.result.ok and not only_reads(command.text):
+            cause = f"Your command {code(command.text)} keeps this goal from being met. Undo takes it back."
+            yield Guess(Rank.SURPLUS, (_removal(command),), Diagnosis(cause))
+
+
+def _comparable(answer: Snapshot) -> list[CommandRecord]:
+    return [command for command in answer.commands if "\n" not in command.text][-MAX_ENTRIES:]
+
+
+def _edits_file(answer: Snapshot, command: CommandRecord) -> bool:
+    """Return whether a command does what a learner would do in the editor."""
+    is_editor = command_name(command.text) in ("sed", "echo", "cat")
+    return is_editor and any(
+        answer.given_files[path] and path.rpartition("/")[2] in command.text for path in answer.files
+    )
+
+
+def _partners(needed: Sequence[CommandRecord], typed: Sequence[CommandRecord]) -> dict[int, CommandRecord]:
+    """Return the learner's version of each needed command, by the step of the latter."""
+    partners = {}
+    for name in dict.fromkeys(command_name(command.text) for command in needed):
+        wanted = [command for command in needed if command_name(command.text) == name]
+        candidates = [command for command in reversed(typed) if command_name(command.text) == name]
+        effective = [command for command in candidates if command.result.ok and not only_reads(command.text)]
+        if len(effective) >= len(wanted):
+            candidates = effective
+        indexes = pair([command.text for command in wanted], [command.text for command in candidates])
+        for index, partner in indexes.items():
+            partners[wanted[index].start] = candidates[partner]
+    return partners
+
+
+def _missing(case: Case, command: CommandRecord, position: int, following: CommandRecord | None) -> Guess:
+    name = command_name(command.text)
+    when = f"before {code(following.text)}" if following else "after your last command"
+    cause = f"A step is missing {when}: it needs {code(name)}."
+    if name == "sleep":
+        cause = f"The cluster needs more time {when}."
+    change = Change(Target("before", position), (), MISSING, command.text)
+    return Guess(Rank.UNTOUCHED, (change,), Diagnosis(cause))
+
+
+def _too_late(command: CommandRecord, following: CommandRecord) -> Guess:
+    cause = f"The order matters: you ran {code(following.text)} before {code(command.text)}. Undo takes commands back."
+    insertion = Change(Target("before", following.start), (), MISSING, command.text)
+    return Guess(Rank.WRONG_VALUE, (_removal(command), insertion), Diagnosis(cause))
+
+
+def _removal(command: CommandRecord) -> Change:
+    return Change(Target("command", command.start), (), command.text, MISSING)
+
+
+def word_guesses(case: Case, typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess]:
+    """Yield a guess for each flag in which two commands differ, and one for their arguments."""
+    target = Target("command", typed.start)
+    words = split_words(typed.text)
+    wanted = split_words(needed.text)
+    meanings = [flag_and_value(word) for word in words]
+    surplus = {index: word for index, word in enumerate(words) if meanings[index] not in map(flag_and_value, wanted)}
+    surplus.pop(0, None)
+    lacking = [word for word in wanted[1:] if flag_and_value(word) not in meanings]
+    end = next((index for index, word in enumerate(words) if word in ("--", "|")), len(words))
+    for flag in dict.fromkeys(flag_and_value(word)[0] for word in (*surplus.values(), *lacking)):
+        indexes = [index for index in surplus if meanings[index][0] == flag]
+        others = [word for word in lacking if flag_and_value(word)[0] == flag]
+        partners = pair([words[index] for index in indexes], others)
+        changes = []
+        for number, index in enumerate(indexes):
+            replacement = others[partners[number]] if number in partners else MISSING
+            changes.append(Change(target, (index,), words[index], replacement))
+        for number, word in enumerate(others):
+            if number not in partners.values():
+                place = end if flag.startswith("-") else len(words) if flag else wanted.index(word)
+                changes.append(Change(target, (place,), MISSING, word))
+        for change in changes:
+            rank, predicate = _describe(case, change)
+            cause = f"Your {code(command_name(typed.text))} command {predicate}"
+            yield Guess(rank, (change,), at_command(cause, typed, _REVEALING.get(words[0], "")))
+
+
+def _describe(case: Case, change: Change) -> tuple[Rank, str]:
+    if change.new is MISSING:
+        return Rank.SURPLUS, f"has {code(change.old)}, which keeps this goal from being met."
+    flag, wanted = flag_and_value(change.new)
+    if change.old is not MISSING:
+        written = flag_and_value(change.old)[1]
+        if "=" in written and "=" in wanted:
+            differing = zip(written.split("=", 1), wanted.split("=", 1), strict=True)
+            written, wanted = next(parts for parts in differing if parts[0] != parts[1])
+        rank = Rank.NEAR_MISS if is_misspelling(written, wanted) else Rank.WRONG_VALUE
+        return rank, f"has {code(change.old)}{judgment(case, (), written, wanted)}"
+    if flag.startswith(">"):
+        return Rank.LEFT_OUT, "only prints its output. Nothing redirects it to a file with `>`."
+    if flag:
+        shown = change.new if flag == "--output" and "=" not in wanted else change.new.replace("=", " ").split()[0]
+        if flag == "--set":
+            shown += f" {wanted.partition('=')[0]}=…"
+        return Rank.LEFT_OUT, f"has no {code(shown)}, which this goal needs."
+    if change.new == "|":
+        return Rank.LEFT_OUT, "does not filter its output."
+    return Rank.LEFT_OUT, f"lacks {code(wanted)}." if wanted in case.stated_words else "lacks an argument."

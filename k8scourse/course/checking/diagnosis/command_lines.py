@@ -1,0 +1,61 @@
+"""Splits a command line into the words that a diagnosis compares and quotes."""
+
+from __future__ import annotations
+
+import re
+
+_WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\$\([^)]*\)|[^\s>|])+|>>?|\|\|?""")
+_LONG_FLAGS = {"-n": "--namespace", "-o": "--output", "-l": "--selector", "-c": "--container", "-p": "--patch"}
+_SWITCH = re.compile(
+    r"-[Aiq]|-it|--|--(all.*|overwrite|force.*|ignore-.*|delete-.*|dry-run|prefix|.*-only|mark-compacted|.*-values"
+    r"|rm|quiet|stdin|tty|wait|install|create-namespace|no-.*|show-.*|cascade|learner|disable-.*)"
+)
+"""The flags that do not take the next word as their value."""
+_CLIENTS = ("kubectl", "helm", "etcdctl", "etcdutl", "docker", "etcd", "raft")
+_GROUPS = ("rollout", "set", "snapshot", "member", "alarm", "create", "auth", "config", "lease", "endpoint")
+_READS = re.compile(
+    r"\w+ (get|describe|logs|events|explain|top|diff|wait|exec|auth .*|api-.*|version|kustomize|template|show|images"
+    r"|lint|search|endpoint .*|.*(list|status|history|help))|kubectl|course|cat|ls|grep|curl|wget|echo|head|tail|diff"
+    r"|watch|clear|pwd|less|sleep|cd"
+)
+
+
+def split_words(text: str) -> list[str]:
+    """Return the words of a command with their quotes. A flag and its value are one word."""
+    words: list[str] = []
+    joins_flags = False
+    for word in _WORD.findall(text):
+        previous = words[-1] if words else ""
+        takes_value = joins_flags and re.fullmatch(r"-[\w-]+", previous) and not _SWITCH.fullmatch(previous)
+        if previous in (">", ">>") or (takes_value and not word.startswith(("-", ">", "|"))):
+            words[-1] += f" {word}"
+        else:
+            words.append(word)
+        if word in (*_CLIENTS, "k", "|", "--"):
+            joins_flags = word not in ("|", "--")
+    return words
+
+
+def flag_and_value(word: str) -> tuple[str, str]:
+    """Return the flag or redirection in a word, which is "" for an argument, and its value without quotes."""
+    match = re.fullmatch(r"(-[\w-]+|>>?)(?:[= ](.*))?", word)
+    flag, value = (match[1], match[2] or "") if match else ("", word)
+    return _LONG_FLAGS.get(flag, flag), re.sub("['\"]", "", value)
+
+
+def command_name(text: str) -> str:
+    """Return the program and its subcommand, such as `kubectl rollout undo`."""
+    words = [word for word in split_words(text) if not re.match(r"[->]|\w+=|sudo$", word)]
+    if words[:1] == ["k"]:
+        words[0] = "kubectl"
+    if not words or words[0] not in _CLIENTS:
+        return "".join(words[:1])
+    return " ".join(words[: 3 if "".join(words[1:2]) in _GROUPS else 2])
+
+
+def only_reads(text: str) -> bool:
+    """Return whether a command line is meant to look at something, and neither changes nor saves it."""
+    if re.search(r"(?<!2)>(?! ?/dev/null|&)", text):
+        return False
+    parts = re.split(r"&&|;|\|(?= *kubectl)", text)
+    return all(_READS.fullmatch(command_name(part)) or "--help" in part for part in parts)

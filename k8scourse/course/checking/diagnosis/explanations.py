@@ -1,0 +1,134 @@
+"""What `explain` knows about the learner's objects, and what the goal observed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from k8scourse.api import Cluster
+from k8scourse.course.checking.diagnosis.changes import scalars
+from k8scourse.course.checking.diagnosis.snapshot import Case, inspect_command, shorten
+from k8scourse.course.checking.object_health import object_problems
+from k8scourse.course.checking.objects import pod_spec
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.starting_state import run_steps
+from k8scourse.kube.machinery.objects import Object
+
+_MAX_OBJECTS = 8
+_MAX_LENGTH = 330
+_KINDS_FOR_EXPECTATION = {
+    "can_i can_request permissions": "Role ClusterRole RoleBinding ClusterRoleBinding",
+    "connect connections": "NetworkPolicy Service",
+    "traffic route dns": "Service Ingress HTTPRoute Gateway Deployment",
+    "replicas load_report": "HorizontalPodAutoscaler ScaledObject",
+}
+
+
+def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Diagnosis | None:
+    """Return a problem of an object on which the goal depends.
+
+    Args:
+        case: The failed goal.
+        corrected: A cluster that meets the goal. A problem that it shares is not the reason for the failure.
+        suspect: The ID of the object to begin with.
+    """
+    for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
+        for problem in object_problems(case.cluster, obj):
+            if corrected is not None and problem in object_problems(corrected, obj):
+                continue
+            if not case.hides_faults or _is_added(case, obj, problem):
+                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
+    return None
+
+
+def _relevant_objects(case: Case, suspect: str, *, has_correction: bool) -> Iterator[Object]:
+    kinds: list[str] = []
+    for words, names in _KINDS_FOR_EXPECTATION.items():
+        if case.expectation.word in words.split():
+            kinds = names.split()
+    named = set(re.findall(r"[\w-]+", " ".join(case.goal_words)))
+    keys = [suspect, case.result.source]
+    for key, written in case.objects.items():
+        obj = written.latest
+        is_about_pods = case.expectation.argument.get("kind") == "Pod" and pod_spec(obj)
+        is_related = obj["kind"] in kinds or obj["metadata"]["name"] in named or is_about_pods
+        if obj not in case.runner.ignored and (has_correction or is_related or len(case.objects) == 1):
+            keys.append(key)
+    for key, obj in case.stored.items():
+        if obj["metadata"]["name"] in named and (obj["kind"] == "Service" or pod_spec(obj)) and not kinds:
+            keys.append(key)
+    for key in dict.fromkeys(keys):
+        if key in case.stored:
+            yield case.stored[key]
+
+
+def _is_added(case: Case, obj: Object, problem: str) -> bool:
+    """Return whether the learner caused a problem, and did not merely uncover the next planted fault."""
+    for written in case.objects.values():
+        if written.given is None and written.latest["metadata"].get("uid") == obj["metadata"]["uid"]:
+            return True
+    if problem in object_problems(case.runner.work.checkpoint.evidence.before, obj):
+        return False
+    words = {word.rstrip(".:") for word in re.findall(r"[\w./:-]+", problem)}
+    for key, written in case.objects.items():
+        solved = case.reference.objects.get(key) if case.reference else None
+        known = [value for _, value in scalars([written.given, solved and solved.obj])]
+        for change in written.reversal:
+            if any(
+                value not in known and len(str(value)) > 1 and str(value) in words for _, value in scalars(change.old)
+            ):
+                return True
+    return False
+
+
+def authors_cause(case: Case) -> Diagnosis | None:
+    """Return the first of the goal's `causes` whose condition holds."""
+    runner = case.runner
+    for cause in case.goal.causes:
+        if not run_steps(runner.task, runner.instance, runner.final_state, do=(), expect=cause.when):
+            return Diagnosis(cause.text)
+    return None
+
+
+def observation(case: Case) -> str:
+    """Return what the goal expected and found, unless that would reveal a fault or mean nothing to the learner."""
+    result = case.result
+    argument = case.expectation.argument
+    # The value of a field or the name of a policy may be the fault itself. A response is only a symptom.
+    is_symptom = case.expectation.word in ("traffic", "replicas", "ready_pods") or argument.get("allowed") is True
+    if case.hides_faults and (not is_symptom or case.expectation.word == "connect"):
+        return ""
+    if not result.found or _is_about_helper(case):
+        return ""
+    found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
+    return f"Expected: {result.expected}. {found}" if result.expected else found
+
+
+def _is_about_helper(case: Case) -> bool:
+    """Return whether the result names an object that exists only while the goal is checked."""
+    existing = {obj["metadata"]["name"] for obj in case.stored.values()}
+    words = re.findall(r"[\w-]+", f"{case.result.expected} {case.result.found}")
+    for path, value in scalars([step.value for step in case.goal.do]):
+        names = re.findall(r"\b(?:run|create \w+) ([\w-]+)", str(value))
+        if path[-2:] == ("metadata", "name"):
+            names.append(value)
+        if any(name in words and name not in existing and name not in case.stated_words for name in names):
+            return True
+    return False
+
+
+def revealing_command(case: Case) -> str:
+    """Return the command with which the learner can repeat a check of permissions, or ""."""
+    argument = case.expectation.argument
+    if case.expectation.word != "can_i" or "resource" not in argument:
+        return ""
+    resource = argument["resource"] + (f"/{argument['name']}" if "name" in argument else "")
+    words = ["kubectl auth can-i", argument["verb"], resource, f"--as={argument['user']}"]
+    words += [f"--as-group={group}" for group in argument.get("groups", ()) if not group.startswith("system:")]
+    words += [f"--{key}={argument[key]}" for key in ("subresource", "namespace") if argument.get(key)]
+    return " ".join(words)
+
+
+def sentence(text: str) -> str:
+    """Return a text with a capital letter and a final period."""
+    return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")

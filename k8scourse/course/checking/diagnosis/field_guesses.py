@@ -1,0 +1,278 @@
+"""Turns the fields in which two versions of an object or a YAML file differ into guesses."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from k8scourse.course.checking.diagnosis.changes import (
+    MAX_ENTRIES,
+    Change,
+    Guess,
+    Rank,
+    compare,
+    field_names,
+    is_misspelling,
+    scalars,
+    settings,
+)
+from k8scourse.course.checking.diagnosis.snapshot import Case, WrittenObject, code
+from k8scourse.course.checking.diagnosis.wording import (
+    NOT_NEEDED,
+    judgment,
+    metadata_noun,
+    missing_label,
+    place,
+    section,
+    setting,
+    title,
+)
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.rules.diff import overlaps
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
+
+_NAME = ("metadata", "name")
+_NAMESPACE = ("metadata", "namespace")
+
+
+@dataclass(eq=False)
+class Subject:
+    """An object or a YAML file of the learner.
+
+    Attributes:
+        title: The subject of a sentence about it.
+        value: Its content, with any defaults.
+        stated: What its file says. This is `value` if there is no file.
+        reversal: The changes that would take back the learner's work on it.
+        locate: Returns the diagnosis for a sentence about a field.
+    """
+
+    title: str
+    value: Any
+    stated: Any
+    reversal: Sequence[Change]
+    locate: Callable[[str, Path], Diagnosis]
+
+    @classmethod
+    def of(cls, case: Case, written: WrittenObject) -> Subject:
+        """Return the subject for an object."""
+
+        def locate(cause: str, path: Path) -> Diagnosis:
+            command = f"kubectl get {written.latest['kind'].lower()} -A" if path in (_NAME, _NAMESPACE) else ""
+            return case.at_field(cause, written, path, command)
+
+        stated = written.source.document.value if written.source else written.obj
+        return cls(f"The {title(written.latest)}", written.obj, stated, written.reversal, locate)
+
+    def is_own(self, path: Path) -> bool:
+        """Return whether the learner wrote the value at *path*, or a part of it."""
+        is_changed = any(change.old is not MISSING and overlaps(change.path, path) for change in self.reversal)
+        return is_changed and get_path(self.stated, path) is not MISSING
+
+    def is_in_own_section(self, path: Path) -> bool:
+        """Return whether the learner wrote the whole mapping or list that lacks a field."""
+        for change in self.reversal:
+            if change.path == ("kind",):
+                return True
+            is_around = len(change.path) < len(path) and overlaps(change.path, path)
+            if is_around and change.new is MISSING and self.is_own(change.path):
+                return True
+        return False
+
+    def removed(self, change: Change) -> Change | None:
+        """Return the learner's removal of the field that *change* sets."""
+        for own in self.reversal:
+            is_absent = get_path(self.stated, own.path) is MISSING and own.new is not MISSING
+            if is_absent and own.path == change.path and (isinstance(own.path[-1], str) or own.new == change.new):
+                return own
+        return None
+
+
+Difference = tuple[Subject, Change]
+
+
+def field_guesses(case: Case, differences: Sequence[Difference]) -> list[Guess]:
+    """Return a guess for each difference. A name that differs alike in several places is one guess."""
+    differences = differences[: 2 * MAX_ENTRIES]
+    groups: dict[str, list[Guess]] = {}
+    for subject, change in differences:
+        guess = _misplaced(case, (subject, change), differences) or field_guess(case, subject, change)
+        is_renamed = isinstance(change.old, str) and isinstance(change.new, str)
+        is_label = not {"labels", "matchLabels", "selector"}.isdisjoint(change.path[-2:-1])
+        where = None if is_renamed else change.path[-1] if is_label else (change.target, change.path)
+        groups.setdefault(repr((where, change.old, change.new)), []).append(guess)
+    guesses = []
+    for group in groups.values():
+        changes: list[Change] = []
+        for guess in group:
+            changes += guess.changes
+        guesses.append(min(group, key=lambda guess: guess.rank)._replace(changes=tuple(changes)))
+    return guesses
+
+
+def field_guess(case: Case, subject: Subject, change: Change) -> Guess:
+    """Return the guess that one field is the mistake."""
+    if change.path in (_NAME, _NAMESPACE):
+        rank, predicate = _identity(case, change)
+    elif get_path(subject.stated, change.path) is MISSING or change.old is MISSING:
+        rank, predicate = _omission(case, subject, change)
+    else:
+        rank, predicate = _wrong_value(case, subject, change)
+    return Guess(rank, (change,), subject.locate(f"{subject.title} {predicate}", change.path))
+
+
+def _identity(case: Case, change: Change) -> tuple[Rank, str]:
+    is_known = change.new in case.stated_words or not case.hides_faults
+    if change.path == _NAMESPACE:
+        wanted = code(change.new) if is_known else "another one"
+        return Rank.NEAR_MISS, f"is in the namespace {code(change.old)}, but this goal needs it in {wanted}."
+    if change.new in case.stated_words or is_misspelling(change.old, change.new):
+        return Rank.NEAR_MISS, f"has the wrong name: this goal needs {code(change.new)}."
+    return Rank.SURPLUS, "has the wrong name. Compare it with the name by which other objects refer to it."
+
+
+def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
+    old = change.old
+    new = change.new
+    if get_path(subject.value, "kind") == "Secret" and change.path[0] == "data":
+        old = b64decode(old).decode(errors="replace")
+        new = new and b64decode(new).decode(errors="replace")
+    ending = ", which keeps this goal from being met." if new is MISSING else judgment(case, change.path, old, new)
+    predicate = f"has {setting(change.path, old)}{ending}"
+    if not subject.is_own(change.path):
+        return Rank.UNTOUCHED, f"still {predicate}"
+    if new is MISSING:
+        return Rank.SURPLUS, predicate
+    return Rank.NEAR_MISS if is_misspelling(old, new) else Rank.WRONG_VALUE, predicate
+
+
+def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
+    path = change.path
+    if (removal := subject.removed(change)) and (change.old is MISSING or change.new == removal.new):
+        return Rank.WRONG_VALUE, f"no longer has {setting(path, removal.new)}. This goal needs that setting."
+    rank = Rank.LEFT_OUT if subject.is_in_own_section(path) else Rank.UNTOUCHED
+    if path[-1] == "kubectl.kubernetes.io/restartedAt":
+        return rank, "has not replaced its Pods. Only a change to its Pod template starts a rollout."
+    if change.new is MISSING:
+        return Rank.UNTOUCHED, f"has {setting(path, change.old)} in the cluster, although your file does not."
+    if isinstance(path[-1], int):
+        entries = get_path(subject.stated, path[:-1])
+        if not entries:
+            return rank, f"has no entry {place(path)}, and this goal needs one."
+        for index, entry in enumerate(get_path(subject.value, path[:-1]) if isinstance(change.new, dict) else ()):
+            # An entry that leaves a field to its default may have been meant to cover the missing one too.
+            inner = list(compare(change.target, entry, change.new, (*path[:-1], index)))
+            if len(inner) == 1 and inner[0].old and get_path(subject.stated, inner[0].path) is MISSING:
+                default = code({inner[0].path[-1]: inner[0].old})
+                return (
+                    rank,
+                    f"has {code(entries)} {place(path)}, where the default {default} is not enough for this goal.",
+                )
+        return rank, f"has only {code(entries)} {place(path)}, and this goal needs another entry."
+    if noun := metadata_noun(path):
+        if path[-1] in case.stated_words or rank is Rank.LEFT_OUT:
+            return rank, f"lacks the {noun} {code(path[-1])} {place(path)}."
+        return rank, f"lacks the {noun} that this goal needs {place(path)}."
+    predicate = f"does not set {code(path[-1])} {place(path)}"
+    if isinstance(name := get_path(subject.value, (*path[:-1], "name")), str):
+        predicate += f" for {code(name)}"
+    entries = get_path(subject.stated, path[:-2])
+    if isinstance(entries, list) and any(
+        subject.is_own((*path[:-2], index, path[-1])) for index in range(len(entries))
+    ):
+        predicate += ", unlike another entry"
+        rank = Rank.WRONG_VALUE if rank is Rank.LEFT_OUT or not case.hides_faults else rank
+    if change.old is MISSING:
+        return rank, f"{predicate}, and this goal needs it."
+    return rank, f"{predicate}, so it has {code({path[-1]: change.old})}, which is not what this goal needs."
+
+
+def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]) -> Guess | None:
+    """Return the guess that the learner wrote the value that a field needs, but somewhere else."""
+    subject, change = needed
+    if change.new is MISSING or change.path in (_NAME, _NAMESPACE):
+        return None
+    for other, surplus in differences:
+        if surplus is change or surplus.path in (_NAME, _NAMESPACE) or not other.is_own(surplus.path):
+            continue
+        if other is subject and (predicate := _other_key(case, subject, surplus, change)):
+            diagnosis = other.locate(f"{other.title} {predicate}", surplus.path)
+            is_similar = is_misspelling(surplus.path[-1], change.path[-1]) or surplus.old == change.new
+            return Guess(Rank.NEAR_MISS if is_similar else Rank.WRONG_VALUE, (change, surplus), diagnosis)
+        for path, value, wanted_path in _shared_values(surplus, change):
+            if other is subject:
+                predicate = _other_place(path, value, wanted_path, is_surplus=surplus.new is MISSING)
+            elif path[-1] == wanted_path[-1] and not subject.is_own(change.path):
+                is_known = get_path(subject.value, _NAME) in case.stated_words or not case.hides_faults
+                is_same_kind = get_path(subject.value, "kind") == get_path(other.value, "kind")
+                owner = f"t{subject.title[1:]}" if is_known and not is_same_kind else "another object"
+                predicate = f"has {setting(path, value)}, but this goal needs that on {owner}."
+            else:
+                continue
+            if predicate and other.is_own(path):
+                return Guess(Rank.NEAR_MISS, (change, surplus), other.locate(f"{other.title} {predicate}", path))
+    return None
+
+
+def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) -> str:
+    """Describe a key that stands in place of another in the same mapping, or two values that are swapped."""
+    key = surplus.path[-1]
+    wanted = needed.path[-1]
+    if surplus.path[:-1] != needed.path[:-1] or isinstance(key, int):
+        return ""
+    if surplus.old == needed.new and surplus.new == needed.old is not MISSING:
+        return (
+            f"has {code({key: surplus.old})} and {code({wanted: needed.old})} {place(needed.path)}. They are swapped."
+        )
+    if surplus.new is not MISSING or needed.old is not MISSING:
+        return ""
+    is_only_key = len(get_path(subject.value, surplus.path[:-1])) == 1 and not metadata_noun(needed.path)
+    if not (is_misspelling(key, wanted) or surplus.old == needed.new or is_only_key):
+        return ""
+    if get_path(subject.value, "kind") == "Secret" and surplus.path[0] == "data":
+        return f"has the key {code(key)}{judgment(case, (), key, wanted)}"
+    ending = judgment(case, (), key, wanted)
+    if ending == NOT_NEEDED:
+        ending = (
+            missing_label(case, (key, surplus.old), (wanted, needed.new))
+            or f", but {code(key)} is the wrong key for this goal."
+        )
+    return f"has {setting(surplus.path, surplus.old)}{ending}"
+
+
+def _shared_values(surplus: Change, needed: Change) -> Iterator[tuple[Path, Any, Path]]:
+    """Yield the path, the value and the right path of what the learner wrote in one place, and is needed in another."""
+    if isinstance(surplus.old, dict | list) and surplus.old and settings(surplus.old) == settings(needed.new):
+        yield surplus.path, surplus.old, needed.path
+    wanted_values = list(scalars(needed.new, needed.path))
+    if len(wanted_values) > 3:
+        return  # A large section shares a value with another one by chance.
+    for path, value in scalars(surplus.old, surplus.path):
+        for wanted_path, wanted in wanted_values:
+            is_same_key = path[-1] == wanted_path[-1] and path[-1] not in ("name", "key", "type", "protocol")
+            is_whole = wanted_path == needed.path and path == surplus.path and len(str(value)) > 1
+            if value == wanted and (is_same_key or (is_whole and not isinstance(value, bool))):
+                yield path, value, wanted_path
+
+
+def _other_place(path: Path, value: Any, wanted_path: Path, *, is_surplus: bool) -> str:
+    noun = metadata_noun(path)
+    wanted_noun = metadata_noun(wanted_path)
+    if noun and wanted_noun and noun != wanted_noun:
+        articles = {"label": "a label", "annotation": "an annotation"}
+        entry = code(f"{path[-1]}={value}")
+        return f"has {entry} as {articles[noun]}, but this goal needs {articles[wanted_noun]}."
+    if field_names(path) == field_names(wanted_path):
+        depth = next((depth for depth, segment in enumerate(path) if segment != wanted_path[depth]), 0)
+        if is_surplus and path[depth - 1] in ("from", "to", "ingress", "egress") and isinstance(path[-1], str):
+            return (
+                f"has {code(path[depth + 1])} in the wrong entry of {section(path[:depth])}. Each `-` starts an entry: "
+                "all conditions within one entry must hold (AND), but any one entry is enough (OR)."
+            )
+        return f"has {setting(path, value)}, but in the wrong entry of {section(path[:depth])}."
+    if path[-1] != wanted_path[-1] and isinstance(wanted_path[-1], str):
+        return f"has {setting(path, value)}, but this goal needs that value in {section(wanted_path)}."
+    where = f" {place(path)}" if noun and "template" not in path else ""
+    return f"has {setting(path, value)}{where}, but this goal needs it {place(wanted_path)}."

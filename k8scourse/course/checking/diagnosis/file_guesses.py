@@ -1,0 +1,195 @@
+"""Guesses about files: kustomizations, values, Dockerfiles, scripts, and saved output."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from difflib import SequenceMatcher
+
+from k8scourse.course.checking.diagnosis.changes import (
+    MAX_ENTRIES,
+    Change,
+    Guess,
+    Rank,
+    Target,
+    compare,
+    is_misspelling,
+    pair,
+)
+from k8scourse.course.checking.diagnosis.field_guesses import Difference, Subject, field_guesses
+from k8scourse.course.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, Snapshot, at_command, code, documents_of
+from k8scourse.course.checking.diagnosis.wording import judgment
+from k8scourse.course.checking.objects import is_object, object_id
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path
+
+_WORD = re.compile(r"""[^\s\[\],"'\\]+""")
+
+
+def file_guesses(case: Case, reference: Snapshot) -> list[Guess]:
+    """Return the guesses whose edits together turn the learner's files into those of a reference solution."""
+    answer = case.answer
+    guesses: list[Guess] = []
+    differences: list[Difference] = []
+    for path, text in answer.files.items():
+        wanted = reference.files.get(path)
+        # The reference solution may work with commands where the learner has used the manifest.
+        is_unused = answer.is_manifest(path) and path not in reference.changed_files
+        if wanted is None or wanted == text or is_unused or answer.given_files[path] is None:
+            continue
+        if path.endswith(YAML_SUFFIXES) and "{{" not in wanted:
+            differences += _yaml_differences(answer, path, wanted)
+        else:
+            guesses += _line_guesses(case, path, wanted)
+    return [*field_guesses(case, differences), *guesses]
+
+
+def _yaml_differences(answer: Snapshot, file: str, wanted: str) -> list[Difference]:
+    target = Target("documents", file)
+    documents = documents_of(answer.files[file])
+    values = [document.value for document in documents]
+    given = [document.value for document in documents_of(answer.given_files[file])]
+    label, command = answer.file_commands[file]
+
+    def locate(cause: str, path: Path) -> Diagnosis:
+        document = documents[int(path[0])]
+        line = document.positions.nearest(path[1:]).line
+        diagnosis = answer.at_line(cause, file, line, command if label == "Preview" else "")
+        source = object_id(document.value) if is_object(document.value) else ""
+        return replace(diagnosis, source=source, field=format_path(path[1:]))
+
+    subject = Subject(f"The file {code(file)}", values, values, list(compare(target, values, given)), locate)
+    changes = compare(target, values, [document.value for document in documents_of(wanted)])
+    return [(subject, change) for change in changes if len(change.path) > 1]
+
+
+def _statements(text: str) -> dict[range, str]:
+    """Return the lines that are not comments by their indexes, with continued lines joined."""
+    statements = {}
+    start = 0
+    lines = text.splitlines()
+    for index, line in enumerate(lines):
+        if line.endswith("\\"):
+            continue
+        if line.strip() and not line.lstrip().startswith("#") and len(statements) < MAX_ENTRIES:
+            statements[range(start, index + 1)] = "".join(part.removesuffix("\\") for part in lines[start : index + 1])
+        start = index + 1
+    return statements
+
+
+def _kinds(statements: Sequence[str]) -> list[tuple[bool, str]]:
+    """Return for each statement whether it is in the last stage of a Dockerfile, and its instruction."""
+    instructions = [statement.split()[0] if " " in statement.strip() else "" for statement in statements]
+    kinds = []
+    for index, instruction in enumerate(instructions):
+        if instruction == "CMD" and "ENTRYPOINT" not in instructions:
+            instruction = "ENTRYPOINT"
+        kinds.append(("FROM" not in instructions[index + 1 :], instruction))
+    return kinds
+
+
+def _line_guesses(case: Case, file: str, wanted_text: str) -> Iterator[Guess]:
+    answer = case.answer
+    target = Target("lines", file)
+    spans = list(_statements(answer.files[file]))
+    own = list(_statements(answer.files[file]).values())
+    wanted = list(_statements(wanted_text).values())
+    given = list(_statements(answer.given_files[file] or "").values())
+    partners = _line_partners(wanted, own)
+
+    def replacement(index: int, new: object) -> list[Change]:
+        first, *rest = spans[index]
+        return [Change(target, (first,), own[index], new), *(Change(target, (line,), "", MISSING) for line in rest)]
+
+    def guess(rank: Rank, changes: Sequence[Change], predicate: str, line: int) -> Guess:
+        return Guess(rank, tuple(changes), answer.at_line(f"The file {code(file)} {predicate}", file, line + 1))
+
+    previous = None
+    for number, statement in enumerate(wanted):
+        position = 0 if previous is None else spans[previous].stop
+        index = partners.get(number)
+        if index is None:
+            instruction = statement.split()[0]
+            what = f"a {code(instruction)} instruction" if instruction.isupper() else "a line"
+            where = "at its start" if previous is None else f"after {code(own[previous].strip())}"
+            insertion = Change(target, (position,), MISSING, statement)
+            rank = Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED
+            yield guess(rank, [insertion], f"lacks {what} {where}.", max(position - 1, 0))
+        elif previous is not None and index < previous:
+            changes = [*replacement(index, MISSING), Change(target, (position,), MISSING, statement)]
+            predicate = f"has {code(own[index])} before {code(own[previous])}, and the order matters for this goal."
+            yield guess(Rank.WRONG_VALUE, changes, predicate, spans[index].start)
+        else:
+            previous = index
+            if own[index].split() != statement.split():
+                rank = Rank.UNTOUCHED if own[index] in given else Rank.WRONG_VALUE
+                predicate = _describe_line(case, own[index].strip(), statement.strip())
+                yield guess(rank, replacement(index, statement), predicate, spans[index].start)
+    for index, statement in enumerate(own):
+        if index not in partners.values():
+            rank = Rank.UNTOUCHED if statement in given else Rank.SURPLUS
+            predicate = f"has {code(statement.strip())}, which keeps this goal from being met."
+            yield guess(rank, replacement(index, MISSING), predicate, spans[index].start)
+
+
+def _line_partners(wanted: list[str], own: Sequence[str]) -> dict[int, int]:
+    """Pair the statements of two files. The stages in *wanted* get the learner's names, which are as good."""
+    stage_names = [re.findall(r"(?im)^FROM .* AS ([\w.-]+)", "\n".join(lines)) for lines in (wanted, own)]
+    for name, own_name in zip(*stage_names, strict=False):
+        wanted[:] = [re.sub(rf"( AS |--from=){re.escape(name)}\b", rf"\g<1>{own_name}", line) for line in wanted]
+    wanted_kinds = _kinds(wanted)
+    own_kinds = _kinds(own)
+    partners = {}
+    for kind in dict.fromkeys(wanted_kinds):
+        numbers = [number for number, other in enumerate(wanted_kinds) if other == kind]
+        indexes = [index for index, other in enumerate(own_kinds) if other == kind]
+        for left, right in pair([wanted[number] for number in numbers], [own[index] for index in indexes]).items():
+            partners[numbers[left]] = indexes[right]
+    return partners
+
+
+def _describe_line(case: Case, line: str, wanted: str) -> str:
+    if line.startswith(("ENTRYPOINT", "CMD")) and '["' in wanted and not re.search(r'\[\s*"', line):
+        reason = " Only a list with double quotes is the exec form." if "[" in line else ""
+        return f"has {code(line)}. This is the shell form, which starts `/bin/sh -c`.{reason}"
+    words = _WORD.findall(line)[:MAX_ENTRIES]
+    wanted_words = _WORD.findall(wanted)
+    edits = [edit for edit in SequenceMatcher(None, words, wanted_words).get_opcodes() if edit[0] != "equal"]
+    if len(edits) != 1:
+        return f"has {code(line)}, which is not what this goal needs."
+    _, start, end, wanted_start, wanted_end = edits[0]
+    written = " ".join(words[start:end])
+    needed = " ".join(wanted_words[wanted_start:wanted_end])
+    if not written:
+        is_option = re.match(r"-|\w+=", needed) or needed in case.stated_words
+        return f"has {code(line)}, which lacks {code(re.split('[= ]', needed)[0]) if is_option else 'an argument'}."
+    where = "" if written == line else f" in {code(line)}"
+    return f"has {code(written)}{where}{judgment(case, (), written, needed)}"
+
+
+def saved_output(case: Case) -> Diagnosis | None:
+    """Describe a file that the goal reads, and in which the learner was to save something."""
+    answer = case.answer
+    names = [word for word in case.stated_words if re.fullmatch(r"[\w-]+\.[a-z]+", word) and word in case.goal_words]
+    for name in names:
+        if answer.given_files.get(name) or case.expectation.word != "output":
+            continue
+        if name not in answer.files:
+            for path in answer.changed_files:
+                stem = posixpath.basename(path).partition(".")[0]
+                if is_misspelling(path, name) or stem == name.partition(".")[0]:
+                    return Diagnosis(
+                        f"You saved the file as {code(path)}, but the task says {code(name)}.", command="ls"
+                    )
+        elif name in answer.changed_files and not (
+            case.reference and case.reference.files.get(name) == answer.files[name]
+        ):
+            text = answer.files[name].strip()
+            content = f"contains {code(text)}, which is not what this goal asks for" if text else "is empty"
+            cause = f"The file {code(name)} {content}."
+            if command := answer.command_at(answer.saved_at.get(name)):
+                return at_command(cause, command, f"cat {name}")
+            return answer.at_line(cause, name, 1)
+    return None

@@ -1,0 +1,262 @@
+"""Finds work that never reached the cluster: a rejected file, a file that was not applied, or a failed command."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Target, compare, is_misspelling
+from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
+from k8scourse.course.checking.diagnosis.snapshot import (
+    YAML_SUFFIXES,
+    Case,
+    at_command,
+    code,
+    documents_of,
+    find_source,
+    shorten,
+)
+from k8scourse.course.checking.diagnosis.wording import section, title
+from k8scourse.course.checking.manifest_errors import field_error, syntax_remedy
+from k8scourse.course.checking.objects import is_object, manifest_objects, object_id
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.task_session import CommandRecord
+from k8scourse.kube.kubectl.output import Output
+from k8scourse.kube.machinery.error_locations import invalid_fields
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
+from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
+
+_MAX_ERROR_LENGTH = 350
+_DUMPED_VALUE = re.compile(r'Invalid value: (?:[\w.]*\{.*\}|null|"\{.*\}"): ')
+"""The API server repeats a whole invalid section before it says what is wrong with it."""
+
+
+class Obstacle(NamedTuple):
+    """Something that did not reach the cluster. If `is_latest`, the learner has not tried another way since."""
+
+    diagnosis: Diagnosis
+    is_latest: bool
+    command: CommandRecord | None = None
+
+
+def obstacles(case: Case) -> Iterator[Obstacle]:
+    """Yield the rejected files, the failed commands, and the files that were not applied, in this order."""
+    answer = case.answer
+    unapplied = []
+    for path in list(answer.files)[:MAX_ENTRIES]:
+        use = answer.last_use(path)
+        is_changed = path in answer.changed_files
+        if answer.task.project:
+            if is_changed and (diagnosis := _undeployable(case, path)):
+                yield Obstacle(diagnosis, is_latest=True)
+        elif use is not None and use.used_files[path] == answer.files[path]:
+            if _has_failed(use) and (diagnosis := _rejection(case, path, use.result, needs_replace=use.needs_replace)):
+                # If the task's own file is rejected, the cause may be in an object that the learner wrote.
+                is_suspect = is_changed or not case.objects
+                yield Obstacle(diagnosis, is_suspect and not _is_written_later(case, path, use.end))
+        elif is_changed:
+            unapplied.append(path)
+    if not answer.task.project:
+        yield from _failed_commands(case)
+    for path in unapplied:
+        if diagnosis := _unapplied(case, path):
+            yield Obstacle(diagnosis, not _is_written_later(case, path, answer.saved_at.get(path, 0)))
+
+
+def _has_failed(command: CommandRecord) -> bool:
+    return bool(command.result.stderr and (command.result.exit_code or command.result.failures))
+
+
+def _is_written_later(case: Case, path: str, step: int) -> bool:
+    """Return whether a later command has created or changed an object that a file describes."""
+    for edit in case.answer.edits:
+        is_later = edit.writes[-1].step >= step
+        if is_later and edit.written and find_source({path: case.answer.files[path]}, edit.written):
+            return True
+    return False
+
+
+# Files
+
+
+def _undeployable(case: Case, path: str) -> Diagnosis | None:
+    """Describe why a file of a project cannot be applied to an empty namespace, or cannot be built."""
+    answer = case.answer
+    if path.endswith("Dockerfile"):
+        result = case.cluster.fork().shell(answer.file_commands[path][1])
+    elif answer.is_manifest(path) and answer.files[path].strip():
+        deployed = [written for written in case.objects.values() if written.source and written.source.file == path]
+        if deployed and len(deployed) == len(documents_of(answer.files[path])):
+            return None
+        result = case.cluster.fork().kubectl("apply --dry-run=server -f -", answer.files[path])
+    else:
+        return None
+    return None if result.ok else _rejection(case, path, result)
+
+
+def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = False) -> Diagnosis | None:
+    """Describe the error of a command, if it is about the file *path*."""
+    answer = case.answer
+    if path.endswith("Dockerfile") and (place := re.search(r"Dockerfile:(\d+)", result.stderr)):
+        return answer.at_line(f"The build failed: {_error_text(result)}", path, int(place[1]))
+    if diagnosis := _unreadable(case, path):
+        return diagnosis
+    if not answer.is_manifest(path) or not (result.failures or result.status):
+        return None
+    accepted = [written.document.value for written in result.written]
+    documents = [document for document in documents_of(answer.files[path]) if document.value not in accepted]
+    if not any(is_object(document.value) or "apiVersion" in str(document.value) for document in documents):
+        return None  # A patch, for example.
+    for document in documents:
+        if error := field_error(case.cluster, document.value):
+            kind = str(get_path(document.value, "kind")).lower()
+            command = f"kubectl explain {'.'.join((kind, *error.section))}" if error.section else ""
+            return _at_field(
+                case, f"The server rejected {code(path)}: {error.text}", path, document, error.path, command
+            )
+    details = (result.status or {}).get("details") or {}
+    named = [document for document in documents if get_path(document.value, "metadata.name") == details.get("name")]
+    document = min(named or documents, key=lambda document: get_path(document.value, "kind") != details.get("kind"))
+    fields = [cause.get("field", "") for cause in details.get("causes", ())]
+    field = next((error.path for error in invalid_fields(document.value, "", fields)), ())
+    reason = _error_text(result)
+    if needs_replace:
+        field = _changed_field(case, document, field)
+        reason = (
+            f"{section(field)} cannot be changed in the existing {title(document.value)}. "
+            f"`kubectl replace --force -f {path}` deletes the objects in the file and creates them again"
+        )
+    elif (result.status or {}).get("reason") == "AlreadyExists":
+        reason += " `kubectl create` does not change an existing object, but `kubectl apply` does"
+    command = f"kubectl apply --dry-run=server -f {shlex.quote(path)}"
+    return _at_field(case, f"The server rejected {code(path)}: {reason}", path, document, field, command)
+
+
+def _unreadable(case: Case, path: str) -> Diagnosis | None:
+    text = case.answer.files[path]
+    if not path.endswith(YAML_SUFFIXES) or "{{" in text:
+        return None
+    try:
+        read_documents(text)
+    except ManifestError as error:
+        line, remedy = syntax_remedy(text, error)
+        return case.answer.at_line(f"{code(path)} is not valid YAML: {remedy or error.message}.", path, line)
+    return None
+
+
+def _changed_field(case: Case, document: Document, within: Path) -> Path:
+    """Return the field that a manifest tries to change, where the API server names only its section."""
+    for obj in case.stored.values():
+        if obj["kind"] == document.value["kind"] and obj["metadata"]["name"] == get_path(
+            document.value, "metadata.name"
+        ):
+            for change in compare(
+                Target("object", ""), get_path(document.value, within), get_path(obj, within), within
+            ):
+                if change.old is not MISSING and change.path[-1:] != ("image",):
+                    return change.path
+    return within
+
+
+def _at_field(case: Case, cause: str, file: str, document: Document, path: Path, command: str) -> Diagnosis:
+    line = document.positions.nearest(path).line if path else None
+    diagnosis = case.answer.at_line(cause if cause.endswith((".", "?")) else f"{cause}.", file, line, command)
+    source = object_id(document.value) if is_object(document.value) else ""
+    return replace(diagnosis, source=source, field=format_path(path))
+
+
+def _unapplied(case: Case, path: str) -> Diagnosis | None:
+    answer = case.answer
+    label, command = answer.file_commands[path]
+    reference = case.reference
+    is_needed = reference is not None and reference.last_use(path) is not None
+    is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.stages
+    writer = answer.command_at(answer.saved_at.get(path))
+    is_export = writer is not None and command_name(writer.text) == "kubectl get"
+    if not answer.files[path].strip() or ((is_read_by_goal or is_export) and not is_needed):
+        return None
+    if diagnosis := _unreadable(case, path):
+        return diagnosis
+    if label == "Build" or path.endswith(".dockerignore"):
+        return Diagnosis(f"You changed {code(path)}, but have not built the image since. Select **Build**.", file=path)
+    cause = f"Your changes to {code(path)} have not been applied, so they are not in the cluster yet."
+    if label != "Apply":
+        return Diagnosis(cause, file=path) if is_needed or answer.last_use(path) else None
+    if not manifest_objects(answer.files[path]):
+        return None
+    result = case.runner.work.checkpoint.backend.cluster.fork().kubectl("diff -f -", answer.files[path])
+    if result.ok:
+        return None
+    return Diagnosis(f"{cause} Select **Apply**.", file=path, command=command.replace("apply", "diff", 1))
+
+
+# Commands
+
+
+def _failed_commands(case: Case) -> Iterator[Obstacle]:
+    """Yield the commands that were meant to change something and did not, unless a later try succeeded."""
+    commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
+    found = []
+    for index, command in enumerate(commands):
+        later = commands[index + 1 :]
+        if any(_is_retry(other, command) for other in later):
+            continue
+        if any(case.answer.files.get(path) != text for path, text in command.used_files.items()):
+            continue
+        if _has_failed(command):
+            is_latest = all(_has_failed(other) or other.used_files for other in later) and not command.used_files
+            is_latest = is_latest and not (later and command.result.is_unknown_command)
+            found.append(Obstacle(_command_error(case, command), is_latest or not case.objects, command))
+        elif "--dry-run" in command.text and not later and not re.search("[>|]", command.text):
+            cause = "Your command has `--dry-run`, so it changed nothing."
+            found.append(Obstacle(at_command(cause, command), is_latest=False))
+    yield from found
+
+
+def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
+    words = set(split_words(command.text))
+    later_words = set(split_words(later.text))
+    name = command_name(command.text)
+    if command_name(later.text) != name:
+        return is_misspelling(name, command_name(later.text))
+    return len(words - later_words) <= 1 or len(words & later_words) >= 0.7 * len(words)
+
+
+def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
+    cause = f"Your {code(command_name(command.text) or command.text)} command failed: {_error_text(command.result)}"
+    status = command.result.status or {}
+    details = status.get("details") or {}
+    if status.get("reason") != "NotFound":
+        return at_command(cause, command)
+    resource = details.get("kind", "")
+    for obj in case.stored.values():
+        name = obj["metadata"]["name"]
+        if resource not in (f"{obj['kind'].lower()}s", f"{obj['kind'].lower()}es", f"{obj['kind'].lower()[:-1]}ies"):
+            continue
+        namespace = obj["metadata"].get("namespace")
+        if name == details.get("name") and namespace and object_id(obj) not in case.objects:
+            is_known = namespace in case.stated_words or not case.hides_faults
+            where = f"the namespace {code(namespace)}" if is_known else "another namespace"
+            return at_command(f"{cause} It is in {where}, which `-n` must name.", command, f"kubectl get {resource} -A")
+        if is_misspelling(details.get("name"), name):
+            return at_command(f"{cause} Did you mean {code(name)}?", command, f"kubectl get {resource} -A")
+    return at_command(cause, command)
+
+
+def _error_text(result: Output) -> str:
+    """Return the decisive part of a command's error as a sentence."""
+    status = result.status or {}
+    causes = [cause for cause in (status.get("details") or {}).get("causes", ()) if cause.get("field")]
+    if causes and status.get("reason") == "Invalid":
+        texts = [f"`{cause['field']}`: {_DUMPED_VALUE.sub('', cause['message'].splitlines()[0])}" for cause in causes]
+        text = "; ".join(texts[:2])
+    elif status.get("message") and status["message"] in result.stderr:
+        text = status["message"]
+    else:
+        lines = [line for line in result.stderr.splitlines() if not line.startswith(("Warning", "{", "See '"))]
+        start = next((index for index, line in enumerate(lines) if re.match("(?i)error", line)), 0)
+        text = re.sub(r"(?i)^error: ", "", " ".join(lines[start : start + 3]))
+    return f"{shorten(text, _MAX_ERROR_LENGTH).rstrip('.')}."

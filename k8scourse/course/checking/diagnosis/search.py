@@ -1,0 +1,159 @@
+"""The diagnosis of a failed goal. It is the same for every task, and reports the first of these that it finds:
+
+1. Work that never reached the cluster (`requests.py`).
+2. A cause that the task's author has written down with a condition.
+3. A mistake in the learner's objects, files or commands. Guesses come from the task's words and from a comparison with
+   the reference solution (`*_guesses.py`). A guess counts if the goal is met once it is corrected (`trials.py`).
+4. What `explain` knows about the objects on which the goal depends (`explanations.py`).
+5. What was observed, and where to look.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import islice
+
+from k8scourse.course.checking.diagnosis.changes import Guess, Rank
+from k8scourse.course.checking.diagnosis.command_guesses import command_guesses
+from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
+from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
+from k8scourse.course.checking.diagnosis.object_guesses import (
+    entry_guesses,
+    goal_guesses,
+    ineffective_work,
+    near_misses,
+    object_guesses,
+    overruled_work,
+)
+from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
+from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
+from k8scourse.course.checking.diagnosis.trials import Trials
+from k8scourse.course.checking.goal_runner import Steps
+from k8scourse.course.checking.result import Diagnosis
+from k8scourse.kube.machinery.fieldpath import MISSING
+
+_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
+"""Commands whose words say more to the learner than the fields that they change."""
+_MAX_REFERENCES = 4
+
+
+def diagnose(case: Case) -> Steps[Diagnosis]:
+    """Return why a goal is not met. This pauses before each trial, and changes nothing."""
+    trials = Trials(case)
+    # In an exam, a failed command or a change without effect may belong to any of the problems.
+    is_one_problem = not case.answer.task.has_independent_goals
+    blocked = list(obstacles(case)) if is_one_problem else []
+    for obstacle in blocked:
+        if obstacle.is_latest:
+            return (yield from _with_wrong_word(case, trials, obstacle))
+    if diagnosis := authors_cause(case):
+        return diagnosis
+    if not _has_work(case.answer):
+        return blocked[0].diagnosis if blocked else _symptom(case)
+
+    guess = yield from _confirmed_guess(case, trials)
+    if guess is not None and (guess.rank < Rank.LEFT_OUT or (guess.rank < Rank.UNTOUCHED and not blocked)):
+        return _with_effect(case, trials, guess)
+    if blocked:
+        return (yield from _with_wrong_word(case, trials, blocked[0]))
+    if diagnosis := saved_output(case):
+        return diagnosis
+
+    remaining = _symptom(case) if guess is None or case.hides_faults else _with_effect(case, trials, guess)
+    futile = (overruled_work(case) or ineffective_work(case)) if is_one_problem else None
+    if futile is not None:
+        return replace(futile, effect=remaining.cause, command=remaining.command or futile.command)
+    if guess is not None and case.hides_faults and case.objects:
+        cause = "Nothing is wrong with your changes, but this goal needs a further one."
+        return replace(remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".strip())
+    return remaining
+
+
+def _has_work(answer: Snapshot) -> bool:
+    return bool(answer.changed_files or answer.objects) or not all(only_reads(one.text) for one in answer.commands)
+
+
+def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
+    """Return a mistake in what the learner wrote, or else something that they have yet to do."""
+    is_rendered = any(not case.answer.is_manifest(path) for path in case.answer.changed_files)
+    if not is_rendered and (guess := (yield from trials.first_sufficient(list(near_misses(case))))):
+        return guess
+    unfinished = None
+    for guesses in _comparisons(case, is_rendered=is_rendered):
+        if unfinished is None:
+            guess = yield from trials.first_necessary(guesses)
+        else:
+            guess = yield from trials.first_sufficient([guess for guess in guesses if guess.rank is Rank.NEAR_MISS])
+        if guess is not None and guess.rank < Rank.UNTOUCHED:
+            return guess
+        unfinished = unfinished or guess
+    others = [*(entry_guesses(case, case.reference) if case.reference else ()), *goal_guesses(case)]
+    if unfinished is not None:
+        others = [guess for guess in others if guess.rank < Rank.SURPLUS]
+    return (yield from trials.first_sufficient(others)) or unfinished
+
+
+def _comparisons(case: Case, *, is_rendered: bool) -> Iterator[list[Guess]]:
+    """Yield the differences from the closest correct answer, beginning with the form in which the learner worked."""
+    if (reference := _closest_reference(case)) is None:
+        return
+    comparisons = [object_guesses, file_guesses, command_guesses]
+    names = [command_name(command.text) for command in case.answer.commands if not only_reads(command.text)]
+    if is_rendered:
+        comparisons = [file_guesses, command_guesses, object_guesses]
+    elif not reference.objects or all(name.startswith(_INDIRECT_COMMANDS) for name in names or [""]):
+        comparisons = [command_guesses, object_guesses, file_guesses]
+    if case.answer.task.project or not case.runner.work.checkpoint.stages:
+        comparisons.remove(command_guesses)
+    for comparison in comparisons:
+        yield list(comparison(case, reference))
+
+
+def _closest_reference(case: Case) -> Snapshot | None:
+    closest = None
+    fewest = 0
+    for reference in islice(case.references(), _MAX_REFERENCES):
+        count = len(object_guesses(case, reference) or file_guesses(case, reference))
+        if closest is None or count < fewest:
+            closest = reference
+            fewest = count
+        if count <= 1:
+            break
+    return closest
+
+
+def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis]:
+    """Add the word or the order that made a command fail, because an error such as a timeout does not name it."""
+    if obstacle.command is None or obstacle.diagnosis.command or case.reference is None:
+        return obstacle.diagnosis
+    guesses = list(command_guesses(case, case.reference))
+    guess = yield from trials.first_necessary(guesses)
+    if guess is None or guess.rank >= Rank.SURPLUS:
+        return obstacle.diagnosis
+    return replace(obstacle.diagnosis, effect=guess.diagnosis.cause)
+
+
+def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
+    """Add what a mistake leads to, and the command that shows it."""
+    diagnosis = guess.diagnosis
+    corrected = trials.corrected.cluster if trials.corrected else None
+    if explained := explanation(case, corrected, str(guess.changes[0].target.key)):
+        return replace(diagnosis, effect=explained.cause, command=explained.command)
+    change = guess.changes[0]
+    if change.target.kind == "documents" and not case.answer.is_manifest(change.target.key) and case.reference:
+        for rendered in object_guesses(case, case.reference):
+            if change.old is MISSING and rendered.changes[0].old and rendered.changes[0].path[-1:] == change.path[-1:]:
+                return replace(diagnosis, effect=f"As a result, t{rendered.diagnosis.cause[1:]}")
+    if saved := saved_output(case):
+        return replace(diagnosis, effect=saved.cause, command=saved.command)
+    return replace(diagnosis, effect=observation(case), command=revealing_command(case) or diagnosis.command)
+
+
+def _symptom(case: Case) -> Diagnosis:
+    """Return what is known if no mistake of the learner is."""
+    if explained := explanation(case, None):
+        return replace(explained, effect=observation(case))
+    texts = [text for text in (observation(case), case.goal.feedback) if text] or ["This goal is not met yet."]
+    return Diagnosis(texts[0], effect="".join(texts[1:]), command=revealing_command(case))

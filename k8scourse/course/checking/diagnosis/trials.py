@@ -1,0 +1,211 @@
+"""Tests a guess: would the goal be met if the learner had written something slightly different?"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.answer_log import Entry, TypedCommand, actions_for
+from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, apply_changes
+from k8scourse.course.checking.diagnosis.command_lines import split_words
+from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of, find_source
+from k8scourse.course.checking.goal_runner import GoalRunner, Steps
+from k8scourse.course.checking.objects import as_manifest, object_id
+from k8scourse.course.checking.task_session import Checkpoint, TaskSession
+from k8scourse.errors import K8sCourseError
+from k8scourse.kube.machinery.fieldpath import MISSING, remove_path
+from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.machinery.yaml import dump_yaml
+from k8scourse.session.actions import Action
+
+MAX_TRIALS = 24
+"""The number of guesses, or sets of guesses, that one diagnosis may test."""
+MAX_STEPS = 20_000
+"""No trial begins after the earlier ones have taken this many simulation steps."""
+_MAX_REPLAYED_STEPS = 4_000
+_MAX_REPLAYED_ACTIONS = 200
+_MAX_SINGLE_GUESSES = 7
+
+Changes = Mapping[Target, list[Change]]
+
+
+class Trials:
+    """Runs the trials of one diagnosis. None of them touches the learner's session.
+
+    Attributes:
+        corrected: The state in which the last successful trial met the goal.
+    """
+
+    def __init__(self, case: Case) -> None:
+        self._case = case
+        self._results: dict[str, bool] = {}
+        self._steps = 0
+        self.corrected: AnswerBackend | None = None
+
+    def first_sufficient(self, guesses: Sequence[Guess]) -> Steps[Guess | None]:
+        """Return the most likely guess whose edit alone meets the goal."""
+        for guess in sorted(guesses, key=lambda guess: guess.rank)[:_MAX_SINGLE_GUESSES]:
+            if (yield from self._meets_goal([guess])):
+                return guess
+        return None
+
+    def first_necessary(self, guesses: Sequence[Guess]) -> Steps[Guess | None]:
+        """Return the most likely guess that the goal needs, if the edits of all *guesses* together meet it."""
+        if guess := (yield from self.first_sufficient(guesses)):
+            return guess
+        ordered = sorted(guesses, key=lambda guess: guess.rank)
+        if not ordered or not (yield from self._meets_goal(ordered)):
+            return None
+        # Bisect for the number of leading guesses that can be left out.
+        passing = 0
+        failing = len(ordered)
+        while failing - passing > 1:
+            if self._is_exhausted:
+                return None
+            middle = (passing + failing) // 2
+            if (yield from self._meets_goal(ordered[middle:])):
+                passing = middle
+            else:
+                failing = middle
+        return ordered[passing]
+
+    @property
+    def _is_exhausted(self) -> bool:
+        return len(self._results) >= MAX_TRIALS or self._steps >= MAX_STEPS
+
+    def _meets_goal(self, guesses: Sequence[Guess]) -> Steps[bool]:
+        changes: dict[Target, list[Change]] = defaultdict(list)
+        for guess in guesses:
+            for change in guess.changes:
+                if change not in changes[change.target]:
+                    changes[change.target].append(change)
+        key = repr(changes)
+        if key not in self._results and not self._is_exhausted:
+            yield
+            try:
+                self._results[key] = yield from self._run(changes)
+            except (K8sCourseError, OSError):
+                # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
+                self._results[key] = False
+        return self._results.get(key, False)
+
+    def _run(self, changes: Changes) -> Steps[bool]:
+        case = self._case
+        answer = case.answer
+        work = case.runner.work
+        files, in_files = self._edited_files(changes)
+        checkpoint = work.checkpoint
+        changes_log = files or any(target.kind != "object" for target in changes)
+        is_short = answer.steps <= _MAX_REPLAYED_STEPS and len(answer.actions) <= _MAX_REPLAYED_ACTIONS
+        # A replay is the better test, because many goals depend on how the cluster reached its state.
+        if changes_log and is_short and checkpoint.stages and not answer.task.project:
+            session = yield from self._replay(changes, files)
+            checkpoint = session.checkpoints()[-1]
+            if any(command.needs_replace for command in session.commands):
+                in_files = []
+        elif not answer.task.project:
+            in_files = []
+        objects = {target: edits for target, edits in changes.items() if target not in in_files}
+        checkpoint = self._fork(checkpoint, objects, files)
+        work = work._replace(checkpoint=checkpoint, dockerfile=files.get("Dockerfile", work.dockerfile))
+        ignored = [obj for obj in case.runner.ignored if Target("object", object_id(obj)) not in changes]
+        runner = GoalRunner(answer.task, work, case.runner.effort, ignored)
+        is_met = runner.check(case.goal).verdict == "passed"
+        self._steps += max(0, runner.final_state.cluster.view.steps - checkpoint.backend.cluster.view.steps)
+        if is_met:
+            self.corrected = runner.final_state
+        return is_met
+
+    def _edited_files(self, changes: Changes) -> tuple[dict[str, str], list[Target]]:
+        """Return the new text of each file, and the objects whose changes are made in a file."""
+        texts = self._case.answer.files
+        files = {}
+        by_file: dict[str, list[Change]] = defaultdict(list)
+        in_files = []
+        for target, edits in changes.items():
+            if target.kind == "lines":
+                files[target.key] = "\n".join([*apply_changes(texts.get(target.key, "").splitlines(), edits), ""])
+            elif target.kind == "documents":
+                by_file[target.key] += edits
+            elif target.kind == "object" and (place := self._place_of(target)):
+                file, number = place
+                by_file[file] += [edit._replace(path=(number, *edit.path)) for edit in edits]
+                in_files.append(target)
+        for file, edits in by_file.items():
+            values = apply_changes([document.value for document in documents_of(texts[file])], edits)
+            files[file] = "---\n".join(map(dump_yaml, values))
+        return files, in_files
+
+    def _place_of(self, target: Target) -> tuple[str, int] | None:
+        """Return the file and the document in which the learner has written an object, or would have."""
+        case = self._case
+        if target.key in case.objects:
+            source = case.objects[target.key].source
+        elif target.key in case.stored:
+            source = find_source(case.answer.files, case.stored[target.key]) if case.answer.task.project else None
+        else:
+            source = next((written.source for written in case.objects.values() if written.source), None)
+        return source and (source.file, source.number)
+
+    def _replay(self, changes: Changes, files: Mapping[str, str]) -> Steps[TaskSession]:
+        answer = self._case.answer
+        session = TaskSession(answer.task, answer.variant, is_watched=False)
+        session.max_action_steps = _MAX_REPLAYED_STEPS
+        try:
+            for entry in self._edited_log(changes, files):
+                for action in actions_for(entry, session):
+                    session.apply(action)
+                if len(session.actions) % 10 == 0:
+                    yield
+        finally:
+            self._steps += session.cluster.view.steps - session.first_step
+        return session
+
+    def _edited_log(self, changes: Changes, files: Mapping[str, str]) -> Iterator[Entry]:
+        answer = self._case.answer
+        commands = {command.start: command for command in answer.commands}
+        skipped_until = 0
+        for index in range(len(answer.actions) + 1):
+            for path, text in files.items():
+                if answer.saved_at.get(path, -1) == index - 1:
+                    yield Action("write", text, path)
+                    # A line such as `sed -i ... && kubectl apply ...` has already used the file.
+                    if (use := answer.last_use(path)) and use.end == index and use.start in commands:
+                        yield TypedCommand(answer.file_commands[path][1], is_first=True)
+            for change in changes.get(Target("before", index), ()):
+                yield TypedCommand(change.new, is_first=True)
+            if edits := changes.get(Target("command", index)):
+                words = apply_changes(split_words(commands[index].text), edits) or []
+                yield TypedCommand(" ".join(words), is_first=True)
+                skipped_until = commands[index].end
+            if index >= skipped_until:
+                yield from answer.actions[index : index + 1]
+
+    def _fork(self, checkpoint: Checkpoint, changes: Changes, files: Mapping[str, str]) -> Checkpoint:
+        backend = checkpoint.backend.fork()
+        backend.cluster.limit_steps(_MAX_REPLAYED_STEPS)
+        for path, text in files.items():
+            backend.cluster.workspace.write_text(path, text)
+        for target, edits in changes.items():
+            if target.kind == "object":
+                written = self._case.objects.get(target.key)
+                _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
+        return replace(checkpoint, backend=backend)
+
+
+def _put(backend: AnswerBackend, current: Any, edits: Sequence[Change]) -> None:
+    """Store the edited version of an object, and create it again if it cannot be updated."""
+    edited = apply_changes(current, edits)
+    if edited is not MISSING and current and object_id(edited) == object_id(current):
+        try:
+            backend.cluster.replace(remove_path(edited, "metadata.resourceVersion"))
+            return
+        except ApiError:
+            pass
+    if current:
+        backend.delete_now(current)
+    if edited is not MISSING:
+        backend.cluster.create(apply_changes(current and as_manifest(current), edits))
