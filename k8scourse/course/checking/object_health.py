@@ -71,7 +71,8 @@ def object_problems(cluster: Cluster, obj: Object) -> list[str]:
     if obj["kind"] in ("Role", "ClusterRole"):
         return [f"In the {subject}, {text}" for text in _unmatched_terms(cluster, current.get("rules") or ())]
     if obj["kind"] == "Pod":
-        problems = describe_pod(cluster, namespace, name).splitlines()[:1]
+        headline, *nodes = describe_pod(cluster, namespace, name).split("\n  ")
+        problems = [f"{headline} {'; '.join(nodes)}"] if headline else []
     else:
         explanation = explain_object(cluster, resource, name, namespace)
         problems = [explanation.headline] if explanation.tone == BAD else []

@@ -55,6 +55,11 @@ class CommandRecord:
     used_files: Mapping[str, str]
     needs_replace: bool
 
+    @property
+    def has_failed(self) -> bool:
+        """Whether it ended with an error. `grep`, for example, uses its exit code as a result."""
+        return bool(self.result.stderr and (self.result.exit_code or self.result.failures))
+
 
 @dataclass(frozen=True, eq=False)
 class Checkpoint:

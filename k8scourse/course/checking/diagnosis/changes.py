@@ -70,6 +70,8 @@ class Guess(NamedTuple):
     rank: Rank
     changes: tuple[Change, ...]
     diagnosis: Diagnosis
+    is_blind: bool = False
+    """Whether the edit does not come from a reference solution."""
 
 
 def compare(target: Target, old: Any, new: Any, path: Path = ()) -> Iterator[Change]:
@@ -176,7 +178,7 @@ def is_misspelling(written: Any, word: Any) -> bool:
     shorter, longer = sorted((written.lower(), word.lower()), key=len)
     if shorter == longer:
         return True
-    if len(shorter) < 3 or len(longer) > _MAX_WORD_LENGTH:
+    if len(shorter) < 3 or len(longer) > _MAX_WORD_LENGTH or not re.search("[a-z]", shorter):
         return False
     if re.match(r"[\w-]+\.[\w.-]+/", longer) and longer.endswith((f"/{shorter}", f".{shorter}")):
         return True

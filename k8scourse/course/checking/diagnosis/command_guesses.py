@@ -13,9 +13,16 @@ from k8scourse.course.checking.diagnosis.changes import (
     is_misspelling,
     pair,
 )
-from k8scourse.course.checking.diagnosis.command_lines import command_name, flag_and_value, only_reads, split_words
+from k8scourse.course.checking.diagnosis.command_lines import (
+    FIELD_EDITORS,
+    command_name,
+    flag_and_value,
+    only_reads,
+    split_words,
+)
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, at_command, code
-from k8scourse.course.checking.diagnosis.wording import judgment
+from k8scourse.course.checking.diagnosis.wording import judgment, section, title
+from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -39,9 +46,10 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     for command in reversed(needed):
         partner = partners.get(command.start)
         if partner is None:
-            guesses.append(_missing(case, command, position, following))
+            guesses.append(_missing(reference, command, position, following))
             continue
-        guesses += reversed(list(word_guesses(case, partner, command)))
+        if command_name(command.text) != "echo":  # Its words are the answer itself.
+            guesses += reversed(list(_word_guesses(case, partner, command)))
         if following is not None and partner.start > position:
             guesses.append(_too_late(partner, following))
         else:
@@ -55,8 +63,20 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
             yield Guess(Rank.SURPLUS, (_removal(command),), Diagnosis(cause))
 
 
+def ineffective_command(case: Case) -> Diagnosis | None:
+    """Describe the learner's last command that is unlike those of the reference solution."""
+    guesses = command_guesses(case, case.reference) if case.reference else ()
+    steps = [guess.changes[0].target.key for guess in guesses if guess.rank is Rank.SURPLUS]
+    command = case.answer.command_at(max(steps, default=None))
+    if command is None or command.used_files or command_name(command.text) in FIELD_EDITORS:
+        return None
+    return Diagnosis(f"You ran {code(command.text)}, but that is not enough for this goal.")
+
+
 def _comparable(answer: Snapshot) -> list[CommandRecord]:
-    return [command for command in answer.commands if "\n" not in command.text][-MAX_ENTRIES:]
+    return [command for command in answer.commands if "\n" not in command.text and command_name(command.text)][
+        -MAX_ENTRIES:
+    ]
 
 
 def _edits_file(answer: Snapshot, command: CommandRecord) -> bool:
@@ -82,14 +102,30 @@ def _partners(needed: Sequence[CommandRecord], typed: Sequence[CommandRecord]) -
     return partners
 
 
-def _missing(case: Case, command: CommandRecord, position: int, following: CommandRecord | None) -> Guess:
-    name = command_name(command.text)
+def _missing(reference: Snapshot, command: CommandRecord, position: int, following: CommandRecord | None) -> Guess:
     when = f"before {code(following.text)}" if following else "after your last command"
-    cause = f"A step is missing {when}: it needs {code(name)}."
-    if name == "sleep":
-        cause = f"The cluster needs more time {when}."
-    change = Change(Target("before", position), (), MISSING, command.text)
+    cause = f"A step is missing {when}: {_purpose(reference, command)}."
+    assignments = [
+        other.text for other in reference.commands if other.end <= command.start and not command_name(other.text)
+    ]
+    change = Change(Target("before", position), (), MISSING, "; ".join([*assignments, command.text]))
     return Guess(Rank.UNTOUCHED, (change,), Diagnosis(cause))
+
+
+def _purpose(reference: Snapshot, command: CommandRecord) -> str:
+    """Return a clause about what has not happened without a command of the reference solution."""
+    for edit in reference.edits:
+        for write in edit.writes:
+            if write.step != command.start:
+                continue
+            if write.old is None and write.new:
+                return f"you have not created a {write.new['kind']} by then"
+            if write.old and is_gone(write.new) and not is_gone(write.old):
+                return f"the {title(write.old)} still exists"
+            if write.old and write.changes and write.new:
+                return f"the {title(write.old)} still has its old {section(write.changes[0].path)}"
+    name = command_name(command.text)
+    return "the cluster needs more time" if name in ("sleep", "raft run") else f"you have not run {code(name)}"
 
 
 def _too_late(command: CommandRecord, following: CommandRecord) -> Guess:
@@ -102,7 +138,7 @@ def _removal(command: CommandRecord) -> Change:
     return Change(Target("command", command.start), (), command.text, MISSING)
 
 
-def word_guesses(case: Case, typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess]:
+def _word_guesses(case: Case, typed: CommandRecord, needed: CommandRecord) -> Iterator[Guess]:
     """Yield a guess for each flag in which two commands differ, and one for their arguments."""
     target = Target("command", typed.start)
     words = split_words(typed.text)
@@ -150,4 +186,9 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
         return Rank.LEFT_OUT, f"has no {code(shown)}, which this goal needs."
     if change.new == "|":
         return Rank.LEFT_OUT, "does not filter its output."
-    return Rank.LEFT_OUT, f"lacks {code(wanted)}." if wanted in case.stated_words else "lacks an argument."
+    return (
+        Rank.LEFT_OUT,
+        f"lacks {code(wanted)}."
+        if wanted in case.stated_words
+        else "lacks an argument, without which it does something else.",
+    )

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 
+FIELD_EDITORS = ("kubectl patch", "kubectl edit", "kubectl label", "kubectl annotate", "kubectl scale")
+"""Commands that set the fields which their arguments spell out."""
+
 _WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\$\([^)]*\)|[^\s>|])+|>>?|\|\|?""")
 _LONG_FLAGS = {"-n": "--namespace", "-o": "--output", "-l": "--selector", "-c": "--container", "-p": "--patch"}
 _SWITCH = re.compile(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import scalars
@@ -13,6 +14,7 @@ from k8scourse.course.checking.objects import pod_spec
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.starting_state import run_steps
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.simulation.engine import StepLimitError
 
 _MAX_OBJECTS = 8
 _MAX_LENGTH = 330
@@ -32,13 +34,28 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
         corrected: A cluster that meets the goal. A problem that it shares is not the reason for the failure.
         suspect: The ID of the object to begin with.
     """
+    api_problem = case.cluster.view.api_problem
+    if api_problem and api_problem != case.runner.work.checkpoint.evidence.before.view.api_problem:
+        return Diagnosis(_sentence(f"The API server does not respond: {api_problem}"), command="crictl ps -a")
+    # A task without a wait begins its goals while the Pods are still starting.
+    cluster = _after_start(case, case.cluster)
+    corrected = corrected and _after_start(case, corrected)
     for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
-        for problem in object_problems(case.cluster, obj):
+        for problem in object_problems(cluster, obj):
             if corrected is not None and problem in object_problems(corrected, obj):
                 continue
             if not case.hides_faults or _is_added(case, obj, problem):
-                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
+                return Diagnosis(_sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
     return None
+
+
+def _after_start(case: Case, cluster: Cluster) -> Cluster:
+    if any("run" in step.value for step in case.runner.instance.do[-1:]):
+        return cluster
+    later = cluster.fork()
+    with suppress(StepLimitError):
+        later.run("30s")
+    return later
 
 
 def _relevant_objects(case: Case, suspect: str, *, has_correction: bool) -> Iterator[Object]:
@@ -90,17 +107,20 @@ def authors_cause(case: Case) -> Diagnosis | None:
     return None
 
 
-def observation(case: Case) -> str:
+def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     """Return what the goal expected and found, unless that would reveal a fault or mean nothing to the learner."""
     result = case.result
-    argument = case.expectation.argument
+    word = case.expectation.word
     # The value of a field or the name of a policy may be the fault itself. A response is only a symptom.
-    is_symptom = case.expectation.word in ("traffic", "replicas", "ready_pods") or argument.get("allowed") is True
-    if case.hides_faults and (not is_symptom or case.expectation.word == "connect"):
+    is_denied = word == "can_i" and case.expectation.argument.get("allowed")
+    is_symptom = is_denied or word in ("traffic", "replicas", "ready_pods")
+    if case.hides_faults and not is_symptom and not (is_own_mistake and word in ("connections", "permissions")):
         return ""
+    if word == "output" and not result.expected:
+        return ""  # It comes from a script that the learner cannot see.
     if not result.found or _is_about_helper(case):
         return ""
-    found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
+    found = _sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
     return f"Expected: {result.expected}. {found}" if result.expected else found
 
 
@@ -129,6 +149,6 @@ def revealing_command(case: Case) -> str:
     return " ".join(words)
 
 
-def sentence(text: str) -> str:
+def _sentence(text: str) -> str:
     """Return a text with a capital letter and a final period."""
     return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")

@@ -17,8 +17,9 @@ from k8scourse.course.checking.diagnosis.changes import (
     is_misspelling,
     scalars,
     settings,
+    similarity,
 )
-from k8scourse.course.checking.diagnosis.snapshot import Case, WrittenObject, code
+from k8scourse.course.checking.diagnosis.snapshot import Case, WrittenObject, code, find_source
 from k8scourse.course.checking.diagnosis.wording import (
     NOT_NEEDED,
     judgment,
@@ -45,6 +46,7 @@ class Subject:
         title: The subject of a sentence about it.
         value: Its content, with any defaults.
         stated: What its file says. This is `value` if there is no file.
+        starter: What the task provided.
         reversal: The changes that would take back the learner's work on it.
         locate: Returns the diagnosis for a sentence about a field.
     """
@@ -52,6 +54,7 @@ class Subject:
     title: str
     value: Any
     stated: Any
+    starter: Any
     reversal: Sequence[Change]
     locate: Callable[[str, Path], Diagnosis]
 
@@ -64,7 +67,9 @@ class Subject:
             return case.at_field(cause, written, path, command)
 
         stated = written.source.document.value if written.source else written.obj
-        return cls(f"The {title(written.latest)}", written.obj, stated, written.reversal, locate)
+        given_source = find_source(case.answer.given_files, written.latest)
+        starter = given_source.document.value if given_source else written.given
+        return cls(f"The {title(written.latest)}", written.obj, stated, starter, written.reversal, locate)
 
     def is_own(self, path: Path) -> bool:
         """Return whether the learner wrote the value at *path*, or a part of it."""
@@ -150,8 +155,14 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
 
 def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     path = change.path
-    if (removal := subject.removed(change)) and (change.old is MISSING or change.new == removal.new):
+    removal = subject.removed(change)
+    if removal and change.new == removal.new:
         return Rank.WRONG_VALUE, f"no longer has {setting(path, removal.new)}. This goal needs that setting."
+    if removal and change.new is not MISSING and get_path(subject.starter, path) is not MISSING:
+        return (
+            Rank.LEFT_OUT,
+            f"no longer sets {code(path[-1])} {place(path)}. That field needs a correction, and not a removal.",
+        )
     rank = Rank.LEFT_OUT if subject.is_in_own_section(path) else Rank.UNTOUCHED
     if path[-1] == "kubectl.kubernetes.io/restartedAt":
         return rank, "has not replaced its Pods. Only a change to its Pod template starts a rollout."
@@ -183,10 +194,10 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
         subject.is_own((*path[:-2], index, path[-1])) for index in range(len(entries))
     ):
         predicate += ", unlike another entry"
-        rank = Rank.WRONG_VALUE if rank is Rank.LEFT_OUT or not case.hides_faults else rank
-    if change.old is MISSING:
+        rank = Rank.WRONG_VALUE
+    if change.old in (MISSING, "", {}):
         return rank, f"{predicate}, and this goal needs it."
-    return rank, f"{predicate}, so it has {code({path[-1]: change.old})}, which is not what this goal needs."
+    return rank, f"{predicate}, so it gets {code({path[-1]: change.old})}{NOT_NEEDED}"
 
 
 def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]) -> Guess | None:
@@ -207,8 +218,11 @@ def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]
             elif path[-1] == wanted_path[-1] and not subject.is_own(change.path):
                 is_known = get_path(subject.value, _NAME) in case.stated_words or not case.hides_faults
                 is_same_kind = get_path(subject.value, "kind") == get_path(other.value, "kind")
-                owner = f"t{subject.title[1:]}" if is_known and not is_same_kind else "another object"
-                predicate = f"has {setting(path, value)}, but this goal needs that on {owner}."
+                is_file = change.target.kind == "documents"
+                owner = f"t{subject.title[1:]}" if is_file or (is_known and not is_same_kind) else "another object"
+                if "template" in wanted_path and not is_same_kind:
+                    owner = f"the Pod template of {owner}"
+                predicate = f"has {setting(path, value)}, but this goal needs that in {owner}."
             else:
                 continue
             if predicate and other.is_own(path):
@@ -229,7 +243,7 @@ def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) ->
     if surplus.new is not MISSING or needed.old is not MISSING:
         return ""
     is_only_key = len(get_path(subject.value, surplus.path[:-1])) == 1 and not metadata_noun(needed.path)
-    if not (is_misspelling(key, wanted) or surplus.old == needed.new or is_only_key):
+    if not (is_misspelling(key, wanted) or similarity(key, wanted) > 0.7 or surplus.old == needed.new or is_only_key):
         return ""
     if get_path(subject.value, "kind") == "Secret" and surplus.path[0] == "data":
         return f"has the key {code(key)}{judgment(case, (), key, wanted)}"
@@ -253,6 +267,7 @@ def _shared_values(surplus: Change, needed: Change) -> Iterator[tuple[Path, Any,
         for wanted_path, wanted in wanted_values:
             is_same_key = path[-1] == wanted_path[-1] and path[-1] not in ("name", "key", "type", "protocol")
             is_whole = wanted_path == needed.path and path == surplus.path and len(str(value)) > 1
+            is_whole = is_whole and path[:-2] == wanted_path[: len(path) - 2] and not metadata_noun(path)
             if value == wanted and (is_same_key or (is_whole and not isinstance(value, bool))):
                 yield path, value, wanted_path
 

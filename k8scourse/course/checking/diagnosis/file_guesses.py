@@ -60,7 +60,7 @@ def _yaml_differences(answer: Snapshot, file: str, wanted: str) -> list[Differen
         source = object_id(document.value) if is_object(document.value) else ""
         return replace(diagnosis, source=source, field=format_path(path[1:]))
 
-    subject = Subject(f"The file {code(file)}", values, values, list(compare(target, values, given)), locate)
+    subject = Subject(f"The file {code(file)}", values, values, given, list(compare(target, values, given)), locate)
     changes = compare(target, values, [document.value for document in documents_of(wanted)])
     return [(subject, change) for change in changes if len(change.path) > 1]
 
@@ -113,6 +113,8 @@ def _line_guesses(case: Case, file: str, wanted_text: str) -> Iterator[Guess]:
         if index is None:
             instruction = statement.split()[0]
             what = f"a {code(instruction)} instruction" if instruction.isupper() else "a line"
+            if "--from=" in statement:
+                what += " for files from the earlier stage"
             where = "at its start" if previous is None else f"after {code(own[previous].strip())}"
             insertion = Change(target, (position,), MISSING, statement)
             rank = Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED
@@ -157,6 +159,8 @@ def _describe_line(case: Case, line: str, wanted: str) -> str:
     words = _WORD.findall(line)[:MAX_ENTRIES]
     wanted_words = _WORD.findall(wanted)
     edits = [edit for edit in SequenceMatcher(None, words, wanted_words).get_opcodes() if edit[0] != "equal"]
+    if words[:1] != wanted_words[:1] and line.startswith(("ENTRYPOINT", "CMD")):
+        return f"has {code(line)}, but `{words[0]}` is the wrong instruction here: arguments replace `CMD`, and follow `ENTRYPOINT`."
     if len(edits) != 1:
         return f"has {code(line)}, which is not what this goal needs."
     _, start, end, wanted_start, wanted_end = edits[0]
@@ -165,8 +169,9 @@ def _describe_line(case: Case, line: str, wanted: str) -> str:
     if not written:
         is_option = re.match(r"-|\w+=", needed) or needed in case.stated_words
         return f"has {code(line)}, which lacks {code(re.split('[= ]', needed)[0]) if is_option else 'an argument'}."
-    where = "" if written == line else f" in {code(line)}"
-    return f"has {code(written)}{where}{judgment(case, (), written, needed)}"
+    where = f" in a {code(words[0])} instruction" if words[0].isupper() else ""
+    ending = judgment(case, (), written, needed) if needed else ", which does not belong there."
+    return f"has {code(written)}{where}{ending}"
 
 
 def saved_output(case: Case) -> Diagnosis | None:

@@ -80,7 +80,7 @@ def goal_guesses(case: Case) -> Iterator[Guess]:
         for path, value in _own_values(subject):
             if solved and get_path(solved.obj, path) == value:
                 continue
-            for other in _similar_values(path, value, known):
+            for other in _similar_values(case, path, value, known):
                 yield field_guess(case, subject, Change(written.target, path, value, other))
             for other_path in _similar_paths(case, written.latest, path):
                 addition = Change(written.target, other_path, MISSING, value)
@@ -100,8 +100,8 @@ def _own_values(subject: Subject) -> Iterator[tuple[Path, Any]]:
             yield path, value
 
 
-def _similar_values(path: Path, value: Any, known: list[str]) -> list[Any]:
-    if "Seconds" in str(path[-1]) and isinstance(value, int) and value:
+def _similar_values(case: Case, path: Path, value: Any, known: list[str]) -> list[Any]:
+    if "Seconds" in str(path[-1]) and isinstance(value, int) and value and case.reference is None:
         return [60 * value]
     if value in known or path[-1] == "kind":
         return []
@@ -229,7 +229,7 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
             cause = f"This goal needs the {title(wanted)}, which you have not created."
         yield Guess(Rank.UNTOUCHED, (creation,), Diagnosis(cause, command=listing))
     elif not controller_of(wanted):
-        cause = f"You deleted the {title(wanted)}, which this goal needs. Undo brings it back."
+        cause = f"You deleted the {title(wanted)}, which this goal needs. Create it again, or select Undo."
         yield Guess(Rank.WRONG_VALUE, (creation,), case.at_field(cause, written, (), listing))
 
 
@@ -268,14 +268,14 @@ def ineffective_work(case: Case) -> Diagnosis | None:
     for written, wanted in reversed(list(_counterparts(case, case.reference))):
         obj = written.obj
         if obj is None and wanted and written.given:
-            return case.at_field(f"You deleted the {title(wanted)}, but that does not meet this goal.", written, ())
+            return case.at_field(f"You deleted the {title(wanted)}, but that is not enough for this goal.", written, ())
         if obj is None or (obj in case.runner.ignored and obj["kind"] == "Pod"):
             continue
         if wanted is None and written.given is None:
-            return case.at_field(f"You created the {title(obj)}, but that does not meet this goal.", written, ())
+            return case.at_field(f"You created the {title(obj)}, but that is not enough for this goal.", written, ())
         subject = Subject.of(case, written)
         for change in compare(written.target, obj, wanted or written.given) if written.given else ():
-            if change.path[-1] == "kubectl.kubernetes.io/restartedAt" and change.old:
+            if change.path[-1] == "kubectl.kubernetes.io/restartedAt" and change.old and "template" in change.path:
                 action = f"restarted the {title(obj)}"
             elif change.old is not MISSING and subject.is_own(change.path):
                 action = f"set {setting(change.path, change.old)} in the {title(obj)}"
@@ -283,5 +283,7 @@ def ineffective_work(case: Case) -> Diagnosis | None:
                 action = f"removed {setting(change.path, removal.new)} from the {title(obj)}"
             else:
                 continue
-            return replace(subject.locate(f"You {action}, but that does not meet this goal.", change.path), command="")
+            return replace(
+                subject.locate(f"You {action}, but that is not enough for this goal.", change.path), command=""
+            )
     return None

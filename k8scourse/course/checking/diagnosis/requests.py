@@ -53,7 +53,7 @@ def obstacles(case: Case) -> Iterator[Obstacle]:
             if is_changed and (diagnosis := _undeployable(case, path)):
                 yield Obstacle(diagnosis, is_latest=True)
         elif use is not None and use.used_files[path] == answer.files[path]:
-            if _has_failed(use) and (diagnosis := _rejection(case, path, use.result, needs_replace=use.needs_replace)):
+            if use.has_failed and (diagnosis := _rejection(case, path, use.result, needs_replace=use.needs_replace)):
                 # If the task's own file is rejected, the cause may be in an object that the learner wrote.
                 is_suspect = is_changed or not case.objects
                 yield Obstacle(diagnosis, is_suspect and not _is_written_later(case, path, use.end))
@@ -64,10 +64,6 @@ def obstacles(case: Case) -> Iterator[Obstacle]:
     for path in unapplied:
         if diagnosis := _unapplied(case, path):
             yield Obstacle(diagnosis, not _is_written_later(case, path, answer.saved_at.get(path, 0)))
-
-
-def _has_failed(command: CommandRecord) -> bool:
-    return bool(command.result.stderr and (command.result.exit_code or command.result.failures))
 
 
 def _is_written_later(case: Case, path: str, step: int) -> bool:
@@ -178,6 +174,8 @@ def _unapplied(case: Case, path: str) -> Diagnosis | None:
     is_export = writer is not None and command_name(writer.text) == "kubectl get"
     if not answer.files[path].strip() or ((is_read_by_goal or is_export) and not is_needed):
         return None
+    if label == "Run" and is_read_by_goal:
+        return None
     if diagnosis := _unreadable(case, path):
         return diagnosis
     if label == "Build" or path.endswith(".dockerignore"):
@@ -199,21 +197,21 @@ def _unapplied(case: Case, path: str) -> Diagnosis | None:
 def _failed_commands(case: Case) -> Iterator[Obstacle]:
     """Yield the commands that were meant to change something and did not, unless a later try succeeded."""
     commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
-    found = []
     for index, command in enumerate(commands):
         later = commands[index + 1 :]
         if any(_is_retry(other, command) for other in later):
             continue
         if any(case.answer.files.get(path) != text for path, text in command.used_files.items()):
             continue
-        if _has_failed(command):
-            is_latest = all(_has_failed(other) or other.used_files for other in later) and not command.used_files
+        if any(case.answer.last_use(path) is not command for path in command.used_files):
+            continue
+        if command.has_failed:
+            is_latest = all(other.has_failed or other.used_files for other in later) and not command.used_files
             is_latest = is_latest and not (later and command.result.is_unknown_command)
-            found.append(Obstacle(_command_error(case, command), is_latest or not case.objects, command))
+            yield Obstacle(_command_error(case, command), is_latest or not case.objects, command)
         elif "--dry-run" in command.text and not later and not re.search("[>|]", command.text):
             cause = "Your command has `--dry-run`, so it changed nothing."
-            found.append(Obstacle(at_command(cause, command), is_latest=False))
-    yield from found
+            yield Obstacle(at_command(cause, command), is_latest=False)
 
 
 def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
@@ -227,6 +225,8 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
 
 def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
     cause = f"Your {code(command_name(command.text) or command.text)} command failed: {_error_text(command.result)}"
+    if command.needs_replace:
+        cause += " To change such a field, delete the object and create it again."
     status = command.result.status or {}
     details = status.get("details") or {}
     if status.get("reason") != "NotFound":
@@ -252,7 +252,9 @@ def _error_text(result: Output) -> str:
     causes = [cause for cause in (status.get("details") or {}).get("causes", ()) if cause.get("field")]
     if causes and status.get("reason") == "Invalid":
         texts = [f"`{cause['field']}`: {_DUMPED_VALUE.sub('', cause['message'].splitlines()[0])}" for cause in causes]
-        text = "; ".join(texts[:2])
+        is_other_field = causes[0]["field"] != causes[-1]["field"]
+        text = f"{texts[0]}; {texts[-1]}" if is_other_field else texts[0]
+        text = text.partition(" (e.g. ")[0]  # The rest is a regular expression.
     elif status.get("message") and status["message"] in result.stderr:
         text = status["message"]
     else:

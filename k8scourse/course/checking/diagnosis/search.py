@@ -15,8 +15,8 @@ from dataclasses import replace
 from itertools import islice
 
 from k8scourse.course.checking.diagnosis.changes import Guess, Rank
-from k8scourse.course.checking.diagnosis.command_guesses import command_guesses
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.course.checking.diagnosis.command_guesses import command_guesses, ineffective_command
+from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
 from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
 from k8scourse.course.checking.diagnosis.object_guesses import (
@@ -37,6 +37,7 @@ from k8scourse.kube.machinery.fieldpath import MISSING
 _INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
 _MAX_REFERENCES = 4
+_UNKNOWN = "This goal is not met yet."
 
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
@@ -61,13 +62,27 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
     if diagnosis := saved_output(case):
         return diagnosis
 
-    remaining = _symptom(case) if guess is None or case.hides_faults else _with_effect(case, trials, guess)
-    futile = (overruled_work(case) or ineffective_work(case)) if is_one_problem else None
-    if futile is not None:
-        return replace(futile, effect=remaining.cause, command=remaining.command or futile.command)
-    if guess is not None and case.hides_faults and case.objects:
-        cause = "Nothing is wrong with your changes, but this goal needs a further one."
-        return replace(remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".strip())
+    return _unfinished(case, trials, guess)
+
+
+def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
+    """Describe work that has no confirmed mistake. *guess* is what remains to be done, if that is known."""
+    is_shown = guess is not None and not case.hides_faults
+    remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
+    if case.answer.task.has_independent_goals:
+        return remaining
+    if overruled := overruled_work(case):
+        return replace(overruled, effect=remaining.cause)
+    if futile := ineffective_work(case) or ineffective_command(case):
+        if is_shown:
+            return replace(remaining, effect=futile.cause)
+        return replace(futile, effect=remaining.cause.removeprefix(_UNKNOWN), command=remaining.command)
+    if guess is not None and not is_shown:
+        is_same_object = guess.changes[0].target.key in case.objects
+        cause = f"You have done a part of the work, but this goal needs a further change{' to the same object' * is_same_object}."
+        return replace(
+            remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".removeprefix(_UNKNOWN).strip()
+        )
     return remaining
 
 
@@ -78,7 +93,7 @@ def _has_work(answer: Snapshot) -> bool:
 def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
     """Return a mistake in what the learner wrote, or else something that they have yet to do."""
     is_rendered = any(not case.answer.is_manifest(path) for path in case.answer.changed_files)
-    if not is_rendered and (guess := (yield from trials.first_sufficient(list(near_misses(case))))):
+    if not is_rendered and (guess := (yield from trials.first_harmless(near_misses(case)))):
         return guess
     unfinished = None
     for guesses in _comparisons(case, is_rendered=is_rendered):
@@ -92,7 +107,7 @@ def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
     others = [*(entry_guesses(case, case.reference) if case.reference else ()), *goal_guesses(case)]
     if unfinished is not None:
         others = [guess for guess in others if guess.rank < Rank.SURPLUS]
-    return (yield from trials.first_sufficient(others)) or unfinished
+    return (yield from trials.first_harmless(others)) or unfinished
 
 
 def _comparisons(case: Case, *, is_rendered: bool) -> Iterator[list[Guess]]:
@@ -103,7 +118,7 @@ def _comparisons(case: Case, *, is_rendered: bool) -> Iterator[list[Guess]]:
     names = [command_name(command.text) for command in case.answer.commands if not only_reads(command.text)]
     if is_rendered:
         comparisons = [file_guesses, command_guesses, object_guesses]
-    elif not reference.objects or all(name.startswith(_INDIRECT_COMMANDS) for name in names or [""]):
+    elif not reference.objects or any(name.startswith(_INDIRECT_COMMANDS) for name in names):
         comparisons = [command_guesses, object_guesses, file_guesses]
     if case.answer.task.project or not case.runner.work.checkpoint.stages:
         comparisons.remove(command_guesses)
@@ -137,7 +152,7 @@ def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Di
 
 def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     """Add what a mistake leads to, and the command that shows it."""
-    diagnosis = guess.diagnosis
+    diagnosis = _in_learners_terms(case, guess)
     corrected = trials.corrected.cluster if trials.corrected else None
     if explained := explanation(case, corrected, str(guess.changes[0].target.key)):
         return replace(diagnosis, effect=explained.cause, command=explained.command)
@@ -148,12 +163,33 @@ def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
                 return replace(diagnosis, effect=f"As a result, t{rendered.diagnosis.cause[1:]}")
     if saved := saved_output(case):
         return replace(diagnosis, effect=saved.cause, command=saved.command)
-    return replace(diagnosis, effect=observation(case), command=revealing_command(case) or diagnosis.command)
+    repeats_cause = case.expectation.word == "field" and str(change.old) in case.result.found
+    effect = "" if repeats_cause else observation(case, is_own_mistake=True)
+    return replace(diagnosis, effect=effect, command=revealing_command(case) or diagnosis.command)
+
+
+def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
+    """Connect a field with the command that set it: name a flag that was left out, and a field in place of a patch."""
+    diagnosis = guess.diagnosis
+    change = guess.changes[0]
+    if case.reference is None or diagnosis.file or not diagnosis.quoted:
+        return diagnosis
+    if change.target.kind == "command" and command_name(diagnosis.quoted) in FIELD_EDITORS:
+        for other in sorted(object_guesses(case, case.reference), key=lambda other: other.rank):
+            if other.diagnosis.quoted == diagnosis.quoted and other.rank < Rank.UNTOUCHED:
+                return other.diagnosis
+    if change.target.kind == "object":
+        for other in command_guesses(case, case.reference):
+            is_left_out = other.rank is Rank.LEFT_OUT and other.diagnosis.quoted == diagnosis.quoted
+            flag, value = flag_and_value(other.changes[0].new) if is_left_out else ("", "")
+            if flag and str(change.new) in (value, str([value])):
+                return replace(diagnosis, cause=f"{diagnosis.cause} Your command has no `{flag}`.")
+    return diagnosis
 
 
 def _symptom(case: Case) -> Diagnosis:
     """Return what is known if no mistake of the learner is."""
     if explained := explanation(case, None):
         return replace(explained, effect=observation(case))
-    texts = [text for text in (observation(case), case.goal.feedback) if text] or ["This goal is not met yet."]
+    texts = [text for text in (observation(case), case.goal.feedback) if text] or [_UNKNOWN]
     return Diagnosis(texts[0], effect="".join(texts[1:]), command=revealing_command(case))

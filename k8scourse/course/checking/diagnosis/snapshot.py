@@ -106,7 +106,8 @@ class Snapshot:
         for edit in self.edits:
             writes = [write for write in edit.writes if write.step != OPENING]
             given = writes[0].old if writes else None
-            if writes and (obj := edit.written or given):
+            obj = edit.written or given
+            if writes and obj and obj.get("type") != "helm.sh/release.v1":
                 command = self.command_at(writes[-1].step)
                 source = find_source(command.used_files if command else {}, obj)
                 objects[object_id(obj)] = self.written(given, edit.written, source)

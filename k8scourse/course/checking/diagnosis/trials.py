@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -14,7 +14,7 @@ from k8scourse.course.checking.diagnosis.command_lines import split_words
 from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of, find_source
 from k8scourse.course.checking.goal_runner import GoalRunner, Steps
 from k8scourse.course.checking.objects import as_manifest, object_id
-from k8scourse.course.checking.task_session import Checkpoint, TaskSession
+from k8scourse.course.checking.task_session import Checkpoint, CommandRecord, TaskSession
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.fieldpath import MISSING, remove_path
 from k8scourse.kube.machinery.status import ApiError
@@ -52,6 +52,10 @@ class Trials:
                 return guess
         return None
 
+    def first_harmless(self, guesses: Iterable[Guess]) -> Steps[Guess | None]:
+        """Like `first_sufficient`, for edits that no solution vouches for: the earlier goals must still be met."""
+        return self.first_sufficient([guess._replace(is_blind=True) for guess in guesses])
+
     def first_necessary(self, guesses: Sequence[Guess]) -> Steps[Guess | None]:
         """Return the most likely guess that the goal needs, if the edits of all *guesses* together meet it."""
         if guess := (yield from self.first_sufficient(guesses)):
@@ -82,17 +86,17 @@ class Trials:
             for change in guess.changes:
                 if change not in changes[change.target]:
                     changes[change.target].append(change)
-        key = repr(changes)
+        key = repr((changes, guesses[0].is_blind))
         if key not in self._results and not self._is_exhausted:
             yield
             try:
-                self._results[key] = yield from self._run(changes)
+                self._results[key] = yield from self._run(changes, is_blind=guesses[0].is_blind)
             except (K8sCourseError, OSError):
                 # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
                 self._results[key] = False
         return self._results.get(key, False)
 
-    def _run(self, changes: Changes) -> Steps[bool]:
+    def _run(self, changes: Changes, *, is_blind: bool) -> Steps[bool]:
         case = self._case
         answer = case.answer
         work = case.runner.work
@@ -103,6 +107,8 @@ class Trials:
         # A replay is the better test, because many goals depend on how the cluster reached its state.
         if changes_log and is_short and checkpoint.stages and not answer.task.project:
             session = yield from self._replay(changes, files)
+            if _count_failures(session.commands) > _count_failures(answer.commands):
+                return False  # An object that was never created meets many goals.
             checkpoint = session.checkpoints()[-1]
             if any(command.needs_replace for command in session.commands):
                 in_files = []
@@ -113,7 +119,9 @@ class Trials:
         work = work._replace(checkpoint=checkpoint, dockerfile=files.get("Dockerfile", work.dockerfile))
         ignored = [obj for obj in case.runner.ignored if Target("object", object_id(obj)) not in changes]
         runner = GoalRunner(answer.task, work, case.runner.effort, ignored)
-        is_met = runner.check(case.goal).verdict == "passed"
+        earlier = runner.instance.goals[: runner.instance.goals.index(case.goal)] if is_blind else ()
+        goals = [case.goal, *(goal for goal in earlier if goal.expect and goal.id not in case.runner.failures)]
+        is_met = all(runner.check(goal).verdict == "passed" for goal in goals)
         self._steps += max(0, runner.final_state.cluster.view.steps - checkpoint.backend.cluster.view.steps)
         if is_met:
             self.corrected = runner.final_state
@@ -194,6 +202,10 @@ class Trials:
                 written = self._case.objects.get(target.key)
                 _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
         return replace(checkpoint, backend=backend)
+
+
+def _count_failures(commands: Sequence[CommandRecord]) -> int:
+    return sum(command.has_failed and not command.needs_replace for command in commands)
 
 
 def _put(backend: AnswerBackend, current: Any, edits: Sequence[Change]) -> None:

@@ -14,7 +14,7 @@ from k8scourse.kube.machinery.quantity import parse_quantity
 
 NOT_NEEDED = ", which is not what this goal needs."
 _METADATA_NOUNS = {"labels": "label", "annotations": "annotation"}
-_IDENTIFIER = re.compile(r"(?i).*(port|user|group|mode|tag|version|build)")
+_IDENTIFIER = re.compile(r"(?i).*(port|number|code|user|group|mode|tag|version|build)")
 """The names of numbers that are not amounts."""
 _QUANTITY = re.compile(r"([\d.]{1,20})([mkKMGT]i?)?")
 _CRON_FIELDS = ("minute", "hour", "day of the month", "month", "day of the week")
@@ -78,7 +78,8 @@ def _missing_object(case: Case, path: Path, written: Any, wanted: Any) -> str:
     if "selector" in dotted.lower():
         return missing_label(case, (path[-1], written), (path[-1], wanted))
     kinds = {obj["kind"] for obj in case.stored.values() if obj["metadata"]["name"] == wanted}
-    exists = any(obj["kind"] in kinds and obj["metadata"]["name"] == written for obj in case.stored.values())
+    exists = any(obj["metadata"]["name"] == written for obj in case.stored.values())
+    kinds -= {"RoleBinding", "ClusterRoleBinding", "Lease", "CSINode", "Endpoints"}  # Named after another object.
     if len(kinds) == 1 and not exists and re.search(r"(Name|(Refs?|configMap|service|Secrets)\.name)$", dotted):
         return f", but no {kinds.pop()} has that name."
     return ""
