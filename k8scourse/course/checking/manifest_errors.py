@@ -4,16 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from difflib import get_close_matches
+from itertools import product
 from typing import Any, NamedTuple
+
+import yaml
 
 from k8scourse.analysis.manifests.custom_fields import find_custom_kind
 from k8scourse.analysis.manifests.fields import Field, Struct
 from k8scourse.analysis.manifests.structure import structure_problems
 from k8scourse.api import Cluster
 from k8scourse.course.wording.fields import plain
-from k8scourse.kube.machinery.fieldpath import Path
-from k8scourse.kube.machinery.yaml import ManifestError
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
+from k8scourse.kube.machinery.quantity import parse_quantity
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 _WITHOUT_COLON = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*)(?: += +| +|=|$)([^\s#:][^#:]*?|)\s*(?:#.*)?")
 _WITHOUT_SPACE = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*):((?!//)\S+)\s*(?:#.*)?")
@@ -25,6 +31,9 @@ _PASTED = {
 }
 _MAX_LINE_LENGTH = 300
 _MAX_DEPTH = 8
+_MAX_SUSPECTS = 6
+_MAX_SEARCHED_LENGTH = 10_000
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
 class FieldError(NamedTuple):
@@ -35,10 +44,10 @@ class FieldError(NamedTuple):
     section: tuple[str, ...] = ()
 
 
-def syntax_remedy(text: str, error: ManifestError) -> tuple[int, str]:
+def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = None) -> tuple[int, str]:
     """Return the 1-based line that causes a YAML error, and a clause that says what to do.
 
-    The parser often stops one field after the mistake.
+    The parser often stops one field after the mistake. The schemas of a *cluster* tell which line is out of place.
     """
     lines = {number: line[:_MAX_LINE_LENGTH] for number, line in enumerate(text.splitlines(), 1)}
     for number, line in lines.items():
@@ -56,7 +65,74 @@ def syntax_remedy(text: str, error: ManifestError) -> tuple[int, str]:
         may_lack_colon = error.message.startswith(_MISSING_COLON_ERRORS) and number <= error.line and not is_list_item
         if may_lack_colon and (remedy := _colon_remedy(line)):
             return number, remedy
-    return error.line, error.remedy
+    if cluster is None or "indent" not in error.remedy or len(text) > _MAX_SEARCHED_LENGTH:
+        return error.line, error.remedy
+    for number, remedy, edited in _layout_edits(text.splitlines(), [error.line, *reversed(above[-_MAX_SUSPECTS:])]):
+        if _is_well_formed(cluster, "\n".join(edited)):
+            return number, remedy
+    if lines.get(error.line, "").count(": ") > 1:
+        return error.line, "a value that contains `: ` needs quotation marks"
+    return error.line, "the indentation does not fit the lines above. Is a parent field missing, or out of line?"
+
+
+def _layout_edits(lines: list[str], suspects: list[int]) -> Iterator[tuple[int, str, list[str]]]:
+    """Yield a line number, a remedy and the resulting lines for each way to move a line or a block sideways."""
+    depths = [len(line) - len(line.lstrip()) for line in lines]
+    for is_block, number in product((False, True), [number for number in suspects if number <= len(lines)]):
+        start = number - 1
+        name = plain(lines[start].partition(":")[0].strip())
+        end = number
+        while is_block and end < len(lines) and depths[end] > depths[start]:
+            end += 1
+        for shift in (-2, 2, -1, 1, -4, 4, -3, 3):
+            if depths[start] + shift >= 0:
+                moved = [" " * (depths[index] + shift) + lines[index].lstrip() for index in range(start, end)]
+                remedy = f"{name} is indented by {pluralize(depths[start], 'space')}, but needs {depths[start] + shift}"
+                yield number, remedy, [*lines[:start], *moved, *lines[end:]]
+        with_hyphen = f"{' ' * depths[start]}- {lines[start].lstrip()}"
+        yield (
+            number,
+            f"{name} begins a list entry, so it needs a hyphen",
+            [*lines[:start], with_hyphen, *lines[number:]],
+        )
+
+
+def _is_well_formed(cluster: Cluster, text: str) -> bool:
+    try:
+        values = [document.value for document in read_documents(text)]
+    except ManifestError:
+        return False
+    objects = [value for value in values if get_path(value, "kind") not in (MISSING, "Kustomization")]
+    return not any(field_error(cluster, obj) for obj in objects) and repeated_key(text) is None
+
+
+def repeated_key(text: str) -> tuple[int, str] | None:
+    """Return the line of the first key that occurs twice in a mapping of valid YAML, and a clause about it."""
+    if len(text) > _MAX_SEARCHED_LENGTH:
+        return None
+    # The keys and values so far in each open mapping, or None for a list.
+    levels: list[list[object] | None] = [None]
+    with suppress(yaml.YAMLError):
+        for event in yaml.parse(text, _LOADER):
+            items = levels[-1]
+            if isinstance(event, yaml.NodeEvent) and items is not None:
+                key = event.value if isinstance(event, yaml.ScalarEvent) else None
+                if key and len(items) % 2 == 0 and key in items[::2] and event.start_mark:
+                    remedy = "Merge the two"
+                    if len(levels) == 2 and key in ("apiVersion", "kind"):
+                        remedy = "Separate objects with a line `---`"
+                    elif len(levels) > 2 and levels[-2] is None and key == items[0]:
+                        remedy = "Begin each list entry with a hyphen"
+                    return (
+                        event.start_mark.line + 1,
+                        f"{plain(key)} appears twice, so only the last one counts. {remedy}",
+                    )
+                items.append(key)
+            if isinstance(event, yaml.CollectionStartEvent):
+                levels.append([] if isinstance(event, yaml.MappingStartEvent) else None)
+            elif isinstance(event, yaml.CollectionEndEvent):
+                levels.pop()
+    return None
 
 
 def _colon_remedy(text: str) -> str:
@@ -86,7 +162,11 @@ def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
     root = view.schemas.find_kind(*header.values())
     definitions = view.informers.list("customresourcedefinitions.apiextensions.k8s.io")
     root = root or find_custom_kind(definitions, *header.values())
-    return next(_struct_errors(root, root, obj, ()), None) if root else None
+    if root and (error := next(_struct_errors(root, root, obj, ()), None)):
+        return error
+    if "items" not in obj and not get_path(obj, "metadata.name") and not get_path(obj, "metadata.generateName"):
+        return FieldError(("metadata",), f"the {obj['kind']} has no `name` under `metadata`")
+    return None
 
 
 def _struct_errors(root: Struct, struct: Struct, value: dict[str, Any], path: Path) -> Iterator[FieldError]:
@@ -112,6 +192,8 @@ def _value_errors(root: Struct, field: Field, expected: str | None, value: Any, 
 def _type_problem(expected: str | None, value: Any) -> str:
     if value is None:
         return ""
+    if expected == "quantity" and not _is_quantity(value):
+        return f"must be a number with a suffix such as `m`, `M`, `Mi` or `Gi`, but is {plain(value)}"
     if expected == "array" and not isinstance(value, list):
         return "must be a list: begin each entry with a hyphen and a space"
     if expected in ("object", "map") and isinstance(value, list):
@@ -128,6 +210,14 @@ def _type_problem(expected: str | None, value: Any) -> str:
         wanted = "a number without quotation marks or a unit" if expected == "integer" else "`true` or `false`"
         return f"must be {wanted}, but is the string {plain(value)}"
     return ""
+
+
+def _is_quantity(value: Any) -> bool:
+    try:
+        parse_quantity(str(value))
+    except ValueError:
+        return False
+    return True
 
 
 def _unknown_field(root: Struct, struct: Struct, path: Path, siblings: dict[str, Any]) -> FieldError:

@@ -77,6 +77,10 @@ def object_problems(cluster: Cluster, obj: Object) -> list[str]:
         explanation = explain_object(cluster, resource, name, namespace)
         problems = [explanation.headline] if explanation.tone == BAD else []
         problems += [f"{subject}: {warning.replace('Spec.', 'spec.')}" for warning in explanation.warnings]
+    classes = [volume["spec"].get("storageClassName") for volume in cluster.view.informers.list("persistentvolumes")]
+    if obj["kind"] == "PersistentVolumeClaim" and current["spec"].get("storageClassName") in classes:
+        # A class of static volumes needs no StorageClass object, so its absence is not the problem.
+        problems = [text.partition(", and there is no StorageClass")[0] for text in problems]
     return [_ABOUT_PREEMPTION.sub("", text) for text in problems]
 
 

@@ -21,7 +21,7 @@ from k8scourse.course.checking.diagnosis.command_lines import (
     split_words,
 )
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, at_command, code
-from k8scourse.course.checking.diagnosis.wording import judgment, section, title
+from k8scourse.course.checking.diagnosis.wording import NOT_NEEDED, judgment, section, title
 from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
@@ -46,7 +46,7 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     for command in reversed(needed):
         partner = partners.get(command.start)
         if partner is None:
-            guesses.append(_missing(reference, command, position, following))
+            guesses.append(_missing(case, reference, command, position, following))
             continue
         if command_name(command.text) != "echo":  # Its words are the answer itself.
             guesses += reversed(list(_word_guesses(case, partner, command)))
@@ -102,9 +102,11 @@ def _partners(needed: Sequence[CommandRecord], typed: Sequence[CommandRecord]) -
     return partners
 
 
-def _missing(reference: Snapshot, command: CommandRecord, position: int, following: CommandRecord | None) -> Guess:
+def _missing(
+    case: Case, reference: Snapshot, command: CommandRecord, position: int, following: CommandRecord | None
+) -> Guess:
     when = f"before {code(following.text)}" if following else "after your last command"
-    cause = f"A step is missing {when}: {_purpose(reference, command)}."
+    cause = f"A step is missing {when}: {_purpose(case, reference, command)}."
     assignments = [
         other.text for other in reference.commands if other.end <= command.start and not command_name(other.text)
     ]
@@ -112,7 +114,7 @@ def _missing(reference: Snapshot, command: CommandRecord, position: int, followi
     return Guess(Rank.UNTOUCHED, (change,), Diagnosis(cause))
 
 
-def _purpose(reference: Snapshot, command: CommandRecord) -> str:
+def _purpose(case: Case, reference: Snapshot, command: CommandRecord) -> str:
     """Return a clause about what has not happened without a command of the reference solution."""
     for edit in reference.edits:
         for write in edit.writes:
@@ -124,6 +126,9 @@ def _purpose(reference: Snapshot, command: CommandRecord) -> str:
                 return f"the {title(write.old)} still exists"
             if write.old and write.changes and write.new:
                 return f"the {title(write.old)} still has its old {section(write.changes[0].path)}"
+    for path, step in reference.saved_at.items():
+        if step in range(command.start, command.end) and path in case.stated_words:
+            return f"you have not saved {code(path)}"
     name = command_name(command.text)
     return "the cluster needs more time" if name in ("sleep", "raft run") else f"you have not run {code(name)}"
 
@@ -162,7 +167,7 @@ def _word_guesses(case: Case, typed: CommandRecord, needed: CommandRecord) -> It
                 changes.append(Change(target, (place,), MISSING, word))
         for change in changes:
             rank, predicate = _describe(case, change)
-            cause = f"Your {code(command_name(typed.text))} command {predicate}"
+            cause = f"Your command {predicate}"
             yield Guess(rank, (change,), at_command(cause, typed, _REVEALING.get(words[0], "")))
 
 
@@ -174,6 +179,9 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
         written = flag_and_value(change.old)[1]
         if "=" in written and "=" in wanted:
             differing = zip(written.split("=", 1), wanted.split("=", 1), strict=True)
+            key = written.partition("=")[0]
+            if not wanted.startswith(f"{key}=") and judgment(case, (), key, wanted.partition("=")[0]) == NOT_NEEDED:
+                return Rank.WRONG_VALUE, f"has {code(change.old)}, but {code(key)} is the wrong key for this goal."
             written, wanted = next(parts for parts in differing if parts[0] != parts[1])
         rank = Rank.NEAR_MISS if is_misspelling(written, wanted) else Rank.WRONG_VALUE
         return rank, f"has {code(change.old)}{judgment(case, (), written, wanted)}"

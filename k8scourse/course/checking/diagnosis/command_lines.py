@@ -8,6 +8,7 @@ FIELD_EDITORS = ("kubectl patch", "kubectl edit", "kubectl label", "kubectl anno
 """Commands that set the fields which their arguments spell out."""
 
 _WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\$\([^)]*\)|[^\s>|])+|>>?|\|\|?""")
+_SET_FLAG = re.compile(r"--set [\w.=,-]+")
 _LONG_FLAGS = {"-n": "--namespace", "-o": "--output", "-l": "--selector", "-c": "--container", "-p": "--patch"}
 _SWITCH = re.compile(
     r"-[Aiq]|-it|--|--(all.*|overwrite|force.*|ignore-.*|delete-.*|dry-run|prefix|.*-only|mark-compacted|.*-values"
@@ -27,7 +28,7 @@ def split_words(text: str) -> list[str]:
     """Return the words of a command with their quotes. A flag and its value are one word."""
     words: list[str] = []
     joins_flags = False
-    for word in _WORD.findall(text):
+    for word in _WORD.findall(_SET_FLAG.sub(lambda flag: flag[0].replace(",", " --set "), text)):
         previous = words[-1] if words else ""
         takes_value = joins_flags and re.fullmatch(r"-[\w-]+", previous) and not _SWITCH.fullmatch(previous)
         if previous in (">", ">>") or (takes_value and not word.startswith(("-", ">", "|"))):

@@ -9,6 +9,7 @@ from contextlib import suppress
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.snapshot import Case, inspect_command, shorten
+from k8scourse.course.checking.diagnosis.wording import sentence
 from k8scourse.course.checking.object_health import object_problems
 from k8scourse.course.checking.objects import pod_spec
 from k8scourse.course.checking.result import Diagnosis
@@ -36,7 +37,9 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
     """
     api_problem = case.cluster.view.api_problem
     if api_problem and api_problem != case.runner.work.checkpoint.evidence.before.view.api_problem:
-        return Diagnosis(_sentence(f"The API server does not respond: {api_problem}"), command="crictl ps -a")
+        return Diagnosis(
+            sentence(f"The API server does not respond: {api_problem}"), command="ls /etc/kubernetes/manifests"
+        )
     # A task without a wait begins its goals while the Pods are still starting.
     cluster = _after_start(case, case.cluster)
     corrected = corrected and _after_start(case, corrected)
@@ -45,7 +48,7 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
             if corrected is not None and problem in object_problems(corrected, obj):
                 continue
             if not case.hides_faults or _is_added(case, obj, problem):
-                return Diagnosis(_sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
+                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
     return None
 
 
@@ -120,7 +123,7 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return ""  # It comes from a script that the learner cannot see.
     if not result.found or _is_about_helper(case):
         return ""
-    found = _sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
+    found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
     return f"Expected: {result.expected}. {found}" if result.expected else found
 
 
@@ -147,8 +150,3 @@ def revealing_command(case: Case) -> str:
     words += [f"--as-group={group}" for group in argument.get("groups", ()) if not group.startswith("system:")]
     words += [f"--{key}={argument[key]}" for key in ("subresource", "namespace") if argument.get(key)]
     return " ".join(words)
-
-
-def _sentence(text: str) -> str:
-    """Return a text with a capital letter and a final period."""
-    return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")

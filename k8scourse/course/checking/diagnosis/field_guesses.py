@@ -32,7 +32,8 @@ from k8scourse.course.checking.diagnosis.wording import (
 )
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.rules.diff import overlaps
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
+from k8scourse.scenario.comparisons import is_same_value
 
 _NAME = ("metadata", "name")
 _NAMESPACE = ("metadata", "namespace")
@@ -107,7 +108,7 @@ def field_guesses(case: Case, differences: Sequence[Difference]) -> list[Guess]:
         is_renamed = isinstance(change.old, str) and isinstance(change.new, str)
         is_label = not {"labels", "matchLabels", "selector"}.isdisjoint(change.path[-2:-1])
         where = None if is_renamed else change.path[-1] if is_label else (change.target, change.path)
-        groups.setdefault(repr((where, change.old, change.new)), []).append(guess)
+        groups.setdefault(repr((where, change.old, change.new, guess.rank is Rank.UNTOUCHED)), []).append(guess)
     guesses = []
     for group in groups.values():
         changes: list[Change] = []
@@ -139,10 +140,13 @@ def _identity(case: Case, change: Change) -> tuple[Rank, str]:
 
 
 def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
-    old = change.old
+    stated = get_path(subject.stated, change.path)
+    # The API server adds defaults to a section, and writes quantities in its own way.
+    is_equal = isinstance(stated, dict | list) or is_same_value(format_path(change.path), stated, change.old)
+    old = stated if is_equal else change.old
     new = change.new
     if get_path(subject.value, "kind") == "Secret" and change.path[0] == "data":
-        old = b64decode(old).decode(errors="replace")
+        old = b64decode(change.old).decode(errors="replace")
         new = new and b64decode(new).decode(errors="replace")
     ending = ", which keeps this goal from being met." if new is MISSING else judgment(case, change.path, old, new)
     predicate = f"has {setting(change.path, old)}{ending}"
@@ -158,7 +162,12 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     removal = subject.removed(change)
     if removal and change.new == removal.new:
         return Rank.WRONG_VALUE, f"no longer has {setting(path, removal.new)}. This goal needs that setting."
-    if removal and change.new is not MISSING and get_path(subject.starter, path) is not MISSING:
+    if (
+        change.new is not MISSING
+        and isinstance(path[-1], str)
+        and removal
+        and get_path(subject.starter, path) is not MISSING
+    ):
         return (
             Rank.LEFT_OUT,
             f"no longer sets {code(path[-1])} {place(path)}. That field needs a correction, and not a removal.",
@@ -183,7 +192,11 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
                 )
         return rank, f"has only {code(entries)} {place(path)}, and this goal needs another entry."
     if noun := metadata_noun(path):
-        if path[-1] in case.stated_words or rank is Rank.LEFT_OUT:
+        if (
+            path[-1] in case.stated_words
+            or any(f"{path[-1]}:" in text for text in case.answer.files.values())
+            or rank is Rank.LEFT_OUT
+        ):
             return rank, f"lacks the {noun} {code(path[-1])} {place(path)}."
         return rank, f"lacks the {noun} that this goal needs {place(path)}."
     predicate = f"does not set {code(path[-1])} {place(path)}"
@@ -216,18 +229,23 @@ def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]
             if other is subject:
                 predicate = _other_place(path, value, wanted_path, is_surplus=surplus.new is MISSING)
             elif path[-1] == wanted_path[-1] and not subject.is_own(change.path):
-                is_known = get_path(subject.value, _NAME) in case.stated_words or not case.hides_faults
-                is_same_kind = get_path(subject.value, "kind") == get_path(other.value, "kind")
-                is_file = change.target.kind == "documents"
-                owner = f"t{subject.title[1:]}" if is_file or (is_known and not is_same_kind) else "another object"
-                if "template" in wanted_path and not is_same_kind:
-                    owner = f"the Pod template of {owner}"
-                predicate = f"has {setting(path, value)}, but this goal needs that in {owner}."
+                predicate = f"has {setting(path, value)}, but {_other_owner(case, other, subject, wanted_path)}."
             else:
                 continue
             if predicate and other.is_own(path):
-                return Guess(Rank.NEAR_MISS, (change, surplus), other.locate(f"{other.title} {predicate}", path))
+                return Guess(
+                    Rank.NEAR_MISS, (change, surplus), other.locate(f"{other.title} {predicate}", surplus.path)
+                )
     return None
+
+
+def _other_owner(case: Case, wrong: Subject, right: Subject, path: Path) -> str:
+    """Return a clause about where a setting belongs. Finding the right object may be the task."""
+    kind = get_path(wrong.value, "kind")
+    is_secret = case.hides_faults or kind == get_path(right.value, "kind")
+    if kind and is_secret and get_path(right.value, _NAME) not in case.stated_words:
+        return "it is the wrong object for that"
+    return f"this goal needs that in {'the Pod template of ' if 'template' in path else ''}t{right.title[1:]}"
 
 
 def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) -> str:

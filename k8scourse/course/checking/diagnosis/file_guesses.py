@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -15,7 +14,6 @@ from k8scourse.course.checking.diagnosis.changes import (
     Rank,
     Target,
     compare,
-    is_misspelling,
     pair,
 )
 from k8scourse.course.checking.diagnosis.field_guesses import Difference, Subject, field_guesses
@@ -118,7 +116,7 @@ def _line_guesses(case: Case, file: str, wanted_text: str) -> Iterator[Guess]:
             where = "at its start" if previous is None else f"after {code(own[previous].strip())}"
             insertion = Change(target, (position,), MISSING, statement)
             rank = Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED
-            yield guess(rank, [insertion], f"lacks {what} {where}.", max(position - 1, 0))
+            yield guess(rank, [insertion], f"lacks {what} {where}." if own else "is empty.", max(position - 1, 0))
         elif previous is not None and index < previous:
             changes = [*replacement(index, MISSING), Change(target, (position,), MISSING, statement)]
             predicate = f"has {code(own[index])} before {code(own[previous])}, and the order matters for this goal."
@@ -160,7 +158,8 @@ def _describe_line(case: Case, line: str, wanted: str) -> str:
     wanted_words = _WORD.findall(wanted)
     edits = [edit for edit in SequenceMatcher(None, words, wanted_words).get_opcodes() if edit[0] != "equal"]
     if words[:1] != wanted_words[:1] and line.startswith(("ENTRYPOINT", "CMD")):
-        return f"has {code(line)}, but `{words[0]}` is the wrong instruction here: arguments replace `CMD`, and follow `ENTRYPOINT`."
+        difference = "a container's arguments replace `CMD`, but follow `ENTRYPOINT`"
+        return f"has {code(line)}, but `{words[0]}` is the wrong instruction here: {difference}."
     if len(edits) != 1:
         return f"has {code(line)}, which is not what this goal needs."
     _, start, end, wanted_start, wanted_end = edits[0]
@@ -177,24 +176,15 @@ def _describe_line(case: Case, line: str, wanted: str) -> str:
 def saved_output(case: Case) -> Diagnosis | None:
     """Describe a file that the goal reads, and in which the learner was to save something."""
     answer = case.answer
-    names = [word for word in case.stated_words if re.fullmatch(r"[\w-]+\.[a-z]+", word) and word in case.goal_words]
-    for name in names:
-        if answer.given_files.get(name) or case.expectation.word != "output":
-            continue
+    for name in case.output_files:
         if name not in answer.files:
-            for path in answer.changed_files:
-                stem = posixpath.basename(path).partition(".")[0]
-                if is_misspelling(path, name) or stem == name.partition(".")[0]:
-                    return Diagnosis(
-                        f"You saved the file as {code(path)}, but the task says {code(name)}.", command="ls"
-                    )
-        elif name in answer.changed_files and not (
-            case.reference and case.reference.files.get(name) == answer.files[name]
-        ):
-            text = answer.files[name].strip()
-            content = f"contains {code(text)}, which is not what this goal asks for" if text else "is empty"
-            cause = f"The file {code(name)} {content}."
-            if command := answer.command_at(answer.saved_at.get(name)):
-                return at_command(cause, command, f"cat {name}")
-            return answer.at_line(cause, name, 1)
+            return Diagnosis(f"The file {code(name)} does not exist yet.", case.goal.feedback)
+        if case.reference and case.reference.files.get(name) == answer.files[name]:
+            continue
+        text = answer.files[name].strip()
+        content = f"contains {code(text)}, which is not what this goal asks for" if text else "is empty"
+        cause = f"The file {code(name)} {content}."
+        command = answer.command_at(answer.saved_at.get(name))
+        diagnosis = at_command(cause, command, f"cat {name}") if command else answer.at_line(cause, name, 1)
+        return replace(diagnosis, effect=case.goal.feedback)
     return None

@@ -30,7 +30,7 @@ from k8scourse.course.checking.diagnosis.snapshot import (
     find_source,
     inspect_command,
 )
-from k8scourse.course.checking.diagnosis.wording import metadata_noun, setting, title
+from k8scourse.course.checking.diagnosis.wording import metadata_noun, section, setting, title
 from k8scourse.course.checking.objects import as_manifest, object_id, pod_spec
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, all_fields, get_path, parse_path
@@ -287,3 +287,18 @@ def ineffective_work(case: Case) -> Diagnosis | None:
                 subject.locate(f"You {action}, but that is not enough for this goal.", change.path), command=""
             )
     return None
+
+
+def correct_work(case: Case) -> str:
+    """Return a sentence about the learner's last change that the reference solution makes too."""
+    solved = case.reference.objects if case.reference else {}
+    for key, written in reversed(case.objects.items()):
+        if key not in solved:
+            continue
+        if written.obj is None and solved[key].obj is None:
+            return f"Deleting the {title(written.latest)} is right, but not enough."
+        for change in written.reversal if written.given else ():
+            is_own = Subject.of(case, written).is_own(change.path)
+            if is_own and get_path(solved[key].obj, change.path) == change.old:
+                return f"Your change to {section(change.path)} of the {title(written.latest)} is right, but not enough."
+    return "What you have done so far is not enough."

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 import shlex
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Target, compare, is_misspelling
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
+from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, only_reads, split_words
 from k8scourse.course.checking.diagnosis.snapshot import (
     YAML_SUFFIXES,
     Case,
@@ -19,18 +21,18 @@ from k8scourse.course.checking.diagnosis.snapshot import (
     find_source,
     shorten,
 )
-from k8scourse.course.checking.diagnosis.wording import section, title
-from k8scourse.course.checking.manifest_errors import field_error, syntax_remedy
+from k8scourse.course.checking.diagnosis.wording import section, sentence, title
+from k8scourse.course.checking.manifest_errors import field_error, repeated_key, syntax_remedy
 from k8scourse.course.checking.objects import is_object, manifest_objects, object_id
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import invalid_fields
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
+from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, format_path, get_path, set_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 
 _MAX_ERROR_LENGTH = 350
-_DUMPED_VALUE = re.compile(r'Invalid value: (?:[\w.]*\{.*\}|null|"\{.*\}"): ')
+_DUMPED_VALUE = re.compile(r'Invalid value: (?:[\w.]*\{.*\}|null|"\{.*\}"|"map\[.*\]"): ')
 """The API server repeats a whole invalid section before it says what is wrong with it."""
 
 
@@ -45,10 +47,16 @@ class Obstacle(NamedTuple):
 def obstacles(case: Case) -> Iterator[Obstacle]:
     """Yield the rejected files, the failed commands, and the files that were not applied, in this order."""
     answer = case.answer
+    if misnamed := _misnamed_file(case):
+        yield Obstacle(misnamed, is_latest=False)
     unapplied = []
     for path in list(answer.files)[:MAX_ENTRIES]:
         use = answer.last_use(path)
         is_changed = path in answer.changed_files
+        is_yaml = is_changed and path.endswith(YAML_SUFFIXES) and documents_of(answer.files[path])
+        if is_yaml and (repeated := repeated_key(answer.files[path])):
+            line, text = repeated
+            yield Obstacle(answer.at_line(f"In {code(path)}, {text}.", path, line), is_latest=True)
         if answer.task.project:
             if is_changed and (diagnosis := _undeployable(case, path)):
                 yield Obstacle(diagnosis, is_latest=True)
@@ -78,6 +86,22 @@ def _is_written_later(case: Case, path: str, step: int) -> bool:
 # Files
 
 
+def _misnamed_file(case: Case) -> Diagnosis | None:
+    """Describe a new file that has almost the name of one that the task provides or asks for."""
+    answer = case.answer
+    for path in answer.changed_files[:MAX_ENTRIES]:
+        if answer.given_files[path] is not None or answer.last_use(path) or path in case.stated_words:
+            continue
+        for name in (*case.output_files, *answer.files):
+            is_same_stem = posixpath.basename(path).partition(".")[0] == name.partition(".")[0]
+            is_similar = is_misspelling(path, name) or (is_same_stem and name in case.output_files)
+            if is_similar and name not in answer.changed_files:
+                return Diagnosis(
+                    f"You saved a file as {code(path)}, but its name must be {code(name)}.", command="ls -A"
+                )
+    return None
+
+
 def _undeployable(case: Case, path: str) -> Diagnosis | None:
     """Describe why a file of a project cannot be applied to an empty namespace, or cannot be built."""
     answer = case.answer
@@ -100,6 +124,13 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
         return answer.at_line(f"The build failed: {_error_text(result)}", path, int(place[1]))
     if diagnosis := _unreadable(case, path):
         return diagnosis
+    if not answer.is_manifest(path) and (place := re.search(rf"\s+at \S*{re.escape(path)}:(\d+)", result.stderr)):
+        if path.endswith("kustomization.yaml") and re.search("kind not set|no matches for kind", result.stderr):
+            return Diagnosis("`kubectl apply -f` reads a kustomization as a manifest. Apply its folder with `-k`.")
+        reason = _error_text(replace(result, stderr=result.stderr[: place.start()]))
+        if "cannot unmarshal number" in reason:
+            reason += " YAML reads the value as a number: put it in quotation marks."
+        return answer.at_line(f"{code(path)} was rejected: {reason}", path, int(place[1]))
     if not answer.is_manifest(path) or not (result.failures or result.status):
         return None
     accepted = [written.document.value for written in result.written]
@@ -119,7 +150,8 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
     fields = [cause.get("field", "") for cause in details.get("causes", ())]
     field = next((error.path for error in invalid_fields(document.value, "", fields)), ())
     reason = _error_text(result)
-    if needs_replace:
+    # An invalid value would be rejected in a new object too.
+    if needs_replace and re.search("immutable|Forbidden|can ?not|may not", reason.partition("; `")[0]):
         field = _changed_field(case, document, field)
         reason = (
             f"{section(field)} cannot be changed in the existing {title(document.value)}. "
@@ -138,8 +170,8 @@ def _unreadable(case: Case, path: str) -> Diagnosis | None:
     try:
         read_documents(text)
     except ManifestError as error:
-        line, remedy = syntax_remedy(text, error)
-        return case.answer.at_line(f"{code(path)} is not valid YAML: {remedy or error.message}.", path, line)
+        line, remedy = syntax_remedy(text, error, case.cluster)
+        return case.answer.at_line(sentence(f"{code(path)} is not valid YAML: {remedy or error.message}"), path, line)
     return None
 
 
@@ -159,7 +191,7 @@ def _changed_field(case: Case, document: Document, within: Path) -> Path:
 
 def _at_field(case: Case, cause: str, file: str, document: Document, path: Path, command: str) -> Diagnosis:
     line = document.positions.nearest(path).line if path else None
-    diagnosis = case.answer.at_line(cause if cause.endswith((".", "?")) else f"{cause}.", file, line, command)
+    diagnosis = case.answer.at_line(sentence(cause), file, line, command)
     source = object_id(document.value) if is_object(document.value) else ""
     return replace(diagnosis, source=source, field=format_path(path))
 
@@ -171,7 +203,7 @@ def _unapplied(case: Case, path: str) -> Diagnosis | None:
     is_needed = reference is not None and reference.last_use(path) is not None
     is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.stages
     writer = answer.command_at(answer.saved_at.get(path))
-    is_export = writer is not None and command_name(writer.text) == "kubectl get"
+    is_export = writer is not None and command_name(writer.text) in ("kubectl get", *FIELD_EDITORS)
     if not answer.files[path].strip() or ((is_read_by_goal or is_export) and not is_needed):
         return None
     if label == "Run" and is_read_by_goal:
@@ -212,6 +244,26 @@ def _failed_commands(case: Case) -> Iterator[Obstacle]:
         elif "--dry-run" in command.text and not later and not re.search("[>|]", command.text):
             cause = "Your command has `--dry-run`, so it changed nothing."
             yield Obstacle(at_command(cause, command), is_latest=False)
+        elif cause := _without_effect(case, command):
+            yield Obstacle(at_command(cause, command), is_latest=False, command=command)
+
+
+def _without_effect(case: Case, command: CommandRecord) -> str:
+    """Describe a command that succeeded although the API server ignored a field, or nothing matched."""
+    name = command_name(command.text)
+    obj = command.result.object
+    for warning in command.result.warnings:
+        for field in invalid_fields(obj, warning) if is_object(obj) else ():
+            with suppress(FieldPathError):
+                if error := field_error(case.cluster, set_path(obj, field.path, {})):
+                    return sentence(f"The server ignored a part of your {code(name)} command: {error.text}")
+    if name not in (*FIELD_EDITORS, "kubectl delete") or "--dry-run" in command.text or name == "kubectl edit":
+        return ""
+    for edit in case.answer.edits:
+        # The command may also repeat an earlier one.
+        if any(write.step == command.start or (write.step >= 0 and write.new == obj) for write in edit.writes):
+            return ""
+    return f"Your {code(name)} command changed nothing."
 
 
 def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
@@ -225,7 +277,11 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
 
 def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
     cause = f"Your {code(command_name(command.text) or command.text)} command failed: {_error_text(command.result)}"
-    if command.needs_replace:
+    if command.text.startswith("$ "):
+        cause = "Your command begins with `$`, which is the shell's prompt. Type it without the `$`."
+    elif command.result.is_unknown_command and is_misspelling(command.result.missing, "kubectl"):
+        cause = f"There is no command {code(command.result.missing)}. Did you mean `kubectl`?"
+    elif command.needs_replace:
         cause += " To change such a field, delete the object and create it again."
     status = command.result.status or {}
     details = status.get("details") or {}
@@ -261,4 +317,4 @@ def _error_text(result: Output) -> str:
         lines = [line for line in result.stderr.splitlines() if not line.startswith(("Warning", "{", "See '"))]
         start = next((index for index, line in enumerate(lines) if re.match("(?i)error", line)), 0)
         text = re.sub(r"(?i)^error: ", "", " ".join(lines[start : start + 3]))
-    return f"{shorten(text, _MAX_ERROR_LENGTH).rstrip('.')}."
+    return shorten(text, _MAX_ERROR_LENGTH).rstrip(".") + "."

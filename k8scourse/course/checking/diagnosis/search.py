@@ -14,12 +14,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from k8scourse.course.checking.diagnosis.changes import Guess, Rank
+from k8scourse.course.checking.diagnosis.changes import Guess, Rank, scalars
 from k8scourse.course.checking.diagnosis.command_guesses import command_guesses, ineffective_command
 from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
 from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
 from k8scourse.course.checking.diagnosis.object_guesses import (
+    correct_work,
     entry_guesses,
     goal_guesses,
     ineffective_work,
@@ -32,7 +33,7 @@ from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.trials import Trials
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.kube.machinery.fieldpath import MISSING
+from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path
 
 _INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
@@ -51,7 +52,7 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
             return (yield from _with_wrong_word(case, trials, obstacle))
     if diagnosis := authors_cause(case):
         return diagnosis
-    if not _has_work(case.answer):
+    if not _has_work(case.answer) and not case.output_files:
         return blocked[0].diagnosis if blocked else _symptom(case)
 
     guess = yield from _confirmed_guess(case, trials)
@@ -67,7 +68,7 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
 
 def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
     """Describe work that has no confirmed mistake. *guess* is what remains to be done, if that is known."""
-    is_shown = guess is not None and not case.hides_faults
+    is_shown = guess is not None and (not case.hides_faults or _is_in_goal_text(case, guess))
     remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
     if case.answer.task.has_independent_goals:
         return remaining
@@ -78,12 +79,21 @@ def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
             return replace(remaining, effect=futile.cause)
         return replace(futile, effect=remaining.cause.removeprefix(_UNKNOWN), command=remaining.command)
     if guess is not None and not is_shown:
-        is_same_object = guess.changes[0].target.key in case.objects
-        cause = f"You have done a part of the work, but this goal needs a further change{' to the same object' * is_same_object}."
+        where = " to the same object" if guess.changes[0].target.key in case.objects else ""
+        cause = f"{correct_work(case)} This goal needs a further change{where}."
         return replace(
             remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".removeprefix(_UNKNOWN).strip()
         )
     return remaining
+
+
+def _is_in_goal_text(case: Case, guess: Guess) -> bool:
+    """Return whether the goal itself names the image, the number or the deletion that remains, so it is no secret."""
+    change = guess.changes[0]
+    if not change.path:
+        return change.new is MISSING and f"`{get_path(change.old, 'metadata.name')}`" in case.goal.text
+    is_checked = case.expectation.argument.get("path") == format_path(change.path) and bool(case.result.expected)
+    return is_checked or (change.path[-1] == "image" and f"`{change.new}`" in case.goal.text)
 
 
 def _has_work(answer: Snapshot) -> bool:
@@ -145,15 +155,22 @@ def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Di
         return obstacle.diagnosis
     guesses = list(command_guesses(case, case.reference))
     guess = yield from trials.first_necessary(guesses)
-    if guess is None or guess.rank >= Rank.SURPLUS:
+    if guess is None or guess.rank is Rank.SURPLUS or guess.changes[-1].target.key > obstacle.command.start:
         return obstacle.diagnosis
-    return replace(obstacle.diagnosis, effect=guess.diagnosis.cause)
+    if guess.rank is Rank.UNTOUCHED and case.hides_faults:
+        return obstacle.diagnosis
+    effect = guess.diagnosis.cause
+    if guess.changes[0].target.key < obstacle.command.start:
+        effect = effect.replace("Your command", "An earlier command", 1)
+    return replace(obstacle.diagnosis, effect=effect)
 
 
 def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     """Add what a mistake leads to, and the command that shows it."""
     diagnosis = _in_learners_terms(case, guess)
     corrected = trials.corrected.cluster if trials.corrected else None
+    if saved := saved_output(case):
+        return replace(diagnosis, effect=saved.cause, command=saved.command)
     if explained := explanation(case, corrected, str(guess.changes[0].target.key)):
         return replace(diagnosis, effect=explained.cause, command=explained.command)
     change = guess.changes[0]
@@ -161,10 +178,10 @@ def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
         for rendered in object_guesses(case, case.reference):
             if change.old is MISSING and rendered.changes[0].old and rendered.changes[0].path[-1:] == change.path[-1:]:
                 return replace(diagnosis, effect=f"As a result, t{rendered.diagnosis.cause[1:]}")
-    if saved := saved_output(case):
-        return replace(diagnosis, effect=saved.cause, command=saved.command)
     repeats_cause = case.expectation.word == "field" and str(change.old) in case.result.found
     effect = "" if repeats_cause else observation(case, is_own_mistake=True)
+    if guess.rank is Rank.UNTOUCHED and not effect:
+        effect = case.goal.feedback
     return replace(diagnosis, effect=effect, command=revealing_command(case) or diagnosis.command)
 
 
@@ -174,7 +191,7 @@ def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
     change = guess.changes[0]
     if case.reference is None or diagnosis.file or not diagnosis.quoted:
         return diagnosis
-    if change.target.kind == "command" and command_name(diagnosis.quoted) in FIELD_EDITORS:
+    if change.target.kind == "command" and change.old and command_name(diagnosis.quoted) in FIELD_EDITORS:
         for other in sorted(object_guesses(case, case.reference), key=lambda other: other.rank):
             if other.diagnosis.quoted == diagnosis.quoted and other.rank < Rank.UNTOUCHED:
                 return other.diagnosis
@@ -182,7 +199,7 @@ def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
         for other in command_guesses(case, case.reference):
             is_left_out = other.rank is Rank.LEFT_OUT and other.diagnosis.quoted == diagnosis.quoted
             flag, value = flag_and_value(other.changes[0].new) if is_left_out else ("", "")
-            if flag and str(change.new) in (value, str([value])):
+            if flag and value and value.rstrip("%") in [str(scalar) for _, scalar in scalars(change.new)]:
                 return replace(diagnosis, cause=f"{diagnosis.cause} Your command has no `{flag}`.")
     return diagnosis
 

@@ -219,6 +219,13 @@ class Case:
             words += re.findall(r"[\w./-]+", str(value))
         return list(dict.fromkeys(words))
 
+    @cached_property
+    def output_files(self) -> list[str]:
+        """The files that the goal reads, and in which the learner is to save something."""
+        scripts = " ".join(str(step.value.get("shell", "")) for step in self.goal.do)
+        names = [word for word in self.stated_words if re.fullmatch(r"[\w-]+\.(txt|conf|log|json|ya?ml)", word)]
+        return [name for name in names if name in scripts and self.answer.given_files.get(name) is None]
+
     def references(self) -> Iterator[Snapshot]:
         """Yield the solution and its alternatives. A handout has none."""
         task = self.answer.task

@@ -27,6 +27,8 @@ def title(obj: Object) -> str:
 
 def section(path: Path) -> str:
     """Return the end of a path as code, which is enough to find the place in a manifest."""
+    if metadata_noun(path):
+        path = path[:-1]
     dotted = ".".join(field_names(path))
     dotted = re.sub(r"^.*spec\.(?=(initC|c)ontainers)", "", dotted)
     return code(".".join(dotted.split(".")[-4:]))
@@ -115,3 +117,8 @@ def _amount(path: Path, written: Any, wanted: Any) -> str:
             )
         return f", which is too {direction} for this goal."
     return ""
+
+
+def sentence(text: str) -> str:
+    """Return a text with a capital letter and a final period."""
+    return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")
