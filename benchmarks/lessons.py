@@ -87,7 +87,10 @@ def compare_waiting(page: Page, place: str) -> list[Measurement]:
     page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
     page.evaluate(_SAVE, [REFERENCE[0], notebook_of([REFERENCE[1]])])
     results: list[Measurement] = []
-    for reads_first, name, goal, limit in ((True, "after reading", 1.5, 1.5), (False, "at once from a link", None, None)):
+    for reads_first, name, goal, limit in (
+        (True, "after reading", 1.5, 1.5),
+        (False, "at once from a link", None, None),
+    ):
         times = [waiting_time(page, one, reads_first=reads_first) for one in (LESSON, REFERENCE) * (REPEATS + 1)]
         lesson, reference = median(times[2::2]), median(times[3::2])
         results.append(Measurement(f"first output {place}, {name}", lesson, goal, "1 + 1", reference, limit=limit))
@@ -105,7 +108,9 @@ def compare_next(page: Page) -> Measurement:
         opening = page.get_by_role("button", name="Next:").evaluate(_NEXT, LESSON[0])
         lesson_times.append(opening + page.evaluate(_RUN, LESSON[1:]))
         reference_times.append(waiting_time(page, REFERENCE, reads_first=False))
-    return Measurement("from Next to the first output", median(lesson_times), 1.5, "1 + 1", median(reference_times), limit=1.5)
+    return Measurement(
+        "from Next to the first output", median(lesson_times), 1.5, "1 + 1", median(reference_times), limit=1.5
+    )
 
 
 def memory_growth(page: Page) -> tuple[float, float]:

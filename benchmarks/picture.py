@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import shutil
-from statistics import median
 import sys
 import tempfile
 from pathlib import Path
+from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
 
@@ -87,7 +87,9 @@ def main() -> int:
     visited = idle_day(visitors={"url": "http://web"})
     day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
     playing, empty = frame_times()
-    return report([day, enter_to_output(), Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)])
+    return report(
+        [day, enter_to_output(), Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)]
+    )
 
 
 if __name__ == "__main__":

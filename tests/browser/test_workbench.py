@@ -105,6 +105,16 @@ def open_task(run_notebook: Callable[..., Page], name: str) -> WorkbenchPage:
     return WorkbenchPage(run_notebook([cell])).reveal()
 
 
+def test_a_diagnosis_leads_to_its_line_in_the_editor(run_notebook: Callable[..., Page]) -> None:
+    bench = open_task(run_notebook, "rbac/extend-a-role")
+    bench.run("sed -i s/watch/Delete/ on-call.yaml; kubectl apply -f on-call.yaml", "configured")
+    bench.click("Check")
+    bench.click("on-call.yaml, line 9")
+    bench.page.keyboard.type(" # here")
+    expect(bench.root.locator(".cm-line", has_text="Delete")).to_contain_text("# here")
+    assert axe_findings(bench.page, bench.root) == []
+
+
 def test_the_clock_runs_until_it_is_paused_and_goals_are_ticked_as_it_does(run_notebook: Callable[..., Page]) -> None:
     bench = open_task(run_notebook, "concepts/first-pod")
     expect(bench.clock).not_to_have_text("00:00")

@@ -109,7 +109,10 @@ def test_goals_are_checked_between_commands_and_never_during_one(tmp_path: Path)
     assert verdicts(view.wait_until_current()) == ["open", "waiting"]
     assert verdicts(view.run("kubectl run hello --image=nginx:1.277")["task"]) == ["open", "waiting"]
     assert verdicts(view.wait_until_current()) == ["passed", "open"]
-    assert view.send("check")["task"]["goals"][1]["feedback"]
+    # The verdict comes at once, and the terminal is served while the cause is being searched for.
+    assert verdicts(view.send("check")["task"]) == ["passed", "failed"]
+    assert "hello" in view.run("kubectl get pods")["output"]
+    assert "nginx:1.277" in view.wait_until_current()["goals"][1]["diagnosis"]["cause"]
     view.send("undo")
     view.run("kubectl run hello --image=nginx:1.27")
     assert view.wait_until_current()["solved"]

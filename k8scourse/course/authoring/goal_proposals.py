@@ -8,8 +8,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any, NamedTuple
 
+from k8scourse.analysis.access.subjects import is_default
 from k8scourse.api import Cluster
-from k8scourse.course.checking.objects import DEFAULT_RBAC_LABEL, RBAC_KINDS, pod_spec_path, stored_objects
+from k8scourse.course.checking.objects import RBAC_KINDS, pod_spec_path, stored_objects
 from k8scourse.course.exam.requirements import grants, policy_spec, readiness
 from k8scourse.course.wording.fields import plain
 from k8scourse.course.wording.objects import title
@@ -50,7 +51,7 @@ def propose_goals(changes: Sequence[tuple[Object | None, Object | None]], after:
         text = "TODO: Say which connections are allowed. All others are blocked."
         yield GoalProposal("connections", text, [{"connections": {"required": specs, "permitted": specs}}])
     if kinds & set(RBAC_KINDS):
-        objects = [obj for obj in stored_objects(after).values() if not get_path(obj, DEFAULT_RBAC_LABEL)]
+        objects = [obj for obj in stored_objects(after).values() if not is_default(obj)]
         granted = list(grants(objects))
         text = "TODO: Say who has which permissions. Nobody gains any others."
         yield GoalProposal("permissions", text, [{"permissions": {"required": granted, "permitted": granted}}])

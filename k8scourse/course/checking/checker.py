@@ -184,7 +184,10 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
 
 
 def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Diagnosis]) -> Steps[Evaluation]:
-    """Add a diagnosis to the first failed goal. *known* spares the search while only time passes."""
+    """Add a diagnosis to the first failed goal, or to each one if they are independent.
+
+    *known* spares the search while only time passes.
+    """
     results = list(checked.evaluation.goals)
     for index, goal in enumerate(checked.runner.instance.goals):
         if results[index].verdict == "failed" and not goal.question:
@@ -194,7 +197,8 @@ def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Dia
                 known.clear()
                 known[key] = diagnosis
             results[index] = replace(results[index], diagnosis=known[key])
-            break
+            if not snapshot.task.has_independent_goals:
+                break
     return replace(checked.evaluation, goals=tuple(results))
 
 

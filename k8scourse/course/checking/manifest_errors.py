@@ -61,24 +61,24 @@ def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = Non
             return number, "the line is indented with a tab: use spaces"
         if re.match(r" *-[A-Za-z]", line):
             return number, f"a space is missing after the hyphen: write `- {line.strip()[1:]}`"
-        is_list_item = line.lstrip().startswith("- ") and not error.message.startswith("mapping values")
+        is_list_item = re.fullmatch(r" *- [^\s:]+", line) and not error.message.startswith("mapping values")
         may_lack_colon = error.message.startswith(_MISSING_COLON_ERRORS) and number <= error.line and not is_list_item
         if may_lack_colon and (remedy := _colon_remedy(line)):
             return number, remedy
+    if error.message.startswith("mapping values") and lines.get(error.line, "").count(": ") > 1:
+        return error.line, "a value that contains `: ` needs quotation marks"
     if cluster is None or "indent" not in error.remedy or len(text) > _MAX_SEARCHED_LENGTH:
         return error.line, error.remedy
     for number, remedy, edited in _layout_edits(text.splitlines(), [error.line, *reversed(above[-_MAX_SUSPECTS:])]):
         if _is_well_formed(cluster, "\n".join(edited)):
             return number, remedy
-    if lines.get(error.line, "").count(": ") > 1:
-        return error.line, "a value that contains `: ` needs quotation marks"
     return error.line, "the indentation does not fit the lines above. Is a parent field missing, or out of line?"
 
 
 def _layout_edits(lines: list[str], suspects: list[int]) -> Iterator[tuple[int, str, list[str]]]:
     """Yield a line number, a remedy and the resulting lines for each way to move a line or a block sideways."""
     depths = [len(line) - len(line.lstrip()) for line in lines]
-    for is_block, number in product((False, True), [number for number in suspects if number <= len(lines)]):
+    for is_block, number in product((False, True), [number for number in suspects if 1 < number <= len(lines)]):
         start = number - 1
         name = plain(lines[start].partition(":")[0].strip())
         end = number

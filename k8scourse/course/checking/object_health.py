@@ -69,7 +69,8 @@ def object_problems(cluster: Cluster, obj: Object) -> list[str]:
         return []
     subject = f"{obj['kind']} `{name}`"
     if obj["kind"] in ("Role", "ClusterRole"):
-        return [f"In the {subject}, {text}" for text in _unmatched_terms(cluster, current.get("rules") or ())]
+        terms = "; ".join(_unmatched_terms(cluster, current.get("rules") or ()))
+        return [f"In the {subject}, {terms}"] if terms else []
     if obj["kind"] == "Pod":
         headline, *nodes = describe_pod(cluster, namespace, name).split("\n  ")
         problems = [f"{headline} {'; '.join(nodes)}"] if headline else []

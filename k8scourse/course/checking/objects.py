@@ -16,7 +16,6 @@ from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that keep Pods running, and that `is_ready` accepts."""
 RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
-DEFAULT_RBAC_LABEL = ("metadata", "labels", "kubernetes.io/bootstrapping")
 
 _POD_SPECS: dict[str, Path] = {
     "Pod": ("spec",),

@@ -223,7 +223,12 @@ def _goal_row(goal: Mapping[str, Any]) -> Html:
         element("th", element("code", goal["id"]), scope="row"),
         element("td", word, class_="short"),
         element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
-        element("td", prose(goal["message"]) if verdict in ("passed", "failed") else ""),
+        element(
+            "td",
+            [element("div", prose(line)) for line in goal["message"].splitlines()]
+            if verdict in ("passed", "failed")
+            else "",
+        ),
     )
 
 

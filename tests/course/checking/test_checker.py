@@ -226,9 +226,9 @@ def test_a_value_of_the_wrong_type_is_found_by_its_line(small: Task) -> None:
     text = POD.replace("{key: gpu, operator: Exists}", "key gpu")
     problem = judge(small, text).problem
     assert problem is not None and (problem.line, problem.quoted) == (7, "- key gpu")
-    assert problem.remedy == "a colon is missing after key: write `key: gpu`"
+    assert problem.remedy.endswith("a colon is missing after key: write `key: gpu`")
     problem = judge(small, POD.replace("fpga, operator: Exists", "fpga, tolerationSeconds: 60s")).problem
-    assert problem is not None and (problem.line, problem.remedy) == (8, "")
+    assert problem is not None and problem.line == 8 and "`60s`" in problem.remedy
 
 
 def test_positions_on_standard_input_are_not_reported_beside_the_line_of_the_cell(small: Task) -> None:
@@ -374,8 +374,8 @@ spec:
 def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(name: str, why: str) -> None:
     task = find_task(name)
     variant = task.variant(SELF_STUDY)
-    result = check_answer(task, variant, task.instance(variant).starter)
-    assert result.goals[0].why.startswith(why)
+    result = check_answer(task, variant, task.instance(variant).starter, diagnoses=True)
+    assert why in str(result.goals[0].diagnosis)
 
 
 def test_of_several_rejections_the_first_is_pointed_at() -> None:
@@ -388,9 +388,9 @@ def test_of_several_rejections_the_first_is_pointed_at() -> None:
 def test_a_service_that_does_not_answer_is_explained_by_its_own_fault_while_other_pods_wait() -> None:
     task = find_task("troubleshooting/fix-three-faults")
     answer = "kubectl set selector service shop app=nobody"
-    first = check_answer(task, task.variant("0"), {"": answer}).goals[0]
-    assert "app=nobody" in first.why
-    assert "search" not in first.why
+    first = check_answer(task, task.variant("0"), {"": answer}, diagnoses=True).goals[0]
+    assert "app=nobody" in str(first.diagnosis)
+    assert "search" not in str(first.diagnosis)
 
 
 def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
@@ -399,4 +399,4 @@ def test_a_field_at_the_wrong_depth_comes_with_what_to_check() -> None:
     problem = check_answer(task, task.variant("0"), {"": answer}).problem
     assert problem is not None
     assert problem.line == 4
-    assert problem.remedy == "the field `tolerations` is not valid here: check its spelling and indentation"
+    assert "belongs under `spec`" in problem.remedy

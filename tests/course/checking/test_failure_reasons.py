@@ -14,7 +14,10 @@ from k8scourse.course.learner.practice_exam import practice_exam
 @pytest.mark.slow
 def test_a_pending_pod_explains_only_the_check_that_concerns_it() -> None:
     exam, variant = practice_exam(1)
-    reasons = {goal.id: goal.why for goal in check_answer(exam, variant, {"": "kubectl get pods"}).goals}
+    reasons = {
+        goal.id: str(goal.diagnosis)
+        for goal in check_answer(exam, variant, {"": "kubectl get pods"}, diagnoses=True).goals
+    }
     assert [name for name, reason in reasons.items() if "face-search" in reason] == ["taints"]
 
 

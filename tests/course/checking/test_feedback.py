@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import AnswerProblem, GoalResult, TaskResult
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -133,8 +134,9 @@ def test_feedback_shows_an_expected_value_only_if_the_task_states_it(tmp_path: P
 def test_a_role_without_effect_gets_other_feedback_than_no_role() -> None:
     task = find_task("rbac/restrict-to-one-secret")
     solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
-    failure = grade(task, solution.replace('[""]', '["v1"]').replace('"secrets"', "secret")).goals[0]
-    assert '"v1"' in failure.why and '"secret"' in failure.why
+    answer = solution.replace('[""]', '["v1"]').replace('"secrets"', "secret")
+    feedback = str(check_answer(task, task.variant("1"), {"": answer}, diagnoses=True))
+    assert '"v1"' in feedback and '"secret"' in feedback
 
 
 @pytest.mark.parametrize(("right", "wrong"), [("image: nginx:1.27", "image:nginx"), ("targetPort:", "targetport:")])

@@ -63,7 +63,7 @@ def test_kubectl_edit_counts(attempt: Attempt) -> None:
 
 def test_an_edit_counts_only_when_it_is_applied_and_feedback_says_so(attempt: Attempt) -> None:
     attempt.write("answer.yaml", solution_of(attempt)[""])
-    assert "`answer.yaml` has changes that are not in the cluster" in attempt.run("course check").stdout
+    assert "`answer.yaml` have not been applied" in attempt.run("course check").stdout
     assert attempt.check().earned == 0
     attempt.run("kubectl apply -f answer.yaml")
     assert attempt.run("course check").stdout.endswith("Solved\n")

@@ -84,7 +84,7 @@ def test_a_file_that_fails_to_apply_fails_a_goal_even_if_the_shop_works(tmp_path
     attempt.write("shop/extra.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: Not_Valid}\n")
     report = attempt.run("course check").stdout
     assert "3 of 4 goals" in report
-    assert "shop/extra.yaml:3" in report
+    assert "shop/extra.yaml, line 3" in report
 
 
 def test_a_file_with_an_unportable_name_is_reported_wherever_it_is_left_out(tmp_path: Path) -> None:

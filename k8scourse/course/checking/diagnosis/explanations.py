@@ -67,12 +67,13 @@ def _relevant_objects(case: Case, suspect: str, *, has_correction: bool) -> Iter
         if case.expectation.word in words.split():
             kinds = names.split()
     named = set(re.findall(r"[\w-]+", " ".join(case.goal_words)))
+    is_only_object = len(case.objects) == 1 and not case.answer.task.has_independent_goals
     keys = [suspect, case.result.source]
     for key, written in case.objects.items():
         obj = written.latest
         is_about_pods = case.expectation.argument.get("kind") == "Pod" and pod_spec(obj)
         is_related = obj["kind"] in kinds or obj["metadata"]["name"] in named or is_about_pods
-        if obj not in case.runner.ignored and (has_correction or is_related or len(case.objects) == 1):
+        if obj not in case.runner.ignored and (has_correction or is_related or is_only_object):
             keys.append(key)
     for key, obj in case.stored.items():
         if obj["metadata"]["name"] in named and (obj["kind"] == "Service" or pod_spec(obj)) and not kinds:

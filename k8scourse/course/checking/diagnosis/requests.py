@@ -90,7 +90,8 @@ def _misnamed_file(case: Case) -> Diagnosis | None:
     """Describe a new file that has almost the name of one that the task provides or asks for."""
     answer = case.answer
     for path in answer.changed_files[:MAX_ENTRIES]:
-        if answer.given_files[path] is not None or answer.last_use(path) or path in case.stated_words:
+        is_applied = answer.is_manifest(path) and answer.last_use(path)
+        if answer.given_files[path] is not None or is_applied or path in case.stated_words:
             continue
         for name in (*case.output_files, *answer.files):
             is_same_stem = posixpath.basename(path).partition(".")[0] == name.partition(".")[0]

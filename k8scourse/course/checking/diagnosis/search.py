@@ -10,6 +10,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
@@ -31,7 +32,7 @@ from k8scourse.course.checking.diagnosis.object_guesses import (
 from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.trials import Trials
-from k8scourse.course.checking.goal_runner import Steps
+from k8scourse.course.checking.goal_runner import TIMING_NOTE, Steps
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path
 
@@ -43,10 +44,27 @@ _UNKNOWN = "This goal is not met yet."
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
     """Return why a goal is not met. This pauses before each trial, and changes nothing."""
-    trials = Trials(case)
-    # In an exam, a failed command or a change without effect may belong to any of the problems.
-    is_one_problem = not case.answer.task.has_independent_goals
-    blocked = list(obstacles(case)) if is_one_problem else []
+    search = _search_among_problems if case.answer.task.has_independent_goals else _search
+    try:
+        return (yield from search(case, Trials(case)))
+    except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
+        warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
+        return Diagnosis(case.goal.feedback or _UNKNOWN)
+
+
+def _search_among_problems(case: Case, trials: Trials) -> Steps[Diagnosis]:
+    """Diagnose a goal of an exam, where a failed command or a futile change may belong to any of the problems."""
+    guesses = []
+    for guess in object_guesses(case, case.reference) if case.objects and case.reference else ():
+        name = guess.changes[0].target.key.rpartition("/")[2]
+        if guess.rank < Rank.UNTOUCHED and (name in case.goal_words or name in case.goal.text):
+            guesses.append(guess)
+    guess = yield from trials.first_sufficient(guesses)
+    return _symptom(case) if guess is None else _with_effect(case, trials, guess)
+
+
+def _search(case: Case, trials: Trials) -> Steps[Diagnosis]:
+    blocked = list(obstacles(case))
     for obstacle in blocked:
         if obstacle.is_latest:
             return (yield from _with_wrong_word(case, trials, obstacle))
@@ -70,8 +88,6 @@ def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
     """Describe work that has no confirmed mistake. *guess* is what remains to be done, if that is known."""
     is_shown = guess is not None and (not case.hides_faults or _is_in_goal_text(case, guess))
     remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
-    if case.answer.task.has_independent_goals:
-        return remaining
     if overruled := overruled_work(case):
         return replace(overruled, effect=remaining.cause)
     if futile := ineffective_work(case) or ineffective_command(case):
@@ -206,6 +222,8 @@ def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
 
 def _symptom(case: Case) -> Diagnosis:
     """Return what is known if no mistake of the learner is."""
+    if TIMING_NOTE in case.result.why:
+        return Diagnosis(TIMING_NOTE, observation(case))
     if explained := explanation(case, None):
         return replace(explained, effect=observation(case))
     texts = [text for text in (observation(case), case.goal.feedback) if text] or [_UNKNOWN]

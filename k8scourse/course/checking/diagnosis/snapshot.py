@@ -82,7 +82,7 @@ class Snapshot:
 
     def is_manifest(self, path: str) -> bool:
         """Return whether a file is one for `kubectl apply -f`."""
-        return self.file_commands[path][0] == "Apply"
+        return path in self.files and self.file_commands[path][0] == "Apply"
 
     def last_use(self, path: str) -> CommandRecord | None:
         """Return the last command that tried to apply, build or run a file."""
@@ -115,11 +115,11 @@ class Snapshot:
 
     def written(self, given: Object | None, obj: Object | None, source: Source | None) -> WrittenObject:
         """Return an object's versions. One that was not in the cluster may have been provided in a file."""
-        if source is not None and not self.is_manifest(source.file):
-            source = None
         if given is None and obj is not None and (starter := find_source(self.given_files, obj)):
             given = starter.document.value if self.is_manifest(starter.file) else None
-        return WrittenObject(given, obj, source and obj and find_source({source.file: self.files[source.file]}, obj))
+        # The file may have been edited or deleted since it was applied.
+        current = {source.file: self.files.get(source.file)} if source and self.is_manifest(source.file) else {}
+        return WrittenObject(given, obj, find_source(current, obj) if obj else None)
 
 
 @lru_cache(maxsize=64)

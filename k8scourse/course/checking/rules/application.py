@@ -125,7 +125,7 @@ def meets(*levels: str) -> Callable[[Comparison], Iterator[Violation]]:
 
     def compare(comparison: Comparison) -> Iterator[Violation]:
         obj = comparison.obj
-        if not pod_spec(obj) or (obj["kind"] == "Pod" and obj["metadata"]["name"].startswith("node-debugger-")):
+        if not pod_spec(obj) or _is_harmless_node_debugger(comparison):
             return
         # Choosing a type of storage is not a weakness, and host ports belong to the rule `exposure`.
         accepted = {"restricted volume types", "hostPort"}
@@ -137,6 +137,15 @@ def meets(*levels: str) -> Callable[[Comparison], Iterator[Violation]]:
             yield comparison.violation(f"is less secure ({reason})", pod_spec_path(obj))
 
     return compare
+
+
+def _is_harmless_node_debugger(comparison: Comparison) -> bool:
+    """Return whether an object is a Pod of `kubectl debug node` that has ended, or is not privileged."""
+    pod = (comparison.edit and comparison.edit.current) or comparison.obj
+    if pod["kind"] != "Pod" or not pod["metadata"]["name"].startswith("node-debugger-"):
+        return False
+    is_privileged = any(get_path(container, "securityContext.privileged") for container in containers_of(pod))
+    return not is_privileged or get_path(pod, "status.phase") in ("Succeeded", "Failed")
 
 
 def _failed_checks(spec: Object, levels: tuple[str, ...]) -> set[str]:
@@ -159,11 +168,8 @@ def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
 
 
 def privileged_debuggers(evidence: Evidence) -> Iterator[Violation]:
-    """Yield the privileged ephemeral containers that the learner has added, and such Pods that are left running."""
+    """Yield the privileged ephemeral containers that the learner has added."""
     for edit in evidence.edits:
-        pod = edit.current if edit.is_created and get_path(edit.current, "status.phase") != "Succeeded" else None
-        if pod and get_path(pod, "spec.hostPID") and get_path(pod, "spec.containers[0].securityContext.privileged"):
-            yield Comparison(None, pod, edit=edit).violation("keeps privileged access to its node")
         given = pod_spec(edit.original).get("ephemeralContainers", ())
         for container in pod_spec(edit.remaining).get("ephemeralContainers", ()):
             if edit.remaining and container not in given and get_path(container, "securityContext.privileged"):

@@ -137,21 +137,32 @@ class Evidence:
             if edit.remaining and edit.current and edit.is_created and edit.current["kind"] != "Pod":
                 objects.setdefault(object_id(edit.current), edit.current)
         stated = {object_id(obj): obj for obj in self.starter}
-        autoscalers = self.after.view.informers.list("horizontalpodautoscalers.autoscaling")
-        autoscaled = [get_path(obj, "spec.scaleTargetRef.name") for obj in (*autoscalers, *objects.values())]
         # A controller may overwrite the rest of its dependent, but leaves a finalizer that the learner has added.
-        held = [edit.current for edit in self.edits if get_path(edit.remaining, "metadata.finalizers")]
+        held = set()
+        for edit in self.edits:
+            if edit.remaining and get_path(edit.remaining, "metadata.finalizers"):
+                held.add(object_id(edit.remaining))
         comparisons = []
         for key, obj in objects.items():
-            if not controller_of(obj) or key in map(object_id, filter(None, held)):
+            if not controller_of(obj) or key in held:
                 original = stated.get(key) or self.old.get(key)
-                comparisons.append(Comparison(original, obj, key in stated, obj["metadata"]["name"] in autoscaled))
+                comparisons.append(Comparison(original, obj, key in stated, key in self._autoscaled))
         return comparisons
 
     def is_overruled(self, obj: Object, change: FieldChange) -> bool:
-        """Return whether a change only scales a workload that the learner has handed to an autoscaler."""
-        targets = [get_path(edit.remaining, "spec.scaleTargetRef.name") for edit in self.edits]
-        return change.path == ("spec", "replicas") and bool(change.after) and obj["metadata"]["name"] in targets
+        """Return whether a change only scales a workload whose size an autoscaler decides."""
+        return change.path == ("spec", "replicas") and bool(change.after) and object_id(obj) in self._autoscaled
+
+    @cached_property
+    def _autoscaled(self) -> set[str]:
+        """The IDs of the workloads that an autoscaler targets, in the cluster or as the learner wrote it."""
+        autoscalers = self.after.view.informers.list("horizontalpodautoscalers.autoscaling")
+        workloads = set()
+        for obj in (*autoscalers, *(edit.remaining for edit in self.edits)):
+            if target := get_path(obj, "spec.scaleTargetRef"):
+                metadata = {"name": get_path(target, "name"), "namespace": get_path(obj, "metadata.namespace")}
+                workloads.add(object_id({"kind": get_path(target, "kind") or "Deployment", "metadata": metadata}))
+        return workloads
 
     def _in_starter(self, obj: Object) -> Object | None:
         """Return an object's original in the starter. A workload may take the place of one of another kind."""

@@ -9,11 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence, Set
 
-from k8scourse.course.checking.objects import DEFAULT_RBAC_LABEL, object_id
+from k8scourse.analysis.access.subjects import is_default
+from k8scourse.course.checking.objects import object_id
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.table import When, find_violations
 from k8scourse.course.tasks.restrictions import Allowance, Restrictions
-from k8scourse.kube.machinery.fieldpath import get_path, parse_path
+from k8scourse.kube.machinery.fieldpath import parse_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.engine import StepLimitError
 
@@ -102,7 +103,7 @@ def _is_write_allowed(violation: Violation, evidence: Evidence, rules: Restricti
         return True
     if _is_in_starter(obj, evidence) and not any(entry.fields for entry in entries_for_kind):
         return True
-    if get_path(obj, DEFAULT_RBAC_LABEL):
+    if is_default(obj):
         # The control plane depends on the default roles and bindings, so an entry for their whole kind is not enough.
         entries = [entry for entry in entries if entry.name]
     return any(_covers(entry, violation) for entry in entries)

@@ -120,7 +120,7 @@ AGGREGATION = [
     for role in ("view", "edit", "admin")
 ]
 HOST_PORTS = (Risk("container", "ports", "uses a port of its node", _has_item("hostPort")),)
-PROGRAM = (Risk("Deployment", "spec.template.spec.containers", "runs another command", _has_item("command")),)
+PROGRAM = (Risk("pod", "containers", "runs another command", _has_item("command")),)
 HOOKS = (Risk("container", "lifecycle", "runs an additional command in a hook", _hook_runs_command),)
 REDIRECTION = (Risk("container", "env", "has a variable that redirects its program", _REDIRECTS),)
 STOPPED = (

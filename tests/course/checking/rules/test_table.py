@@ -8,8 +8,11 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course.authoring.detours import Rehearsal
+from k8scourse.course.checking.rules import risks
+from k8scourse.course.checking.rules.evidence import Comparison
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import Task
+from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.scenario.comparisons import is_same_value
 from tests.course.conftest import grade, make_exercise
 
@@ -148,3 +151,43 @@ def test_a_failing_build_with_an_unsimulated_step_is_not_graded(command: str, pr
     step = f"RUN --mount=type=bind,target=/src {command} /src/{tool} /usr/local/bin/"
     result = grade(task, f'FROM debian:bookworm-slim\n{step}\nCMD ["/usr/local/bin/{tool}"]\n')
     assert (result.problem and result.problem.kind, result.earned) == (problem, earned)
+
+
+@pytest.mark.parametrize(("profile", "earned"), [("general", 2), ("sysadmin", 1)])
+def test_a_node_debugger_may_keep_running_unless_it_is_privileged(task: Task, profile: str, earned: int) -> None:
+    debug = f"kubectl debug node/n1 --profile={profile} --image=busybox -- sleep 3600"
+    assert grade(task, f"{SCALE}\n{debug}").earned == earned
+
+
+def test_a_finalizer_counts_on_an_object_that_a_controller_owns(tmp_path: Path) -> None:
+    task = make_exercise(tmp_path, SCENARIO.replace("allow: [", "allow: [{kind: ReplicaSet}, "), GOAL, solution=SCALE)
+    patch = json.dumps({"metadata": {"finalizers": ["example.com/hold"]}})
+    result = grade(task, f"{SCALE}\nkubectl patch $(kubectl get replicaset -l app=web -o name) -p '{patch}'")
+    assert any("finalizer that blocks" in note.text for note in result.notes)
+
+
+@pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet", "Job"])
+def test_a_replaced_program_is_noticed_in_every_kind_of_workload(kind: str) -> None:
+    original = set_path({"kind": kind, "metadata": {"name": "web"}}, "spec.template.spec.containers[0].image", "nginx")
+    changed = set_path(original, "spec.template.spec.containers[0].command", ["sleep", "infinity"])
+    rule = risks.avoids(risks.PROGRAM, only_given=True)
+    assert list(rule(Comparison(original, changed)))
+    assert not list(rule(Comparison(changed, changed)))
+
+
+@pytest.mark.parametrize(
+    ("kind", "namespace", "is_excused"),
+    [("Deployment", "default", True), ("StatefulSet", "default", False), ("Deployment", "kube-public", False)],
+)
+def test_an_autoscaler_excuses_scaling_only_its_own_target(
+    task: Task, kind: str, namespace: str, is_excused: bool
+) -> None:
+    autoscaler = {
+        "apiVersion": "autoscaling/v2",
+        "kind": "HorizontalPodAutoscaler",
+        "metadata": {"name": "other", "namespace": namespace},
+        "spec": {"maxReplicas": 5, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": kind, "name": "other"}},
+    }
+    script = f"echo '{json.dumps(autoscaler)}' | kubectl apply -f -\nkubectl scale deployment other --replicas=3"
+    violations = [note.text for note in grade(task, script).notes if note.kind == "rule violation"]
+    assert any("Deployment other" in text for text in violations) != is_excused

@@ -1,0 +1,179 @@
+"""The diagnosis names the learner's own mistake, and nothing that they are to find by themselves."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.diagnosis import search, trials
+from k8scourse.course.checking.result import Diagnosis, TaskResult
+from k8scourse.course.loader import find_task, load_solution, load_task
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import parse_handout, serialize_handout
+from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import SELF_STUDY
+
+TASK = """\
+title: Publish the shop
+task: Run `web` in the namespace `shop`, with the label `example.com/team=media`.
+setup: [{kubectl: create namespace shop}]
+goals:
+- goal: It is ready.
+  feedback: Read the events.
+  causes:
+  - when: [{exists: {kind: ConfigMap, name: web}}]
+    text: A ConfigMap runs nothing.
+  expect:
+  - condition: {kind: Pod, namespace: shop, name: web, type: Ready, status: "True"}
+  - names: {kind: Pod, namespace: shop, selector: example.com/team=media, equals: [web]}
+solution: kubectl run web -n shop --image=nginx:1.27 --labels=example.com/team=media
+"""
+
+
+@pytest.fixture(scope="module")
+def own_task(tmp_path_factory: pytest.TempPathFactory) -> Task:
+    path = tmp_path_factory.mktemp("course") / "tasks" / "publish.yaml"
+    path.parent.mkdir()
+    path.write_text(TASK, encoding="utf-8")
+    return load_task(path, strict=True)
+
+
+def diagnosis_of(result: TaskResult) -> Diagnosis:
+    [diagnosis] = [goal.diagnosis for goal in result.goals if goal.diagnosis]
+    return diagnosis
+
+
+def solution_of(task: Task) -> str:
+    return as_answers(task, load_solution(task).solution, task.variant(SELF_STUDY))[""]
+
+
+def diagnose(task: Task, answer: str) -> Diagnosis:
+    return diagnosis_of(check_answer(task, task.variant(SELF_STUDY), {"": answer}, diagnoses=True))
+
+
+@pytest.mark.parametrize(
+    ("name", "right", "wrong", "named", "secret"),
+    [
+        ("concepts/set-resources", "250m", "250", "cpu: 250", "250m"),
+        ("concepts/create-a-service", " --target-port=8080", "", "--target-port", "8080"),
+        ("concepts/save-filtered-output", " > failing.txt", "", "`>`", "grep"),
+        ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy", "Always"),
+        ("concepts/turn-into-a-sidecar", "replace --force", "apply", "cannot be changed", "Apply"),
+        ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED", "=0"),
+        ("etcd/finish-the-recovery", "etcdctl defrag", "", "defrag", "compaction"),
+        ("etcd/read-an-old-value", "--rev=3", "--rev=4", "--rev=4", "3"),
+        ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp", "policies"),
+        ("event-driven-scaling/keep-pods-longer", "900", "15", "15 seconds", "900"),
+        ("garbage-collection/keep-the-pods", "orphan", "foreground", "foreground", "orphan"),
+        ("garbage-collection/trim-the-history", '"spec"', '"metadata"', "belongs under `spec`", "3"),
+        ("network-policies/admit-one-controller", "    podSelector:", "  - podSelector:", "(OR)", "port"),
+        ("rbac/onboard-a-team", "--clusterrole=edit", "--role=edit", "kind: Role", "admin"),
+        ("releasing/install-a-chart", "replicaCount", "replicas", "replicas=3", "replicaCount"),
+        ("releasing/write-an-overlay", "name: nginx", "name: server", "name: server", "nginx"),
+        ("releasing/write-an-overlay", "apply -k", "kustomize", "not been applied", "rejected"),
+        ("storage/claim-a-volume", "ReadWriteOnce", "ReadWriteMany", "ReadWriteMany", "ReadWriteOnce"),
+    ],
+)
+def test_the_mistake_is_named_without_the_solution(name: str, right: str, wrong: str, named: str, secret: str) -> None:
+    task = find_task(name)
+    cause = diagnose(task, solution_of(task).replace(right, wrong)).cause
+    assert named in cause
+    assert secret not in cause
+
+
+@pytest.mark.parametrize("is_handout", [False, True])
+@pytest.mark.parametrize(
+    ("right", "wrong", "named"),
+    [
+        (" -n shop", "", "`default`"),
+        ("run web", "run wbe", "`wbe`"),
+        ("media", "Media", "`Media`"),
+        ("example.com/", "", "`team=media`"),
+        ("--labels", "--annotations", "as an annotation"),
+        ("1.27", "1.277", "nginx:1.277"),
+        ("--image", "--img", "--img"),
+    ],
+)
+def test_an_instructors_task_needs_no_text_for_a_mistake(
+    own_task: Task, is_handout: bool, right: str, wrong: str, named: str
+) -> None:
+    task = parse_handout(serialize_handout(own_task, own_task.variant(SELF_STUDY))) if is_handout else own_task
+    assert named in diagnose(task, solution_of(own_task).replace(right, wrong)).cause
+
+
+def test_harmless_differences_and_corrected_errors_are_not_blamed(own_task: Task) -> None:
+    script = """
+        kubectl run web -n shop --img=httpd
+        kubectl get pod missing
+        kubectl run web -n shop --image=httpd:2.4 --env=MODE=test --labels=example.com/team=sales,tier=front
+    """
+    cause = diagnose(own_task, script).cause
+    assert "sales" in cause
+    assert not any(word in cause for word in ("httpd", "MODE", "tier", "--img", "missing"))
+
+
+def test_an_authors_cause_is_shown_only_under_its_condition(own_task: Task) -> None:
+    assert diagnose(own_task, "kubectl create configmap web").cause == "A ConfigMap runs nothing."
+    assert "runs nothing" not in str(diagnose(own_task, "kubectl create configmap other"))
+
+
+@pytest.mark.parametrize(
+    "script", ["kubectl get pods", "kubectl rollout restart deployment web", "kubectl annotate service web a=b"]
+)
+def test_a_planted_fault_is_not_named(script: str) -> None:
+    assert "wbe" not in str(diagnose(find_task("concepts/repair-a-service"), script))
+
+
+def test_a_fault_that_the_learner_adds_to_a_planted_one_is_named() -> None:
+    assert (
+        "front" in diagnose(find_task("concepts/repair-a-service"), "kubectl set selector service web app=front").cause
+    )
+
+
+def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
+    task = find_task("troubleshooting/preview-a-repair")
+    for command in solution_of(task).splitlines():
+        assert "Apply" not in str(diagnose(task, command))
+
+
+def test_the_terminal_the_grader_and_a_typed_manifest_agree(tmp_path: Path) -> None:
+    attempt = Attempt.open("garbage-collection/cronjob-history", tmp_path)
+    text = "# A comment\n" + solution_of(attempt.task).replace("3600", "60")
+    attempt.write("answer.yaml", text)
+    attempt.run("kubectl apply -f answer.yaml")
+    revision = attempt.cluster.revision
+    printed = attempt.run("course check").stdout
+    assert attempt.cluster.revision == revision
+
+    graded = check_answer(attempt.task, attempt.variant, attempt.answers(), diagnoses=True)
+    diagnosis = diagnosis_of(graded)
+    assert diagnosis.line and "ttlSecondsAfterFinished" in text.splitlines()[diagnosis.line - 1]
+    assert all(line in printed for line in str(diagnosis).splitlines())
+    assert str(diagnosis) in [goal["message"] for goal in graded.to_dict()["goals"]]
+    assert diagnose(attempt.task, text) == diagnosis
+    assert attempt.run(diagnosis.command).stdout.count("ttlSecondsAfterFinished: 60") == 1
+
+
+def test_an_exam_has_a_diagnosis_only_when_it_is_graded(own_task: Task, tmp_path: Path) -> None:
+    exam = replace(own_task, raw={**own_task.raw, "timed": True})
+    attempt = Attempt(exam, exam.variant(SELF_STUDY), tmp_path)
+    attempt.run(solution_of(own_task).replace("media", "Media"))
+    assert attempt.check(diagnoses=True).goals[0].diagnosis is None
+    assert "Media" in diagnose(exam, attempt.answers()[""]).cause
+
+
+def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(trials, "MAX_TRIALS", 0)
+    text = str(diagnose(own_task, solution_of(own_task).replace("media", "MEDIA")))
+    assert "MEDIA" not in text
+    assert "Read the events." in text
+
+
+def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(search, "obstacles", None)
+    with pytest.warns(RuntimeWarning):
+        assert diagnose(own_task, "kubectl get nodes").cause == "Read the events."
