@@ -87,15 +87,21 @@ walkthrough:
     sleep 20
     kubectl events --types=Warning
   shows: /bin/sh
-- fix: Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
+- fix: >-
+    Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
+    `--chmod` makes sure that the copy is executable.
+  edit: Dockerfile
+  replace:
+    COPY: COPY --chmod=755
+    CMD /$(app) --port=$(port): "ENTRYPOINT [\"/$(app)\"]\nCMD [\"--port=$(port)\"]"
 - verify: The container of a Pod with its own argument starts.
   minutes: 0
   run: |
     docker build -q -t app:2 .
     kubectl run new --image=app:2 -- --port=$(other)
     sleep 5
-    kubectl events --for pod/new
-  shows: Started
+    kubectl get pod new
+  shows: Running
 alternatives:
 - description: The order of the instructions does not matter, and scratch is sufficient.
   answer: |
