@@ -143,7 +143,7 @@ solution: |
               periodSeconds: 5
 walkthrough:
 - fix: The strategy adds one Pod before it removes one, and the probe keeps a new Pod unready for its first 20 seconds.
-- verify: Halfway through, four Pods are ready, and a fifth is starting.
+- verify: During the rollout, four Pods are ready, and a fifth is starting.
   run: kubectl get pods
   shows: 1/1 Running
 - verify: All four are up to date.

@@ -172,7 +172,7 @@ walkthrough:
 - diagnose: With `Immediate`, a disk is created in some zone before its Pod has a node.
   run: kubectl get storageclass
   shows: Immediate
-- fix: Let the scheduler choose first. The field is immutable, so recreate the class.
+- fix: Let the scheduler choose first.
 - verify: New claims wait for their Pod.
   run: kubectl get storageclass
   shows: WaitForFirstConsumer

@@ -134,6 +134,7 @@ solution:
 walkthrough:
 - diagnose: A toleration allows the secure nodes, but does not keep the Pods there.
   run: kubectl get pods -o wide
+  shows: general-
 - fix: Give both nodes a label, and require it.
 - verify: All Pods run on the secure nodes.
   run: kubectl get pods -o wide

@@ -9,6 +9,8 @@ from typing import Literal, NamedTuple
 
 _MAX_WHOLE_OUTPUT = 10
 """The number of lines up to which an output is shown completely."""
+_MAX_WHOLE_CHARACTERS = 700
+"""The same in characters, for an output with decisive lines. A few events are enough to hide them."""
 _DIFF_CONTEXT = 3
 _TABLE_HEADER = re.compile(r"[A-Z][A-Z() -]+$")
 _PREFIXES = {"decisive": "> ", "added": "+ ", "removed": "- "}
@@ -46,10 +48,10 @@ def command_listing(command: str, output: str, patterns: Sequence[str] = ()) -> 
     """Return a command with its output, in which the lines that match are decisive. A long output is shortened."""
     texts = output.rstrip().expandtabs().splitlines()
     decisive = {index for index, text in enumerate(texts) if any(line_shows(text, pattern) for pattern in patterns)}
-    if len(texts) <= _MAX_WHOLE_OUTPUT:
-        kept = set(range(len(texts)))
-    elif decisive:
+    if decisive and (len(texts) > _MAX_WHOLE_OUTPUT or len(output) > _MAX_WHOLE_CHARACTERS):
         kept = decisive.union(*(_headings(texts, index) for index in decisive))
+    elif len(texts) <= _MAX_WHOLE_OUTPUT:
+        kept = set(range(len(texts)))
     else:
         half = _MAX_WHOLE_OUTPUT // 2
         kept = {*range(half), *range(len(texts) - half, len(texts))}

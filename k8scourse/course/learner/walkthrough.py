@@ -30,6 +30,7 @@ INTRODUCTION = "These steps begin at the start of your task, on a copy. Your own
 
 _FIRST_LOOK_SECONDS = 30
 """The time before the first step, in which the Pods of the opening commands start or fail."""
+_REPLACE_REASON = " `kubectl apply` cannot make this change in an existing object, so replace it."
 _COURSE_NOTE = re.compile(r"\x1b\[33m.*?\x1b\[0m\n", re.DOTALL)
 
 
@@ -203,7 +204,10 @@ class Walkthrough:
                 output += self.session.apply(Action("edit", edited))
             if terminal.idle and typed:
                 command = command_listing("\n".join(typed), _COURSE_NOTE.sub("", output), patterns)
-                self.steps[-1].listings += [command, *edits]
+                if self.session.needs_replace and not patterns:
+                    self.steps[-1].text += _REPLACE_REASON
+                else:
+                    self.steps[-1].listings += [command, *edits]
                 typed = []
                 edits = []
                 output = ""
