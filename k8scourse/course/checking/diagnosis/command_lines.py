@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-FIELD_EDITORS = ("kubectl patch", "kubectl edit", "kubectl label", "kubectl annotate", "kubectl scale")
+FIELD_EDITORS = ("kubectl patch", "kubectl edit", "kubectl label", "kubectl annotate", "kubectl scale", "kubectl taint")
 """Commands that set the fields which their arguments spell out."""
 
 _WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\$\([^)]*\)|[^\s>|])+|>>?|\|\|?""")

@@ -15,6 +15,7 @@ from k8scourse.course.checking.objects import pod_spec
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.starting_state import run_steps
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.findings import FailedAction
 from k8scourse.simulation.engine import StepLimitError
 
 _MAX_OBJECTS = 8
@@ -45,6 +46,8 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
     corrected = corrected and _after_start(case, corrected)
     for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
         for problem in object_problems(cluster, obj):
+            if case.expectation.word == "ready_pods" or "are being created" in problem:
+                continue  # A rollout is in progress.
             if corrected is not None and problem in object_problems(corrected, obj):
                 continue
             if not case.hides_faults or _is_added(case, obj, problem):
@@ -120,8 +123,9 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     is_symptom = is_denied or word in ("traffic", "replicas", "ready_pods")
     if case.hides_faults and not is_symptom and not (is_own_mistake and word in ("connections", "permissions")):
         return ""
-    if word == "output" and not result.expected:
-        return ""  # It comes from a script that the learner cannot see.
+    failure = case.runner.failures.get(case.goal.id)
+    if (word == "output" and not result.expected) or (failure and isinstance(failure.expected, FailedAction)):
+        return ""  # It comes from a step that the learner cannot see.
     if not result.found or _is_about_helper(case):
         return ""
     found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")

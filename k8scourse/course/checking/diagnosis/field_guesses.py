@@ -149,7 +149,8 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
         old = b64decode(change.old).decode(errors="replace")
         new = new and b64decode(new).decode(errors="replace")
     ending = ", which keeps this goal from being met." if new is MISSING else judgment(case, change.path, old, new)
-    predicate = f"has {setting(change.path, old)}{ending}"
+    name = get_path(subject.value, (*change.path[:-1], "name")) if change.path[-1] in ("kind", "value") else ""
+    predicate = f"has {setting(change.path, old)}{f' for {code(name)}' if name else ''}{ending}"
     if not subject.is_own(change.path):
         return Rank.UNTOUCHED, f"still {predicate}"
     if new is MISSING:
@@ -178,19 +179,7 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     if change.new is MISSING:
         return Rank.UNTOUCHED, f"has {setting(path, change.old)} in the cluster, although your file does not."
     if isinstance(path[-1], int):
-        entries = get_path(subject.stated, path[:-1])
-        if not entries:
-            return rank, f"has no entry {place(path)}, and this goal needs one."
-        for index, entry in enumerate(get_path(subject.value, path[:-1]) if isinstance(change.new, dict) else ()):
-            # An entry that leaves a field to its default may have been meant to cover the missing one too.
-            inner = list(compare(change.target, entry, change.new, (*path[:-1], index)))
-            if len(inner) == 1 and inner[0].old and get_path(subject.stated, inner[0].path) is MISSING:
-                default = code({inner[0].path[-1]: inner[0].old})
-                return (
-                    rank,
-                    f"has {code(entries)} {place(path)}, where the default {default} is not enough for this goal.",
-                )
-        return rank, f"has only {code(entries)} {place(path)}, and this goal needs another entry."
+        return rank, _missing_entry(case, subject, change)
     if noun := metadata_noun(path):
         if (
             path[-1] in case.stated_words
@@ -202,6 +191,10 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     predicate = f"does not set {code(path[-1])} {place(path)}"
     if isinstance(name := get_path(subject.value, (*path[:-1], "name")), str):
         predicate += f" for {code(name)}"
+    elif len(path) > 2 and isinstance(path[-2], int) and len(entry := code(get_path(subject.stated, path[:-1]))) < 80:
+        predicate += f" in the entry {entry}"
+    if path[-1] in ("matchLabels", "matchExpressions") and not get_path(subject.value, path[:-1]):
+        return rank, f"has an empty {section(path[:-1])}, which matches everything."
     entries = get_path(subject.stated, path[:-2])
     if isinstance(entries, list) and any(
         subject.is_own((*path[:-2], index, path[-1])) for index in range(len(entries))
@@ -211,6 +204,25 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     if change.old in (MISSING, "", {}):
         return rank, f"{predicate}, and this goal needs it."
     return rank, f"{predicate}, so it gets {code({path[-1]: change.old})}{NOT_NEEDED}"
+
+
+def _missing_entry(case: Case, subject: Subject, change: Change) -> str:
+    path = change.path
+    entries = get_path(subject.stated, path[:-1])
+    if not entries:
+        return f"has no entry {place(path)}, and this goal needs one."
+    for index, entry in enumerate(get_path(subject.value, path[:-1]) if isinstance(change.new, dict) else ()):
+        # An entry that leaves a field to its default may have been meant to cover the missing one too.
+        inner = list(compare(change.target, entry, change.new, (*path[:-1], index)))
+        if len(inner) == 1 and inner[0].old and get_path(subject.stated, inner[0].path) is MISSING:
+            default = code({inner[0].path[-1]: inner[0].old})
+            return f"has {code(entries)} {place(path)}, where the default {default} is not enough for this goal."
+    for key in ("resources[0]", "key", "name", "type", ""):
+        topic = get_path(change.new, key)
+        is_known = isinstance(topic, str) and ((key and not case.hides_faults) or topic in case.stated_words)
+        if is_known and all(topic != value for _, value in scalars(entries)):
+            return f"has no entry for {code(topic)} {place(path)}, and this goal needs one."
+    return f"has only {code(entries)} {place(path)}, and this goal needs another entry."
 
 
 def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]) -> Guess | None:

@@ -168,7 +168,7 @@ def _describe_line(case: Case, line: str, wanted: str) -> str:
     if not written:
         is_option = re.match(r"-|\w+=", needed) or needed in case.stated_words
         return f"has {code(line)}, which lacks {code(re.split('[= ]', needed)[0]) if is_option else 'an argument'}."
-    where = f" in a {code(words[0])} instruction" if words[0].isupper() else ""
+    where = f" in its {code(words[0])} instruction" if words[0].isupper() else ""
     ending = judgment(case, (), written, needed) if needed else ", which does not belong there."
     return f"has {code(written)}{where}{ending}"
 

@@ -282,7 +282,7 @@ def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
         cause = "Your command begins with `$`, which is the shell's prompt. Type it without the `$`."
     elif command.result.is_unknown_command and is_misspelling(command.result.missing, "kubectl"):
         cause = f"There is no command {code(command.result.missing)}. Did you mean `kubectl`?"
-    elif command.needs_replace:
+    elif command.needs_replace and "PersistentVolume" not in command.result.stderr:  # That would delete data.
         cause += " To change such a field, delete the object and create it again."
     status = command.result.status or {}
     details = status.get("details") or {}

@@ -36,7 +36,7 @@ from k8scourse.course.checking.goal_runner import TIMING_NOTE, Steps
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path
 
-_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
+_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "kubectl create secret", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
 _MAX_REFERENCES = 4
 _UNKNOWN = "This goal is not met yet."
@@ -88,6 +88,11 @@ def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
     """Describe work that has no confirmed mistake. *guess* is what remains to be done, if that is known."""
     is_shown = guess is not None and (not case.hides_faults or _is_in_goal_text(case, guess))
     remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
+    if guess is not None and guess.changes[0].target.kind == "before" and case.reference:
+        # The learner may have tried the missing step. A correction on a fork then comes too late to be confirmed.
+        for attempt in object_guesses(case, case.reference):
+            if attempt.rank is Rank.NEAR_MISS:
+                return replace(attempt.diagnosis, effect=observation(case))
     if overruled := overruled_work(case):
         return replace(overruled, effect=remaining.cause)
     if futile := ineffective_work(case) or ineffective_command(case):
@@ -153,14 +158,18 @@ def _comparisons(case: Case, *, is_rendered: bool) -> Iterator[list[Guess]]:
 
 
 def _closest_reference(case: Case) -> Snapshot | None:
+    """Return the solution, unless an alternative has more of the fields and objects that the learner chose."""
     closest = None
     fewest = 0
     for reference in islice(case.references(), _MAX_REFERENCES):
-        count = len(object_guesses(case, reference) or file_guesses(case, reference))
-        if closest is None or count < fewest:
+        foreign = 0
+        for guess in object_guesses(case, reference):
+            is_removal = any(change.new is MISSING for change in guess.changes)
+            foreign += is_removal and guess.rank in (Rank.WRONG_VALUE, Rank.SURPLUS)
+        if closest is None or foreign < fewest:
             closest = reference
-            fewest = count
-        if count <= 1:
+            fewest = foreign
+        if not foreign:
             break
     return closest
 
