@@ -79,6 +79,8 @@ class VisitorsConfig:
     """A Pod, "outside", or "" for a client in the cluster's network."""
     rate: int = 2
     """Requests per second."""
+    is_watched: bool = True
+    """Whether a picture may play their past requests. Counting alone needs fewer traces."""
 
 
 @dataclass(frozen=True)

@@ -50,6 +50,8 @@ from k8scourse.simulation.journal import DecisionJournal
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
+    from k8scourse.cluster.config import VisitorsConfig
+    from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.etcd.raft.group import Group
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
@@ -117,10 +119,27 @@ class ControlPlane:
             kubelet.tools.start_delays = config.start_delays
             kubelet.notes.clear()
         self.initial_revision = self.store.revision
-        if config.visitors is not None:
+        self.set_visitors(config.visitors)
+
+    def set_visitors(self, config: VisitorsConfig | None) -> None:
+        """Replace the visitors with new ones, whose counts start at zero, or with none."""
+        self.visitors = None
+        if config is not None:
             from k8scourse.cluster.visitors import Visitors  # Imported on first use, to keep startup fast.
 
-            self.visitors = Visitors(config.visitors)
+            self.visitors = Visitors(config)
+
+    def power_off(self, node: str) -> None:
+        """Stop the containers of a node permanently, without telling Kubernetes."""
+        self._heartbeats.powered_off |= {node}
+        self.component(Kubelet).network_changed(None, None)
+        if self.visitors is not None:
+            self.visitors.note_change()
+
+    def deliver(self, trace: RequestTrace) -> None:
+        """Let a traced request take effect: its application writes its files and its log. This does not settle."""
+        if trace.response is not None:
+            self.component(Kubelet).tools.processes.applications.apply(trace.response.effects)
 
     def install(self, addon: Addon) -> None:
         """Install an addon's dependencies, apply its manifests and start its controllers."""

@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 if TYPE_CHECKING:
+    from k8scourse.cluster.config import VisitorsConfig
+    from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.cluster.config import ClusterConfig
     from k8scourse.cluster.origins import Origins, Reference
     from k8scourse.cluster.visitors import Visit, Visitors
@@ -211,6 +213,18 @@ class ClusterControl(Protocol):
 
     def run_until(self, predicate: Callable[[], bool], timeout: int) -> bool:
         """Advance virtual time until *predicate* is true or *timeout* has passed, and return its value."""
+        ...
+
+    def set_visitors(self, config: VisitorsConfig | None) -> None:
+        """Replace the visitors with new ones, whose counts start at zero, or with none."""
+        ...
+
+    def power_off(self, node: str) -> None:
+        """Stop the containers of a node permanently. Together with `Cluster.stop_kubelet`, this is a power failure."""
+        ...
+
+    def deliver(self, trace: RequestTrace) -> None:
+        """Let a traced request take effect: its application writes its files and its log. This does not settle."""
         ...
 
     def load_fixture(self, obj: Mapping[str, Any]) -> Object:

@@ -98,7 +98,8 @@ class Visitors:
         self._end = numbers.stop
         period = self._periods[-1]
         if len(period.visits) < self._cycle:
-            places = self._places(numbers.start, max(len(numbers), _SAMPLE))
+            count = max(len(numbers), _SAMPLE) if self.config.is_watched else len(numbers)
+            places = self._places(numbers.start, count)
             visits = {place: self._visit(cluster, place) for place in places if place not in period.visits}
             self._periods = (*self._periods[:-1], period._replace(visits={**period.visits, **visits}))
 

@@ -23,11 +23,13 @@ LEASE_NAMESPACE = "kube-node-lease"
 class Heartbeats:
     """The times at which each node's kubelet started and stopped sending heartbeats."""
 
-    __slots__ = ("_began", "_stopped")
+    __slots__ = ("_began", "_stopped", "powered_off")
 
     def __init__(self) -> None:
         self._began: dict[str, int] = {}
         self._stopped: dict[str, int] = {}
+        self.powered_off: frozenset[str] = frozenset()
+        """The nodes on which not only the kubelet has stopped, but also every container."""
 
     def begin(self, node: str, now: int) -> None:
         """Start the node's heartbeats."""
@@ -97,4 +99,5 @@ class Heartbeats:
         clone = Heartbeats()
         clone._began = self._began.copy()
         clone._stopped = self._stopped.copy()
+        clone.powered_off = self.powered_off
         return clone

@@ -209,6 +209,10 @@ class RunningContainers(Protocol):
         """Return the response of its application, or None if it runs none."""
         ...
 
+    def is_powered_off(self, pod: Any) -> bool:
+        """Return whether the node of a Pod has lost its power."""
+        ...
+
     def stale_slices(self, service: Any) -> Sequence[dict[str, Any]]:
         """Return the parts of a Service's old EndpointSlices that the proxies still use."""
         ...
@@ -238,6 +242,10 @@ class ContainerServers:
     def respond(self, pod: Container, container: Container, request: HttpRequest) -> HttpResponse | None:
         """Return the response of the container's application, or None if it runs none. This changes nothing."""
         return self._running.respond(pod, container, request) if self._running is not None else None
+
+    def is_powered_off(self, pod: Mapping[str, Any]) -> bool:
+        """Return whether the node of a Pod has lost its power."""
+        return self._running is not None and self._running.is_powered_off(pod)
 
     def stale_slices(self, service: Mapping[str, Any]) -> Sequence[dict[str, Any]]:
         """Return the parts of a Service's old EndpointSlices that the proxies still use."""

@@ -93,8 +93,13 @@ class ContainerHost:
         if target is None or program is None or program.command != ("redis-server",):
             raise ConnectionError("only the image redis is simulated as a Redis server")
         server = ContainerHost(self._processes, target, self.effects)
-        if password != _redis_password(self._processes.argv(*target), server):
-            raise PermissionError("invalid password")
+        required = _redis_password(self._processes.argv(*target), server)
+        if required and not password:
+            raise PermissionError("NOAUTH Authentication required.")
+        if password and not required:
+            raise PermissionError("ERR AUTH <password> called without any password configured for the default user.")
+        if password != required:
+            raise PermissionError("WRONGPASS invalid username-password pair or user is disabled.")
         return RedisLists(server)
 
     def _connect(self, url: str) -> tuple[RequestTrace, NetworkReply]:
@@ -140,6 +145,10 @@ class RedisLists:
     def length(self, name: str) -> int:
         """Return the number of values in a list."""
         return self._read(name).count("\n")
+
+    def values(self, name: str) -> list[str]:
+        """Return all values of a list."""
+        return self._read(name).splitlines()
 
     def _read(self, name: str) -> str:
         return self._server.machine.files.get(f"/data/{name}.list", "")

@@ -6,12 +6,13 @@ from collections.abc import Iterable, Iterator
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.http_messages import Effect, HttpRequest, HttpResponse
 from k8scourse.kube.images.application import Launch
 from k8scourse.kube.kubelet.application_host import ContainerHost
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, Target, find_container
-from k8scourse.kube.machinery.objects import ObjectKey, key_of
+from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import SECOND
 
@@ -29,6 +30,9 @@ class Applications:
         self._processes = processes
         self._engine = context.engine
         self._informers = context.informers
+        self._measurements = context.measurements
+        self._heartbeats = context.heartbeats
+        self._engine.services.provide(RedisServers, self)
         self._depth = 0
         self.idle_workers: tuple[tuple[ObjectKey, str, str, int], ...] = ()
         """The timer arguments of the workers that have nothing to do. They do not poll, so idle time costs nothing."""
@@ -81,13 +85,31 @@ class Applications:
                 before = machine.files.copy()
                 machine.files.write(effect.path, effect.text, append=effect.appends)
                 self._processes.persist(*target, before, machine)
+                # The file may be a Redis list, and autoscalers do not poll while their metrics are constant.
+                for follower in self._measurements.followers:
+                    self._engine.call_soon(follower, "metrics_changed")
             else:
                 target[3].add_log_lines(self._engine.now, [effect.text])
+
+    def read_list(self, client: Object, address: str, password: str, name: str) -> list[str]:
+        """Implement `RedisServers`."""
+        host, _, port = address.rpartition(":")
+        if not host or not port.isdecimal():
+            raise ConnectionError("missing port in address")
+        runtime = self._processes.pods.get(key_of(client))
+        if runtime is None:
+            raise ConnectionError("the client is not running")
+        # All containers of a Pod share its network.
+        container = client["spec"]["containers"][0]
+        target = client, container, runtime, runtime.containers[container["name"]]
+        return ContainerHost(self._processes, target, []).redis(host, int(port), password).values(name)
 
     def work(self, target: Target) -> None:
         """Let a worker finish its item and take the next one."""
         state = target[3]
         if not isinstance(state.launch, Launch) or state.launch.worker is None:
+            return
+        if target[2].node in self._heartbeats.powered_off:
             return
         worker = state.launch.worker
         if state.work_item is not None:

@@ -11,8 +11,9 @@ import json
 import math
 import re
 from collections import Counter
-from urllib.parse import unquote
+from urllib.parse import parse_qsl, unquote
 
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
 from k8scourse.kube.apiserver.simulated_clients import http_reply, read_only
 from k8scourse.kube.client.component import ComponentContext
@@ -28,7 +29,7 @@ from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.shell.etcd_programs import SNAPSHOT
 from k8scourse.kube.shell.filesystem import encode
 from k8scourse.kube.shell.machine import DNS_TIMEOUT, OPEN, REFUSED, TIMED_OUT, UNKNOWN, NetworkReply
-from k8scourse.kube.shell.network_programs import KUBECTL, REASONS
+from k8scourse.kube.shell.network_programs import KUBECTL, REASONS, REDIS_LIST
 
 _OUTCOMES = {
     outcomes.REACHED: OPEN,
@@ -156,6 +157,8 @@ class PodNetwork:
         """Return the current response for *url*. *attempt* selects among the backends of a Service or a route."""
         if url.startswith(KUBECTL):
             return self._run_kubectl(url)
+        if url.startswith(REDIS_LIST):
+            return self._read_list(url)
         if url.startswith(SNAPSHOT):
             return call_etcd(self._context, self._pod, self._runtime, url)
         try:
@@ -172,6 +175,18 @@ class PodNetwork:
             reply = http_reply(url, read_only(self._context.handler))
             return reply._replace(name=found.name, addresses=found.addresses, has_cluster_certificate=True)
         return reply_of(found, self._servers)
+
+    def _read_list(self, url: str) -> NetworkReply:
+        address, _, fragment = url.removeprefix(REDIS_LIST).partition("#")
+        query = dict(parse_qsl(fragment))
+        servers = self._context.engine.services.require(RedisServers)
+        try:
+            values = servers.read_list(self._pod, address, query.get("password", ""), query.get("name", ""))
+        except PermissionError as error:
+            return NetworkReply(OPEN, code=401, page=str(error))
+        except OSError as error:
+            return NetworkReply(REFUSED, page=str(error))
+        return NetworkReply(OPEN, page="\n".join(values))
 
     def _run_kubectl(self, url: str) -> NetworkReply:
         context = self._context

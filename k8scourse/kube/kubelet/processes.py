@@ -257,6 +257,10 @@ class Processes:
         target = self.running(pod, container)
         return self.applications.respond(target, request) if target is not None else None
 
+    def is_powered_off(self, pod: Object) -> bool:
+        """Return whether the node of a Pod has lost its power."""
+        return pod["spec"].get("nodeName") in self._context.heartbeats.powered_off
+
     def stale_slices(self, service: Object) -> Sequence[Object]:
         """Return the parts of a Service's old EndpointSlices that the proxies still use."""
         return self.stale_endpoints.of(service)

@@ -26,6 +26,10 @@ class Servers(Protocol):
         """Return the response of the container's application, or None if it runs none."""
         ...
 
+    def is_powered_off(self, pod: Object) -> bool:
+        """Return whether the node of a Pod has lost its power."""
+        ...
+
     def stale_slices(self, service: Object) -> Sequence[Object]:
         """Return the parts of a Service's old EndpointSlices that the proxies still use."""
         ...

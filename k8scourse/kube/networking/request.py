@@ -609,6 +609,9 @@ class Tracer:
         stopped = self._check_policies(address, port)
         if stopped is not None:
             return stopped
+        if self._servers.is_powered_off(pod):
+            reason = f"the node of pod {key_of(pod)} is powered off"
+            return self._stop(outcomes.ENDPOINT, f"{address}:{port}", outcomes.TIMED_OUT, reason)
         if self._url.scheme == "icmp":
             return _TraceResult(outcomes.REACHED, f"pod {key_of(pod)} responds to pings")
         place = f"{address}:{port}"

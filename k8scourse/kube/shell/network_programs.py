@@ -585,6 +585,36 @@ def _database_client(port: int, letter: str, code: int, success_output: str, fai
     return run
 
 
+REDIS_LIST = "redis-list://"
+"""The scheme of a request for a list. The response has its values as lines, or a status of 401 and the error."""
+_REDIS_ERROR = "Could not connect to Redis at {host}:{port}: {why}\n"
+_ping_redis = _database_client(6379, "p", 1, "PONG\n", _REDIS_ERROR)
+
+
+def redis_cli(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
+    """Run PING, LLEN or LRANGE, with the output that redis-cli has without a terminal."""
+    if not {"llen", "lrange"}.intersection(word.lower() for word in argv):
+        return _ping_redis(argv, machine, elapsed)
+    options = Options(argv, "h= p= a= raw no-auth-warning", stop=True)
+    if not re.fullmatch(r"(?i)llen \S+|lrange \S+( -?\d{1,9}){2}", " ".join(options.operands)):
+        raise UnsupportedScriptError(" ".join(argv))
+    _, name, *bounds = " ".join(options.operands).split()
+    host = options.get("h", "127.0.0.1")
+    port = options.get("p", "6379")
+    query = urlencode({"name": name, "password": options.get("a", machine.variables.get("REDISCLI_AUTH", ""))})
+    reply = _send_request(machine, f"{REDIS_LIST}{host}:{port}#{query}", elapsed)
+    if reply.outcome != OPEN:
+        return ProgramResult(1, errors=_REDIS_ERROR.format(host=host, port=port, why=reply.page))
+    if reply.code is not None:
+        return ProgramResult(output=f"{reply.page}\n\n")
+    values = reply.page.splitlines()
+    if not bounds:
+        return ProgramResult(output=f"{len(values)}\n")
+    first, last = map(int, bounds)
+    end = None if last == -1 else last + 1
+    return ProgramResult(output="\n".join(values[first:end]) + "\n")
+
+
 PROGRAMS: dict[str, Program] = {
     "wget": wget,
     "curl": curl,
@@ -619,7 +649,7 @@ PROGRAMS: dict[str, Program] = {
         "ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port}' ({errno})\n",
         "ERROR 2005 (HY000): Unknown MySQL server host '{host}' ({errno})\n",
     ),
-    "redis-cli": _database_client(6379, "p", 1, "PONG\n", "Could not connect to Redis at {host}:{port}: {why}\n"),
+    "redis-cli": redis_cli,
     "mongosh": _database_client(
         27017, "p", 1, "", "MongoNetworkError: {symbol} {host}:{port}\n", "MongoNetworkError: {symbol} {host}\n"
     ),

@@ -27,7 +27,8 @@ ADDON = Addon(
     not_simulated={
         "sources outside of the cluster": (
             "the parameters of 78 scalers are validated; cron, kubernetes-workload and kubernetes-resource read "
-            "the cluster, and all others read values from `cluster.set_metric` or generated load"
+            "the cluster, redis reads the lists of the photo shop, "
+            "and all others read values from `cluster.set_metric` or generated load"
         ),
         "external and external-push scalers": "their metric is called external, its target is 1, and nothing is pushed",
         "Solace triggers with several targets": "only one target is used, and its metric name is always the same",

@@ -13,6 +13,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.addons.keda.extra_scaler_validation import pre_parse_error
 from k8scourse.kube.addons.keda.scaler_rules import cross_field_errors, post_parse_error
@@ -238,6 +240,7 @@ class ScalerContext:
     informers: Informers
     measurements: Measurements
     now: int
+    redis: RedisServers | None = None
 
 
 NO_VALUE = "has no simulated value"
@@ -256,18 +259,36 @@ def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) ->
         value = _count_pods(scaler.values, owner[1], context.informers)
     elif scaler.type == "kubernetes-resource":
         value = _read_resource(scaler.values, owner[1], context.informers)
-    else:
-        reading = context.measurements.read(trigger_key(*owner, scaler.index))
-        if reading is None:
-            kind, _, name = owner
-            how = f'cluster.set_metric(kind="{kind}", name="{name}", trigger={scaler.index}, value=...)'
-            raise ScalerError(f"the {scaler.type} scaler {NO_VALUE}; set one with {how}")
+    elif (reading := context.measurements.read(trigger_key(*owner, scaler.index))) is not None:
         if reading.amount is None:
             raise ScalerError(f"error inspecting {scaler.type}: the source is not responding")
         value = reading.amount.as_float()
+    elif scaler.type == "redis" and (length := _redis_list_length(scaler.values, context)) is not None:
+        value = float(length)
+    else:
+        kind, _, name = owner
+        how = f'cluster.set_metric(kind="{kind}", name="{name}", trigger={scaler.index}, value=...)'
+        raise ScalerError(f"the {scaler.type} scaler {NO_VALUE}; set one with {how}")
     if scaler.type == "github-runner":
         return value, value * 1000 >= scaler.target
     return value, value > scaler.activation or scaler.type == "solace-direct-messaging"
+
+
+def _redis_list_length(values: Values, context: ScalerContext) -> int | None:
+    """Read a list from the operator's Pod, or return None if the cluster has no Redis server. Raises ScalerError."""
+    pods = context.informers.list("pods")
+    operator = next(running_pods(pods, KEDA_OPERATOR), None)
+    if context.redis is None or operator is None or not any(container_with_image(pod, "redis") for pod in pods):
+        return None
+    address = values.get("address") or values.get("addresses") or f"{values.get('host')}:{values.get('port')}"
+    try:
+        items = context.redis.read_list(operator, address, values.get("password", ""), values["listName"])
+    except PermissionError as error:
+        raise ScalerError(f"connection to redis failed: {error}") from error
+    except OSError as error:
+        raise ScalerError(f"connection to redis failed: dial tcp {address}: {error}") from error
+    # Applications use only the default database.
+    return len(items) if values.get("databaseIndex", "0") == "0" else 0
 
 
 def is_in_cron_window(values: Values, now: int) -> bool:

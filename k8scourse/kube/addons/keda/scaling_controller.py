@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any, ClassVar, NamedTuple
 
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.addons.keda.authentication import container_environment, resolve_auth_ref
 from k8scourse.kube.addons.keda.scaled_object import annotations_of, modifiers
@@ -268,7 +269,8 @@ class ScalingController(Controller):
     @property
     def scaler_context(self) -> ScalerContext:
         """The current inputs of the scalers."""
-        return ScalerContext(self.informers, self.context.measurements, self.engine.now)
+        redis = self.engine.services.find(RedisServers)
+        return ScalerContext(self.informers, self.context.measurements, self.engine.now, redis)
 
     # loops
 

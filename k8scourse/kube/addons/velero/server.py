@@ -149,9 +149,13 @@ class Velero(Controller):
 
     # Restores
 
+    def _latest_backup(self, schedule: str) -> str:
+        """Return the name of a Schedule's newest backup, or "". Such names end with the time."""
+        return max((name for name in self.bucket if schedule and name.rpartition("-")[0] == schedule), default="")
+
     def _restore(self, restore: Object) -> None:
         name, spec = restore["metadata"]["name"], restore.get("spec") or {}
-        backup = spec.get("backupName", "")
+        backup = spec.get("backupName") or self._latest_backup(spec.get("scheduleName", ""))
         if restore.get("status"):
             return
         if backup not in self.bucket:

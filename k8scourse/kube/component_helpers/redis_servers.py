@@ -1,0 +1,18 @@
+"""How KEDA and redis-cli read the lists that applications keep in Redis containers."""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+from k8scourse.kube.machinery.objects import Object
+
+
+class RedisServers(Protocol):
+    """All Redis containers of a cluster. The kubelet provides this service."""
+
+    def read_list(self, client: Object, address: str, password: str, name: str) -> list[str]:
+        """Return a list as the Pod *client* gets it from the server at *address*, which is HOST:PORT.
+
+        Raises PermissionError with the server's message, or ConnectionError.
+        """
+        ...
