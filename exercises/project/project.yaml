@@ -1,30 +1,64 @@
 # What the milestones of the photo shop have in common. See "The project" in docs/tasks.md.
-milestones: [front-page, routing, staff-login, face-search, orders, policies, deployer, cleanup, autoscaling, backup, prints, canary, finale]
-folders:
-  prints: docker build -q -t prints:1 prints
-  shop: kubectl apply -f shop/
+folders: [shop, app, recovery]
+milestones:
+  front-page:
+    url: http://web.shop
+    deploy: [kubectl apply -f shop/]
+  safe-updates: {}
+  albums:
+    prepare:
+    - sleep 40
+    - &upload kubectl exec -n studio photographer -- curl -sS -m 3 -X POST http://albums.shop/samples
+  routing: {url: "http://shop.example"}
+  settings: {}
+  print-orders: {}
+  https: {url: "https://shop.example", replaces: [routing]}
+  gpu-node: {}
+  volumes: {}
+  archive: {}
+  policies: {}
+  deployer: {}
+  cleanup: {}
+  autoscaling: {}
+  backup: {}
+  own-image:
+    source_folder: app
+    image_tag: my-shop:1.0
+    deploy: ["docker build -q -t my-shop:1.0 app", kubectl apply -f shop/]
+  gateway: {replaces: [https]}
+  canary: {}
+  promote:
+    replaces: [canary]
+    image_tag: my-shop:2.0
+    deploy: ["docker build -q -t my-shop:2.0 app", kubectl apply -f shop/]
+  finale:
+    # The incidents test most of these themselves, and the rest is the learner's choice now.
+    replaces: [front-page, safe-updates, albums, settings, print-orders, gpu-node, volumes, archive, policies, deployer, cleanup, autoscaling, backup, own-image, gateway, promote]
+    # The nodes join one by one, so that Pods are apart only if the files require it.
+    before: [kubectl cordon n2 n3]
+    prepare: [kubectl uncordon n2, sleep 15, kubectl uncordon n3, sleep 40, *upload]
 cluster:
+  # The addons and the clients start while only the first node is open, so that no node failure stops them.
   nodes:
-  - n1
-  - n2
-  - n3
+  - control-plane
+  - {name: n1, unschedulable: true}
+  - {name: n2, unschedulable: true}
+  - {name: n3, unschedulable: true}
   - {name: gpu-1, labels: {accelerator: gpu}, taints: ["dedicated=gpu:NoSchedule"]}
-  provisioners: [ebs.csi.aws.com]
-addons: [minikube, ingress-nginx, gateway-api, velero]
+  provisioners: [efs.csi.aws.com]
+addons: [aws-ebs-csi-driver, ingress-nginx, gateway-api, keda, velero]
 setup:
-# The volumes of minikube's own class stay on one node, so a database that moves would lose its data.
-- kubectl: delete storageclass standard
-- create:
-    apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
-    provisioner: ebs.csi.aws.com
-- kubectl: run visitor --image=nginx:1.27
-- shell: &platform |
+- create: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: shared}, provisioner: efs.csi.aws.com}
+- shell: |
+    kubectl create namespace studio
+    kubectl run photographer -n studio --image=curlimages/curl:8.11.1 -- sleep infinity
+    kubectl run visitor --image=curlimages/curl:8.11.1 -- sleep infinity
+    kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule
+    kubectl uncordon n1 n2 n3
     kubectl create namespace shop
     kubectl config set-context --current --namespace=shop
-    kubectl create secret generic staff-users --from-literal=auth='ann:$apr1$Xq3vT9ak$hS9nrxfKDcypKzmCWuGjG1'
-    kubectl create secret generic orders --from-literal=password=not-for-git
+    kubectl create secret generic passwords --from-literal=staff=sesame --from-literal=redis=not-for-git
+    kubectl create secret generic shop-tls --type=kubernetes.io/tls --from-literal=tls.crt=simulated --from-literal=tls.key=simulated
 - run: 30s
 rules:
   allow:
@@ -34,11 +68,6 @@ rules:
   - {kind: ServiceAccount, namespace: shop}
   - {kind: LimitRange, namespace: shop}
   - {kind: ResourceQuota, namespace: shop}
-clear:
-- shell: |
-    kubectl delete namespace shop --ignore-not-found --timeout=2m
-    kubectl delete schedules,backups --all -n velero
-- shell: *platform
-wait: 90s
-image_tag: prints:1
+  - {kind: Secret, namespace: shop}
+wait: 45s
 panels: [Shop, Cluster]

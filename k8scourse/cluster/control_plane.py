@@ -51,12 +51,12 @@ from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
     from k8scourse.cluster.config import VisitorsConfig
-    from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.etcd.raft.group import Group
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
     from k8scourse.kube.kubectl.kube_config import KubeConfig
     from k8scourse.kube.networking.policies.network import ClusterNetwork
+    from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.kube.scheduler.replay import Scheduling
     from k8scourse.kube.terminal.workstation import Workstation
 

@@ -9,9 +9,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 if TYPE_CHECKING:
-    from k8scourse.cluster.config import VisitorsConfig
-    from k8scourse.kube.networking.request_trace import RequestTrace
-    from k8scourse.cluster.config import ClusterConfig
+    from k8scourse.cluster.config import ClusterConfig, VisitorsConfig
     from k8scourse.cluster.origins import Origins, Reference
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
@@ -31,6 +29,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.machinery.objects import Object
     from k8scourse.kube.machinery.yaml import Document
     from k8scourse.kube.networking.policies.network import ClusterNetwork
+    from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.kube.scheduler.replay import Scheduling
     from k8scourse.simulation.journal import DecisionJournal
     from k8scourse.simulation.locking import YieldingLock

@@ -13,8 +13,9 @@ from copy import copy
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.pod_network import reply_of
-from k8scourse.kube.machinery.duration import MINUTE, SECOND
+from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.networking import request_trace
 from k8scourse.kube.networking.request import OUTSIDE, Tracer
@@ -25,9 +26,7 @@ if TYPE_CHECKING:
 MAX_PERIODS = 500
 _SAMPLE = 6
 """This many requests are traced even for a brief period, so that a picture can show where they would go."""
-_SETTLING_TIME = 3 * MINUTE
-"""For this long after a write, any timer may change a result: a server begins to listen, or a volume is updated."""
-_UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes)/")
+_UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes|horizontalpodautoscalers|keda\.sh)/")
 _CLIENT = {"metadata": {"name": "visitor", "namespace": "default"}, "spec": {}, "status": {"podIP": "10.244.0.250"}}
 """The default source: an address in the cluster's network that uses the cluster's DNS."""
 _ROUTERS = (request_trace.INGRESS, request_trace.GATEWAY, request_trace.ROUTE, request_trace.SERVICE)
@@ -69,8 +68,7 @@ class Visitors:
         self._end = 0
         self._is_current = False
         self._revision = 0
-        self._steps = 0
-        self._changed_at = 0
+        self._serving_revision = 0
 
     def fork(self) -> Visitors:
         """Return an independent copy. All state is immutable."""
@@ -145,12 +143,12 @@ class Visitors:
         if store.revision != self._revision:
             is_restored = not store.oldest <= self._revision < store.revision
             if is_restored or not all(_UNRELATED_KEY.match(change.key) for change in store.changes(self._revision)):
-                self._changed_at = cluster.now
                 self._is_current = False
-        if cluster.steps != self._steps and cluster.now < self._changed_at + _SETTLING_TIME:
-            self._is_current = False
         self._revision = store.revision
-        self._steps = cluster.steps
+        kubelet = cluster.find_component(Kubelet)
+        if kubelet is not None and kubelet.serving_revision != self._serving_revision:
+            self._serving_revision = kubelet.serving_revision
+            self._is_current = False
 
     def _visit(self, cluster: ControlPlane, place: int) -> Visit:
         source = self.config.source

@@ -193,7 +193,7 @@ def read_manifest(path: FilePath) -> list[dict[str, Any]]:
 
 def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
     shared = _read(folder / project.FILE)[1].value
-    slugs = shared.get("milestones", [])
+    slugs = list(shared.get("milestones", ()))
     if path.stem not in slugs:
         text = f"does not list {path.stem}; expected every task of the folder"
         raise _invalid(folder / project.FILE, 1, "", "milestones", text)

@@ -51,6 +51,13 @@ def shop_images() -> Mapping[str, Image]:
     return images
 
 
+@cache
+def build_context() -> Mapping[str, str]:
+    """Return the files from which a Dockerfile builds the shop, by path."""
+    requirements = files("k8scourse.shop").joinpath("requirements.txt").read_text(encoding="utf-8")
+    return {**_source(), "requirements.txt": requirements}
+
+
 def _source() -> dict[str, str]:
     source = {}
     for folder in ("photo_shop", "photo_shop/pictures", "photo_shop/styles"):

@@ -1,95 +1,168 @@
-title: Grow with the visitors
+title: Scale the workers with the queue
 minutes: 15
-task: A busy Pod of `albums` uses 200 millicores. Let a HorizontalPodAutoscaler named `albums` add Pods when they are busy, and remove them again.
-panels: [Scaling, Shop]
-files:
-  shop/autoscaler.yaml: ""
+task: |
+  `worker` occupies the GPU node even when nobody orders. Add a ScaledObject named `worker` to `shop/worker.yaml`. KEDA runs in the namespace `keda`. Its trigger `redis` takes `address`, `passwordFromEnv`, `listName` (here `orders`) and `listLength`, the orders per worker. To order 30 prints, run:
+
+  `for i in $(seq 30); do kubectl exec -n default visitor -- curl -s -d picture=alps http://web.shop/orders; done`
+panels: [Shop, Scaling, Connections, Cluster]
 goals:
-- goal: While its Pods are busy, `albums` grows to at least four replicas within three minutes.
-  feedback: "`kubectl describe hpa albums` says whether the autoscaler can compute a utilization."
-  do: [{metric: {kind: Deployment, namespace: shop, name: albums, resource: cpu, value: 200m}}, {run: 3m}]
-  expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", greater_than: 3}}]
-  hints: &hints
-  - Utilization is usage divided by the request, so the container of `albums` needs a CPU request.
-  - "`kubectl autoscale deployment albums --min=1 --max=4 --cpu=60% --dry-run=client -o yaml` prints an autoscaler."
-- goal: Applying your files again does not reset the number of replicas.
+- goal: KEDA can read the queue, and after six minutes without orders, no worker runs.
+  feedback: "`kubectl describe scaledobject worker` shows KEDA's errors."
+  do: [{run: 6m}]
+  expect:
+  - condition: {kind: ScaledObject, namespace: shop, name: worker, type: Ready, status: "True"}
+  - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", equals: 0}
+  hints: ["KEDA connects to Redis from its own namespace. That matters for the address and for your policies.", "Use `redis.shop.svc.cluster.local:6379`, and let the policy of Redis admit the namespace `keda`."]
+- goal: A single order then starts a worker, and is printed within a minute.
   after: [1]
-  feedback: Which file also sets `replicas`?
-  do: [{kubectl: scale -n shop deployment/albums --replicas=4}, {shell: kubectl apply -f /shop/}]
-  expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", equals: 4}}]
-  hints: *hints
-- goal: While it is idle, it has at most two replicas.
+  do:
+  - run: 6m
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  - run: 1m
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
+  expect: [{output: {contains: 1 printed}}]
+  hints: ["Check `listName`, and keep the defaults of `pollingInterval` and `activationListLength`."]
+- goal: For 30 orders, more than one worker starts.
+  after: [2]
+  do:
+  - shell: kubectl exec -n default visitor -- sh -c 'for i in $(seq 30); do curl -s -d picture=alps http://web.shop/orders; done'
+  - run: 50s
+  expect:
+  - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", greater_than: 1}
+  hints: ["The number of workers is the length of the list divided by `listLength`, up to `maxReplicaCount`."]
+- goal: Applying your files again does not reset the number of workers.
   after: [1]
-  do: [{kubectl: scale -n shop deployment/albums --replicas=4}, {metric: {kind: Deployment, namespace: shop, name: albums, resource: cpu, value: 1m}}, {run: 7m}]
-  expect: [{field: {kind: Deployment, namespace: shop, name: albums, path: "spec.replicas", one_of: [1, 2]}}]
-  hints: *hints
-takeaway: The number of replicas now belongs to the autoscaler, and no longer to your file.
+  do: [{kubectl: scale -n shop deployment/worker --replicas=7}, {shell: kubectl apply -f /shop/}]
+  expect:
+  - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", equals: 7}
+  hints: ["Remove `replicas` from the Deployment."]
+takeaway: An idle shop has no workers, and the queue keeps each order until one has started.
 solution:
   files:
-    shop/autoscaler.yaml: |
-      apiVersion: autoscaling/v2
-      kind: HorizontalPodAutoscaler
-      metadata:
-        name: albums
-      spec:
-        scaleTargetRef:
-          apiVersion: apps/v1
-          kind: Deployment
-          name: albums
-        minReplicas: 1
-        maxReplicas: 4
-        metrics:
-          - type: Resource
-            resource:
-              name: cpu
-              target:
-                type: Utilization
-                averageUtilization: 60
-    shop/albums.yaml: |
-      apiVersion: v1
-      kind: ConfigMap
-      metadata:
-        name: albums
-      data:
-        albums: Mountains, Harbor, Birthday
-      ---
+    shop/worker.yaml: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: albums
+        name: worker
       spec:
         selector:
           matchLabels:
-            app: albums
+            app: worker
         template:
           metadata:
             labels:
-              app: albums
+              app: worker
           spec:
+            automountServiceAccountToken: false
             containers:
-              - name: nginx
-                image: nginx:1.27
+              - name: photo-shop
+                image: photo-shop:1.0
+                args: [worker]
+                env:
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
                 resources:
                   requests:
-                    cpu: 200m
-                readinessProbe:
-                  tcpSocket:
-                    port: 80
-                volumeMounts:
-                  - name: pages
-                    mountPath: /usr/share/nginx/html
-            volumes:
-              - name: pages
-                configMap:
-                  name: albums
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+            nodeSelector:
+              accelerator: gpu
+            tolerations:
+              - key: dedicated
+                value: gpu
+                effect: NoSchedule
       ---
-      apiVersion: v1
-      kind: Service
+      apiVersion: keda.sh/v1alpha1
+      kind: ScaledObject
+      metadata:
+        name: worker
+      spec:
+        scaleTargetRef:
+          name: worker
+        minReplicaCount: 0
+        maxReplicaCount: 2
+        cooldownPeriod: 60
+        triggers:
+          - type: redis
+            metadata:
+              address: redis.shop.svc.cluster.local:6379
+              passwordFromEnv: REDIS_PASSWORD
+              listName: orders
+              listLength: "5"
+    shop/policies.yaml: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: default-deny
+      spec:
+        podSelector: {}
+        policyTypes: [Ingress]
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: web
+      spec:
+        podSelector:
+          matchLabels:
+            app: web
+        policyTypes: [Ingress]
+        ingress:
+          - ports:
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
       metadata:
         name: albums
       spec:
-        selector:
-          app: albums
-        ports:
-          - port: 80
+        podSelector:
+          matchLabels:
+            app: albums
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: web
+              - namespaceSelector:
+                  matchLabels:
+                    kubernetes.io/metadata.name: studio
+            ports:
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: redis
+      spec:
+        podSelector:
+          matchLabels:
+            app: redis
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: web
+              - podSelector:
+                  matchLabels:
+                    app: worker
+              - namespaceSelector:
+                  matchLabels:
+                    kubernetes.io/metadata.name: keda
+            ports:
+              - port: 6379
   run: kubectl apply -f shop/
+wrong_answers:
+- replace: ["redis.shop.svc.cluster.local", "redis"]
+  fails: [1]
+  misconception: KEDA connects from the namespace of the ScaledObject.
+- replace: ["name: keda", "name: shop"]
+  fails: [1]
+  misconception: Network policies do not apply to KEDA.

@@ -1,35 +1,31 @@
-title: Back up the shop
-minutes: 10
-task: Your files can recreate most of the shop, but not its Secrets. Velero runs in the namespace `velero`. Add a Schedule named `shop` there, with the API version `velero.io/v1`.
+title: Back up and restore the shop
+minutes: 15
+task: |
+  Your files can recreate most of the shop, but not its Secrets. Velero runs in the namespace `velero`. Write a Schedule, and a Restore for emergencies, in which `scheduleName` selects the latest backup. Then rehearse: apply the Schedule, run `sleep 3600`, close the shop with `kubectl delete secret/passwords deployment/web`, and restore it.
 files:
   shop/backup.yaml: ""
+  recovery/restore.yaml: ""
 goals:
-- goal: The Schedule `shop` creates a backup at least once an hour.
+- goal: The Schedule `shop` backs up the namespace `shop`, and no other, at least once an hour.
   feedback: "`kubectl get schedules,backups -n velero` shows what Velero has accepted and made."
   do: [{run: 61m}, {kubectl: get backups -n velero}]
-  expect: [{output: {contains: shop-}}]
-  hints: &hints
-  - "`spec.schedule` is a cron expression, as in a CronJob."
-  - List the namespace under `spec.template.includedNamespaces`.
-- goal: A restore brings back the deleted Secret `orders`, and the backups cover no other namespace.
+  expect:
+  - field: {kind: Schedule, namespace: velero, name: shop, path: spec.template.includedNamespaces, equals: [shop]}
+  - output: {contains: shop-}
+  hints: ["The API version is `velero.io/v1`. `spec.schedule` is a cron expression, and `spec.template` is the `spec` of each Backup."]
+- goal: After that deletion, `kubectl create -f recovery/restore.yaml` brings back a shop that takes orders.
   after: [1]
-  feedback: The `template` of a Schedule is the `spec` of each Backup.
+  feedback: "`kubectl describe restores -n velero` shows the result of a restore."
   do:
   - run: 61m
-  - shell: |
-      kubectl delete secret -n shop orders
-      kubectl create -f - <<EOF
-      apiVersion: velero.io/v1
-      kind: Restore
-      metadata: {name: trial, namespace: velero}
-      spec: {backupName: `kubectl get backups -n velero -o jsonpath='{.items[-1].metadata.name}'`}
-      EOF
-  - run: 10s
-  expect:
-  - exists: {kind: Secret, namespace: shop, name: orders}
-  - field: {kind: Schedule, namespace: velero, name: shop, path: spec.template.includedNamespaces, equals: [shop]}
-  hints: *hints
-takeaway: The shop's objects are backed up. The data in the volume is not, and needs a volume snapshot or a database dump in addition.
+  - kubectl: delete -n shop secret/passwords deployment/web
+  - run: 40s
+  - kubectl: create -f /recovery/restore.yaml
+  - run: 1m
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  expect: [{output: {contains: Thank you}}]
+  hints: ["The Restore also belongs in the namespace `velero`. Its `spec` needs only `scheduleName`."]
+takeaway: You have a backup, and you know that it can be restored. It has the objects from etcd, but not the files in the volumes.
 solution:
   files:
     shop/backup.yaml: |
@@ -42,4 +38,12 @@ solution:
         schedule: "0 * * * *"
         template:
           includedNamespaces: [shop]
+    recovery/restore.yaml: |
+      apiVersion: velero.io/v1
+      kind: Restore
+      metadata:
+        name: shop
+        namespace: velero
+      spec:
+        scheduleName: shop
   run: kubectl apply -f shop/

@@ -1,66 +1,97 @@
-title: Try a new front page
-minutes: 20
-task: The cluster has the GatewayClass `example`, whose proxy runs in the namespace `gateway-system`. The new front page, `web-canary`, is given. Keep your Ingresses, because the DNS record still points to them.
-panels: [Traffic, Shop, Connections]
+title: Try version 2.0 on some visitors
+minutes: 15
+task: Version 2.0 has a dark design. Its Deployment and Service, `canary`, are given, but your network policies do not know them yet. The Gateway's proxy runs in the namespace `gateway-system`.
+panels: [Shop, Traffic, Connections, Cluster]
 files:
-  shop/gateway.yaml: ""
   shop/canary.yaml: |
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: web-canary
+      name: canary
     spec:
+      replicas: 1
       selector:
         matchLabels:
-          app: web-canary
+          app: canary
       template:
         metadata:
           labels:
-            app: web-canary
+            app: canary
         spec:
+          automountServiceAccountToken: false
           containers:
-            - name: echo
-              image: hashicorp/http-echo:1.0
-              args: [-text=Photo shop with a new look]
+            - name: photo-shop
+              image: photo-shop:2.0
+              resources:
+                requests:
+                  cpu: 100m
+                  memory: 64Mi
+                limits:
+                  memory: 128Mi
+              readinessProbe:
+                httpGet:
+                  path: /readyz
+                  port: 8080
+                periodSeconds: 5
+              lifecycle:
+                preStop:
+                  sleep:
+                    seconds: 5
+              env:
+                - name: ALBUMS_URL
+                  value: http://albums
+                - name: SHOP_TITLE
+                  valueFrom:
+                    configMapKeyRef:
+                      name: settings
+                      key: title
+                - name: STAFF_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: passwords
+                      key: staff
+                - name: REDIS_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: passwords
+                      key: redis
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop: [ALL]
+          securityContext:
+            runAsUser: 10001
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
     ---
     apiVersion: v1
     kind: Service
     metadata:
-      name: web-canary
+      name: canary
     spec:
       selector:
-        app: web-canary
+        app: canary
       ports:
         - port: 80
-          targetPort: 5678
+          targetPort: 8080
 goals:
-- goal: The Gateway `public` accepts HTTP on port 80, and sends `shop.example/albums` to `albums`.
-  feedback: A status of 504 means that the proxy cannot connect. Whom do your policies admit?
-  expect: [{traffic: {url: "http://shop.example/albums", gateway: shop/public, pods: "app=albums"}}]
-  hints: &hints
-  - You need a Gateway, an HTTPRoute with two rules, and a NetworkPolicy that admits the namespace `gateway-system`.
-  - A policy names the port of the Pod, not that of the Service. For `web-canary`, they differ.
-- goal: At the Gateway, `web-canary` answers 10 percent of the requests for `shop.example/`, and `web` the rest.
-  after: [1]
-  feedback: The **Traffic** picture shows why a request fails.
+- goal: "`canary` shows the gallery to 25 percent of the visitors, and `web` to the rest."
+  feedback: The proxy responds with 504 if it cannot connect to a Pod, and the shop with 503 if it cannot connect to `albums`.
   expect:
-  - traffic: {url: "http://shop.example/", gateway: shop/public, pods: "app=web-canary", percent: 10}
-  - traffic: {url: "http://shop.example/", gateway: shop/public, pods: "app=web", percent: 90}
-  hints: *hints
-- goal: Pods of the namespace `default` cannot bypass the Gateway to reach `web-canary`.
-  after: [2]
-  expect: [{connect: {from: default/visitor, to: svc/shop/web-canary, port: 80, allowed: false}}]
-  hints: *hints
-- goal: The proxy cannot connect to the database `orders`.
-  after: [2]
-  feedback: Which Pods does your new policy select?
-  do: [{kubectl: run like-proxy -n gateway-system --image=busybox:1.37 --labels=app.kubernetes.io/name=gateway-proxy -- sleep infinity}, {run: 10s}]
-  expect: [{connect: {from: gateway-system/like-proxy, to: shop/orders-0, port: 5432, allowed: false}}]
-  hints: *hints
-takeaway: The shop has a second entrance, and a way to try a release on a few visitors. The finale tests whether it holds.
+  - traffic: {url: "https://shop.example/", gateway: shop/public, workload: canary, percent: 25}
+  - traffic: {url: "https://shop.example/", gateway: shop/public, workload: web, percent: 75}
+  hints: ["Give the route two `backendRefs`, each with a `weight`.", "Policies add up, so you can put new ones into `shop/canary.yaml`: to `canary`, and from it to `albums`."]
+- goal: "`canary` can take orders too."
+  after: [1]
+  do: [{kubectl: {command: "exec -n shop deployment/canary -- wget -qO- --post-data=picture=alps http://localhost:8080/orders", may_fail: true}}]
+  expect: [{output: {contains: Thank you}}]
+  hints: ["It also needs a connection to Redis."]
+takeaway: A mistake in the new version now reaches only a quarter of your visitors.
 solution:
   files:
-    shop/gateway.yaml: |
+    shop/routes.yaml: |
       apiVersion: gateway.networking.k8s.io/v1
       kind: Gateway
       metadata:
@@ -71,6 +102,12 @@ solution:
           - name: http
             protocol: HTTP
             port: 80
+          - name: https
+            protocol: HTTPS
+            port: 443
+            tls:
+              certificateRefs:
+                - name: shop-tls
       ---
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute
@@ -79,38 +116,155 @@ solution:
       spec:
         parentRefs:
           - name: public
-        hostnames:
-          - shop.example
+            sectionName: https
+        hostnames: [shop.example]
         rules:
           - backendRefs:
               - name: web
                 port: 80
-                weight: 90
-              - name: web-canary
+                weight: 75
+              - name: canary
                 port: 80
-                weight: 10
-          - matches:
-              - path:
-                  type: PathPrefix
-                  value: /albums
-            backendRefs:
-              - name: albums
-                port: 80
+                weight: 25
+      ---
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata:
+        name: redirect
+      spec:
+        parentRefs:
+          - name: public
+            sectionName: http
+        hostnames: [shop.example, photos.example]
+        rules:
+          - filters:
+              - type: RequestRedirect
+                requestRedirect:
+                  scheme: https
+                  hostname: shop.example
+                  statusCode: 301
+    shop/canary.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: canary
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: canary
+        template:
+          metadata:
+            labels:
+              app: canary
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: photo-shop:2.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+                  - name: SHOP_TITLE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: title
+                  - name: STAFF_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: staff
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+                  capabilities:
+                    drop: [ALL]
+            securityContext:
+              runAsUser: 10001
+              runAsNonRoot: true
+              seccompProfile:
+                type: RuntimeDefault
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: canary
+      spec:
+        selector:
+          app: canary
+        ports:
+          - port: 80
+            targetPort: 8080
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata:
-        name: from-gateway
+        name: canary
       spec:
         podSelector:
-          matchExpressions:
-            - {key: app, operator: In, values: [web, web-canary, albums]}
+          matchLabels:
+            app: canary
+        policyTypes: [Ingress]
         ingress:
           - from:
               - namespaceSelector:
                   matchLabels:
                     kubernetes.io/metadata.name: gateway-system
             ports:
-              - port: 80
-              - port: 5678
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: canary-to-albums
+      spec:
+        podSelector:
+          matchLabels:
+            app: albums
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: canary
+            ports:
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: canary-to-redis
+      spec:
+        podSelector:
+          matchLabels:
+            app: redis
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: canary
+            ports:
+              - port: 6379
   run: kubectl apply -f shop/

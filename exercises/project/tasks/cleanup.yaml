@@ -1,63 +1,22 @@
-title: Leave nothing behind
-minutes: 10
-task: Add a CronJob `thumbnails` that runs `echo done` in `busybox:1.37` every ten minutes. Neither its Jobs nor old releases of `web` should accumulate.
+title: Clean up old Jobs and revisions
+minutes: 5
+task: Every release of `web` leaves a ReplicaSet behind, and every `kubectl create job NAME --from=cronjob/archive` a Job and its Pod. Let the cluster delete them.
 panels: [Owners, Shop]
-files:
-  shop/thumbnails.yaml: ""
 goals:
-- goal: "`thumbnails` runs every ten minutes, and its Jobs succeed."
+- goal: Five minutes after a Job of `archive` has finished, it is gone.
   do:
-  - kubectl: {command: create job trial -n shop --from=cronjob/thumbnails, may_fail: true}
-  - kubectl: {command: wait -n shop job/trial --for=condition=Complete, may_fail: true}
-  expect:
-  - field: {kind: CronJob, namespace: shop, name: thumbnails, path: "spec.schedule", matches: '(([*]|0|0-59)/10|0,10,20,30,40,50)( +[*]){4}'}
-  - output: {contains: condition met}
-  - field: {kind: CronJob, namespace: shop, name: thumbnails, path: spec.suspend, equals: false}
-  hints: &hints
-  - >-
-    `kubectl create cronjob thumbnails --image=busybox:1.37 --schedule='*/10 * * * *' --dry-run=client -o yaml -- echo done` prints
-    the CronJob.
-  - "`ttlSecondsAfterFinished` belongs in the `spec` of the Job template, and `revisionHistoryLimit` in the `spec` of the Deployment."
-- goal: Five minutes after a Job of `thumbnails` has finished, it is gone.
-  after: [1]
-  feedback: A history limit keeps a number of Jobs, however old they are.
-  do:
-  - kubectl: create job trial -n shop --from=cronjob/thumbnails
+  - kubectl: create job trial -n shop --from=cronjob/archive
   - run: 5m30s
   expect: [{absent: {kind: Job, namespace: shop, name: trial}}]
-  hints: *hints
+  hints: ["A history limit keeps a number of Jobs, however old they are.", "`ttlSecondsAfterFinished` belongs in the `spec` of the Job template."]
 - goal: "`web` keeps one or two old ReplicaSets, so that you can still roll back."
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "spec.revisionHistoryLimit", one_of: [1, 2]}
-  hints: *hints
-takeaway: The cluster now deletes what your shop no longer needs.
+  hints: ["Set `revisionHistoryLimit` in the `spec` of the Deployment."]
+takeaway: Controllers delete the old Jobs and ReplicaSets, and the garbage collector deletes the Pods that they owned.
 solution:
   files:
-    shop/thumbnails.yaml: |
-      apiVersion: batch/v1
-      kind: CronJob
-      metadata:
-        name: thumbnails
-      spec:
-        schedule: "*/10 * * * *"
-        jobTemplate:
-          spec:
-            ttlSecondsAfterFinished: 300
-            template:
-              spec:
-                restartPolicy: Never
-                containers:
-                  - name: thumbnails
-                    image: busybox:1.37
-                    command: [echo, done]
     shop/web.yaml: |
-      apiVersion: v1
-      kind: ConfigMap
-      metadata:
-        name: web
-      data:
-        index.html: <h1>Photo shop</h1>
-      ---
       apiVersion: apps/v1
       kind: Deployment
       metadata:
@@ -75,9 +34,10 @@ solution:
             labels:
               app: web
           spec:
+            automountServiceAccountToken: false
             containers:
-              - name: nginx
-                image: nginx:1.27
+              - name: photo-shop
+                image: photo-shop:1.0
                 resources:
                   requests:
                     cpu: 100m
@@ -86,23 +46,78 @@ solution:
                     memory: 128Mi
                 readinessProbe:
                   httpGet:
-                    path: /
-                    port: 80
-                volumeMounts:
-                  - name: pages
-                    mountPath: /usr/share/nginx/html
-            volumes:
-              - name: pages
-                configMap:
-                  name: web
-      ---
-      apiVersion: v1
-      kind: Service
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+                  - name: SHOP_TITLE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: title
+                  - name: STAFF_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: staff
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+    shop/archive.yaml: |
+      apiVersion: batch/v1
+      kind: CronJob
       metadata:
-        name: web
+        name: archive
       spec:
-        selector:
-          app: web
-        ports:
-          - port: 80
+        schedule: "0 3 * * *"
+        concurrencyPolicy: Forbid
+        jobTemplate:
+          spec:
+            ttlSecondsAfterFinished: 300
+            template:
+              spec:
+                restartPolicy: Never
+                automountServiceAccountToken: false
+                containers:
+                  - name: copy
+                    image: busybox:1.37
+                    command: [sh, -c, "cp /pictures/*.svg /archive/"]
+                    volumeMounts:
+                      - name: pictures
+                        mountPath: /pictures
+                        readOnly: true
+                      - name: archive
+                        mountPath: /archive
+                    resources:
+                      requests:
+                        cpu: 100m
+                        memory: 64Mi
+                      limits:
+                        memory: 128Mi
+                    securityContext:
+                      allowPrivilegeEscalation: false
+                      readOnlyRootFilesystem: true
+                      capabilities:
+                        drop: [ALL]
+                volumes:
+                  - name: pictures
+                    persistentVolumeClaim:
+                      claimName: pictures
+                  - name: archive
+                    persistentVolumeClaim:
+                      claimName: archive
+                securityContext:
+                  fsGroup: 10001
+                  runAsUser: 10001
+                  runAsNonRoot: true
+                  seccompProfile:
+                    type: RuntimeDefault
   run: kubectl apply -f shop/

@@ -1,7 +1,10 @@
 title: Let a pipeline deploy
 minutes: 10
-task: A pipeline releases new versions of the shop with `kubectl set image` and `kubectl rollout status`. Give it an identity that can do nothing else.
-panels: [Permissions, Shop]
+task: |
+  A pipeline releases new versions of the shop. Give it an identity that can do nothing else. This command should then change what your visitors see:
+
+  `kubectl set image deployment/web '*=photo-shop:2.0' --as=system:serviceaccount:shop:deployer`
+panels: [Shop, Roles, Permissions]
 files:
   shop/deployer.yaml: ""
 goals:
@@ -9,23 +12,202 @@ goals:
   expect:
   - exists: {kind: ServiceAccount, namespace: shop, name: deployer}
   - permissions:
-      required:
+      required: &grants
       - subject: service account shop/deployer
         namespaces: [shop]
-        rules: &rules [{apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, patch]}]
-  hints: &hints
-  - You need a ServiceAccount, a Role and a RoleBinding. `kubectl create` can print each of them with `--dry-run=client -o yaml`.
-  - Test with `kubectl auth can-i patch deployments --as=system:serviceaccount:shop:deployer`.
+        rules: [{apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, patch]}]
+  hints: ["You need a ServiceAccount, a Role and a RoleBinding. `kubectl create` prints each of them with `--dry-run=client -o yaml`."]
 - goal: It can do nothing else, and nobody else gains a permission.
   after: [1]
-  expect:
-  - permissions:
-      permitted:
-      - {subject: service account shop/deployer, namespaces: [shop], rules: *rules}
-  hints: *hints
+  expect: [{permissions: {permitted: *grants}}]
+  hints: ["Read `kubectl auth can-i --list --as=system:serviceaccount:shop:deployer`."]
+- goal: The Pods of `web` have no API token, because the shop never calls the Kubernetes API.
+  do: [{kubectl: "get pods -n shop -l app=web -o jsonpath={.items[*].spec.volumes[*].name}"}]
+  expect: [{output: {not_contains: kube-api-access}}]
+  hints: ["`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."]
 takeaway: The pipeline has no direct access to Secrets. It can still change what a Pod mounts, so protect its token.
 solution:
   files:
+    shop/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+        annotations:
+          shop.example/on-call: storefront@shop.example
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+                  - name: SHOP_TITLE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: title
+                  - name: STAFF_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: staff
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+    shop/albums.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: albums
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: albums
+        template:
+          metadata:
+            labels:
+              app: albums
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                args: [albums]
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                volumeMounts:
+                  - name: data
+                    mountPath: /data
+            volumes:
+              - name: data
+                persistentVolumeClaim:
+                  claimName: pictures
+            securityContext:
+              fsGroup: 10001
+    shop/redis.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: redis
+      spec:
+        replicas: 1
+        strategy:
+          type: Recreate
+        selector:
+          matchLabels:
+            app: redis
+        template:
+          metadata:
+            labels:
+              app: redis
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: redis
+                image: redis:8.0
+                args: [redis-server, --appendonly, 'yes', --requirepass, $(REDIS_PASSWORD)]
+                env:
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  tcpSocket:
+                    port: 6379
+                volumeMounts:
+                  - name: data
+                    mountPath: /data
+            volumes:
+              - name: data
+                persistentVolumeClaim:
+                  claimName: orders
+    shop/worker.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: worker
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: worker
+        template:
+          metadata:
+            labels:
+              app: worker
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                args: [worker]
+                env:
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+            nodeSelector:
+              accelerator: gpu
+            tolerations:
+              - key: dedicated
+                value: gpu
+                effect: NoSchedule
     shop/deployer.yaml: |
       apiVersion: v1
       kind: ServiceAccount

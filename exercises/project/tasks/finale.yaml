@@ -1,71 +1,25 @@
-title: A sale, a failure and an intruder
-minutes: 25
-task: Three things happen to copies of your shop. Select **Check** to see what holds, and then improve your design.
-panels: [Shop, Scaling, Connections, Cluster]
+title: A sale, a node failure, a bad release and an intruder
+minutes: 30
+task: Select **Check** to play four incidents against your files. Read the report, improve your design, and play again.
+panels: [Finale, Shop, Connections, Cluster]
 goals:
-- goal: "The sale: `albums` suddenly gets 12 requests a second for ten minutes. They wait at most 10 seconds on average."
-  feedback: One Pod answers two requests a second. How many does the peak need, and how many may the autoscaler create?
-  do:
-  - generate_load: {target: deployment/albums, namespace: shop, rate: "00:00 12/s", service_time: 500ms, cpu: 200m}
-  - run: 10m
-  expect: [{load_report: {target: deployment/albums, namespace: shop, mean_wait_at_most: 10}}]
-  hints: &hints
-  - "`maxReplicas` decides the sale, and `minReplicas` the night."
-  - "`automountServiceAccountToken: false` belongs in the `spec` of the Pod template."
-  - "A policy with `policyTypes: [Egress]` and no rules denies all outgoing connections. Replies to visitors are still allowed."
-- goal: "The failure: at night, any one node can fail, and `web` and `albums` still have a ready Pod on another."
-  feedback: How many replicas of each run while the shop is idle, and on which nodes?
-  do:
-  - {metric: {kind: Deployment, namespace: shop, name: albums, resource: cpu, value: 1m}}
-  - run: 6m
-  - shell: |
-      for app in web albums; do
-        nodes=`kubectl get pods -n shop -l app=$app --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u`
-        [ `echo "$nodes" | wc -l` -gt 1 ] || echo "$app is down when $nodes fails"
-      done
-  expect: [{output: {not_contains: is down}}]
-  hints: *hints
-- goal: "The intruder: someone with a shell in `web` finds no API token, and can connect neither to `orders` nor to the internet."
-  feedback: Does the front page need the Kubernetes API, or any outgoing connection?
-  do:
-  - kubectl: {command: exec -n shop deployment/web -- ls /var/run/secrets/kubernetes.io/serviceaccount/token, may_fail: true}
-  - check: [{output: {contains: No such file}}]
-  - kubectl: run like-web -n shop --image=nginx:1.27 --labels=app=web
-  - run: 10s
-  expect:
-  - connect: {from: shop/like-web, to: shop/orders-0, port: 5432, allowed: false}
-  - connect: {from: shop/like-web, to: 203.0.113.9, port: 443, allowed: false}
-  hints: *hints
-takeaway: Your shop held. Run `course export` to save it as a folder that you can put in Git.
+- goal: "**Sale:** 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
+  expect: [{survives: Sale}]
+  hints: ["A worker needs 10 seconds to start, and 3 for each print. When does the first one start, and how many follow?", "Look at `pollingInterval`, `maxReplicaCount` and `listLength`."]
+- goal: "**Node failure:** a minute after a node stops, the gallery works again. No order or picture is lost."
+  expect: [{survives: Node failure}]
+  hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
+- goal: "**Releases:** with that design, no request fails while `web` and `albums` are updated, or during a broken release."
+  after: [2]
+  expect: [{survives: Releases}]
+  hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod."]
+- goal: "**Intruder:** a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."
+  expect: [{survives: Intruder}]
+  hints: ["So far, your policies restrict only incoming connections.", "An egress policy for `web` must allow `albums`, Redis, and DNS on port 53 in `kube-system`."]
+takeaway: Your shop held. Run `course export` to save it as a folder for a real cluster.
 solution:
   files:
-    shop/autoscaler.yaml: |
-      apiVersion: autoscaling/v2
-      kind: HorizontalPodAutoscaler
-      metadata:
-        name: albums
-      spec:
-        scaleTargetRef:
-          apiVersion: apps/v1
-          kind: Deployment
-          name: albums
-        minReplicas: 2
-        maxReplicas: 12
-        metrics:
-          - type: Resource
-            resource:
-              name: cpu
-              target:
-                type: Utilization
-                averageUtilization: 60
     shop/web.yaml: |
-      apiVersion: v1
-      kind: ConfigMap
-      metadata:
-        name: web
-      data:
-        index.html: <h1>Photo shop</h1>
-      ---
       apiVersion: apps/v1
       kind: Deployment
       metadata:
@@ -83,9 +37,10 @@ solution:
             labels:
               app: web
           spec:
+            automountServiceAccountToken: false
             containers:
-              - name: nginx
-                image: nginx:1.27
+              - name: photo-shop
+                image: my-shop:2.0
                 resources:
                   requests:
                     cpu: 100m
@@ -94,26 +49,238 @@ solution:
                     memory: 128Mi
                 readinessProbe:
                   httpGet:
-                    path: /
-                    port: 80
-                volumeMounts:
-                  - name: pages
-                    mountPath: /usr/share/nginx/html
-            volumes:
-              - name: pages
-                configMap:
-                  name: web
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+                  - name: SHOP_TITLE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: title
+                  - name: STAFF_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: staff
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+                  capabilities:
+                    drop: [ALL]
+            securityContext:
+              runAsUser: 10001
+              runAsNonRoot: true
+              seccompProfile:
+                type: RuntimeDefault
+            affinity:
+              podAntiAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  - topologyKey: kubernetes.io/hostname
+                    labelSelector:
+                      matchLabels:
+                        app: web
+    shop/albums.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: albums
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: albums
+        template:
+          metadata:
+            labels:
+              app: albums
+          spec:
             automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: my-shop:2.0
+                args: [albums]
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                volumeMounts:
+                  - name: data
+                    mountPath: /data
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+                  capabilities:
+                    drop: [ALL]
+            volumes:
+              - name: data
+                persistentVolumeClaim:
+                  claimName: pictures
+            securityContext:
+              fsGroup: 10001
+              runAsUser: 10001
+              runAsNonRoot: true
+              seccompProfile:
+                type: RuntimeDefault
+            affinity:
+              podAntiAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  - topologyKey: kubernetes.io/hostname
+                    labelSelector:
+                      matchLabels:
+                        app: albums
+    shop/worker.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: worker
+      spec:
+        selector:
+          matchLabels:
+            app: worker
+        template:
+          metadata:
+            labels:
+              app: worker
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: photo-shop
+                image: my-shop:2.0
+                args: [worker]
+                env:
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  readOnlyRootFilesystem: true
+                  capabilities:
+                    drop: [ALL]
+            nodeSelector:
+              accelerator: gpu
+            tolerations:
+              - key: dedicated
+                value: gpu
+                effect: NoSchedule
+            securityContext:
+              runAsUser: 10001
+              runAsNonRoot: true
+              seccompProfile:
+                type: RuntimeDefault
       ---
-      apiVersion: v1
-      kind: Service
+      apiVersion: keda.sh/v1alpha1
+      kind: ScaledObject
+      metadata:
+        name: worker
+      spec:
+        scaleTargetRef:
+          name: worker
+        minReplicaCount: 0
+        maxReplicaCount: 6
+        pollingInterval: 5
+        cooldownPeriod: 60
+        triggers:
+          - type: redis
+            metadata:
+              address: redis.shop.svc.cluster.local:6379
+              passwordFromEnv: REDIS_PASSWORD
+              listName: orders
+              listLength: "5"
+    shop/policies.yaml: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: default-deny
+      spec:
+        podSelector: {}
+        policyTypes: [Ingress]
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
       metadata:
         name: web
       spec:
-        selector:
-          app: web
-        ports:
-          - port: 80
+        podSelector:
+          matchLabels:
+            app: web
+        policyTypes: [Ingress]
+        ingress:
+          - ports:
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: albums
+      spec:
+        podSelector:
+          matchLabels:
+            app: albums
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: web
+              - namespaceSelector:
+                  matchLabels:
+                    kubernetes.io/metadata.name: studio
+            ports:
+              - port: 8080
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: redis
+      spec:
+        podSelector:
+          matchLabels:
+            app: redis
+        policyTypes: [Ingress]
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: web
+              - podSelector:
+                  matchLabels:
+                    app: worker
+              - namespaceSelector:
+                  matchLabels:
+                    kubernetes.io/metadata.name: keda
+            ports:
+              - port: 6379
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -124,4 +291,26 @@ solution:
           matchLabels:
             app: web
         policyTypes: [Egress]
+        egress:
+          - to:
+              - podSelector:
+                  matchLabels:
+                    app: albums
+            ports:
+              - port: 8080
+          - to:
+              - podSelector:
+                  matchLabels:
+                    app: redis
+            ports:
+              - port: 6379
+          - to:
+              - namespaceSelector:
+                  matchLabels:
+                    kubernetes.io/metadata.name: kube-system
+            ports:
+              - port: 53
+                protocol: UDP
+              - port: 53
+                protocol: TCP
   run: kubectl apply -f shop/

@@ -1,34 +1,42 @@
-title: Close the back doors
+title: Allow only the connections that the shop needs
 minutes: 20
-task: Any Pod in the cluster can connect to your database. Allow only what the shop needs. `web` is public, visitors reach `albums` through the Ingress controller in the namespace `ingress-nginx`, and `albums` uses `orders` and `faces`.
-panels: [Shop, Connections]
+task: Any Pod in the cluster can replace your pictures. `web` must stay open to everyone, and uses `albums` and Redis. `worker` uses Redis, and the namespace `studio` uploads to `albums`.
+panels: [Shop, Connections, Cluster]
 files:
   shop/policies.yaml: ""
 goals:
-- goal: Neither `web` nor a Pod of another namespace can connect to `orders` or `faces`.
-  do:
-  - kubectl: run lookalike -n default --image=nginx:1.27 --labels=app=albums
-  - kubectl: run like-web -n shop --image=nginx:1.27 --labels=app=web
-  - run: 10s
-  feedback: A Pod accepts every connection until a policy selects it.
-  expect:
-  - connect: {from: default/lookalike, to: shop/orders-0, port: 5432, allowed: false}
-  - connect: {from: default/lookalike, to: svc/shop/faces, port: 80, allowed: false}
-  - connect: {from: shop/like-web, to: shop/orders-0, port: 5432, allowed: false}
-  - connect: {from: shop/like-web, to: svc/shop/faces, port: 80, allowed: false}
-  hints: &hints
-  - Begin with a policy that selects all Pods and allows nothing. The **Shop** picture then shows what you have to allow again.
-  - Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use.
-  - "`ingress: [{}]` allows every source."
-- goal: Pods of the namespace `default` cannot bypass the Ingress controller to reach `albums`.
-  expect: [{connect: {from: default/visitor, to: svc/shop/albums, port: 80, allowed: false}}]
-  hints: *hints
-- goal: A new Pod in `shop` accepts no connections until a policy allows them.
+- goal: A new Pod in `shop` accepts no connections.
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}
-  - connect: {from: shop/orders-0, to: shop/newcomer, port: 80, allowed: false}
-  hints: *hints
+  - connect: {from: studio/photographer, to: shop/newcomer, port: 8080, allowed: false}
+  hints: ["Begin with a policy that selects all Pods and allows nothing. The picture then shows what you have to allow again."]
+- goal: The gallery works, and only `web` and the namespace `studio` can connect to `albums`.
+  do:
+  - &lookalike {kubectl: "run lookalike -n default --image=nginx:1.27 --labels=app=web"}
+  - &newcomer {kubectl: "run newcomer -n shop --image=nginx:1.27"}
+  - run: 10s
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
+  expect:
+  - connect: {from: default/lookalike, to: svc/shop/albums, port: 80, allowed: false}
+  - connect: {from: shop/newcomer, to: svc/shop/albums, port: 80, allowed: false}
+  - connect: {from: studio/photographer, to: svc/shop/albums, port: 80, allowed: true}
+  - connect: {from: default/visitor, to: svc/shop/web, port: 80, allowed: true}
+  - output: {contains: "Pictures: alps"}
+  hints: ["A policy names the port of the Pod, 8080, and not that of the Service. A rule without `from` allows every source.", "Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use."]
+- goal: Orders are printed, and Pods that do not need Redis cannot connect to it.
+  do:
+  - *lookalike
+  - *newcomer
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  - run: 1m
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
+  expect:
+  - connect: {from: default/lookalike, to: svc/shop/redis, port: 6379, allowed: false}
+  - connect: {from: shop/newcomer, to: svc/shop/redis, port: 6379, allowed: false}
+  - connect: {from: studio/photographer, to: svc/shop/redis, port: 6379, allowed: false}
+  - output: {contains: 1 printed}
+  hints: ["List two Pod selectors under `from`. The logs of `web` and `worker` show which connection times out."]
 takeaway: The shop still works, and a stranger's Pod reaches only the front page.
 solution:
   files:
@@ -36,7 +44,7 @@ solution:
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata:
-        name: deny-by-default
+        name: default-deny
       spec:
         podSelector: {}
         policyTypes: [Ingress]
@@ -49,9 +57,10 @@ solution:
         podSelector:
           matchLabels:
             app: web
+        policyTypes: [Ingress]
         ingress:
           - ports:
-              - port: 80
+              - port: 8080
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -61,43 +70,39 @@ solution:
         podSelector:
           matchLabels:
             app: albums
+        policyTypes: [Ingress]
         ingress:
           - from:
+              - podSelector:
+                  matchLabels:
+                    app: web
               - namespaceSelector:
                   matchLabels:
-                    kubernetes.io/metadata.name: ingress-nginx
+                    kubernetes.io/metadata.name: studio
             ports:
-              - port: 80
+              - port: 8080
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata:
-        name: orders
+        name: redis
       spec:
         podSelector:
           matchLabels:
-            app: orders
+            app: redis
+        policyTypes: [Ingress]
         ingress:
           - from:
               - podSelector:
                   matchLabels:
-                    app: albums
-            ports:
-              - port: 5432
-      ---
-      apiVersion: networking.k8s.io/v1
-      kind: NetworkPolicy
-      metadata:
-        name: faces
-      spec:
-        podSelector:
-          matchLabels:
-            app: faces
-        ingress:
-          - from:
+                    app: web
               - podSelector:
                   matchLabels:
-                    app: albums
+                    app: worker
             ports:
-              - port: 80
+              - port: 6379
   run: kubectl apply -f shop/
+wrong_answers:
+- replace: ["port: 8080", "port: 80"]
+  fails: [2, 3]
+  misconception: A policy names the port of the Service.

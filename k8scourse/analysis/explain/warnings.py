@@ -5,14 +5,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches
+from http import HTTPStatus
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.explain.workload_checks import owned_pods
 from k8scourse.analysis.manifests.lineage import TEMPLATES, find_owner, lineage
+from k8scourse.kube.component_helpers.http_messages import HttpRequest
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import find_untolerated_taint
 from k8scourse.kube.controllers.daemonset_rules import daemon_pod
 from k8scourse.kube.images.listening import listening_ports
 from k8scourse.kube.kinds.registry import UnknownResourceError
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
@@ -41,6 +46,7 @@ def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     template = obj if obj["kind"] == "Pod" else get_path(obj, TEMPLATES.get(obj["kind"], ("",)))
     if not isinstance(template, dict):
         return
+    yield from _server_errors(cluster, obj)
     spec = template.get("spec") or {}
     for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
         yield from _undeclared_probe_ports(cluster, container, spec)
@@ -68,6 +74,21 @@ def owner_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     last_controller = controller_of(lineage(cluster, obj)[-1])
     if last_controller is not None and last_controller["uid"] == obj["metadata"]["uid"]:
         yield "its owner references form a cycle"
+
+
+def _server_errors(cluster: BaseCluster, obj: Object) -> Iterator[str]:
+    """Report the first application that fails although its Pod is ready, which no status shows."""
+    kubelet = cluster.view.find_component(Kubelet)
+    if kubelet is None or "uid" not in obj["metadata"]:
+        return
+    pods = [obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj)
+    for pod in filter(is_pod_ready, pods):
+        for container in pod["spec"]["containers"]:
+            response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/", (), "", 0))
+            if response is not None and response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+                log = f' and logs "{response.effects[0].text.strip()}"' if response.effects else ""
+                yield f"container {container['name']} responds to GET / with status {response.status}{log}"
+                return
 
 
 def _versions_as_groups(role: Object) -> Iterator[str]:

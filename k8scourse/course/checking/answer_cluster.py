@@ -36,6 +36,8 @@ class AnswerBackend(ClusterBackend):
         super().__init__(cluster)
         self.start = cluster
         """The cluster before the answer. It is shared, so do not change it."""
+        self.deployed: Cluster | None = None
+        """In a milestone, the shared cluster on which the learner's files have just been deployed."""
         self.learners_keys: frozenset[str] = frozenset()
         """The storage keys of the objects that the learner has created."""
         self.pending_phase: PollingPhase | None = None
@@ -63,6 +65,7 @@ class AnswerBackend(ClusterBackend):
         """Return an independent copy with the same limits, which applies any *phase* when load first arrives."""
         clone = super().fork()
         clone.start = self.start
+        clone.deployed = self.deployed
         clone.pending_phase = phase or self.pending_phase
         clone.learners_keys = self.learners_keys
         return clone

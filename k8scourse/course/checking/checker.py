@@ -217,7 +217,7 @@ def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunne
         runner = GoalRunner(task, work, effort, ignored)
         evaluation = yield from _check_goals(runner)
         runs.append((runner, evaluation))
-        if evaluation.is_solved:
+        if evaluation.is_solved or task.project:
             break
     return max(runs, key=lambda run: run[1].earned)
 

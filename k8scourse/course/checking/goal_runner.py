@@ -14,6 +14,7 @@ from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.result import AnswerProblem, GoalResult
 from k8scourse.course.checking.starting_state import (
+    deployed_state,
     first_answer_index,
     is_answer,
     option_failures,
@@ -134,6 +135,8 @@ class GoalRunner:
     def _before_load(self) -> tuple[AnswerBackend, Sequence[LocatedValue]]:
         """The state that all timings share, and the task's actions from the first load onward."""
         checkpoint = self.work.checkpoint
+        if self.task.project:
+            return deployed_state(self.task, checkpoint.files), []
         is_new = self.task.is_checked_on_new_cluster
         backend = (starting_state(self.task, self.instance) if is_new else checkpoint.backend).fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)

@@ -6,7 +6,8 @@ Setup that does not depend on the answer runs once per variant. Answers run on f
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
@@ -20,17 +21,20 @@ from k8scourse.course.checking.keywords import (  # noqa: F401 (Importing them r
     readiness_history,
     same_application,
     traffic_shares,
+    visitor_steps,
 )
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
 from k8scourse.course.checking.rules.files import add_application_data
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Option, Task, TaskInstance
-from k8scourse.course.tasks.variants import Variant
+from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.shell.tree import Directory, File, walk
+from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.model import LocatedValue, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
 from k8scourse.scenario.runner import ScenarioRun
+from k8scourse.shop.images import build_context
 
 
 class BrokenTaskError(K8sCourseError):
@@ -83,6 +87,31 @@ def _starting_state(key: _Key) -> AnswerBackend:
     if failures:
         raise BrokenTaskError(f"{task.id}: {failures[0].place}: {failures[0].expected}: {failures[0].found}")
     add_application_data(backend.cluster)
+    return backend
+
+
+def deployed_state(task: Task, files: Mapping[str, str]) -> AnswerBackend:
+    """Return a milestone's starting state with *files* deployed. It is shared, so do not change it.
+
+    Raises NotSimulatedError or StepLimitError.
+    """
+    return _deployed_state(task, tuple(sorted(files.items())))
+
+
+@lru_cache(maxsize=4)
+def _deployed_state(task: Task, files: tuple[tuple[str, str], ...]) -> AnswerBackend:
+    instance = task.instance(task.variant(SELF_STUDY))
+    backend = starting_state(task, instance).fork()
+    cluster = backend.cluster
+    cluster.limit_steps(DEFAULT_MAX_STEPS * task.max_steps_factor)
+    cluster.control.set_visitors(None)
+    _write_source(task, cluster)
+    for path, text in files:
+        with suppress(OSError):  # The learner has replaced a given file with a folder.
+            _write_file(cluster, path, text)
+    if failures := run_steps(task, instance, backend, do=instance.do[first_answer_index(instance) + 1 :]):
+        raise NotSimulatedError(str(failures[0].found))
+    backend.deployed = cluster
     return backend
 
 
@@ -178,7 +207,19 @@ def write_starting_files(task: Task, instance: TaskInstance, cluster: Cluster) -
         # Commands are typed in the terminal, so a script is offered only if there is one to repair.
         if part.file_name and not (part.kind == "shell" and is_empty(starter)):
             files[part.file_name] = starter
+    _write_source(task, cluster)
     for path, text in files.items():
-        cluster.workspace.makedirs(cluster.workspace.parent(path))
-        cluster.workspace.write_text(path, text)
+        _write_file(cluster, path, text)
     return list(files)
+
+
+def _write_source(task: Task, cluster: Cluster) -> None:
+    """Provide the shop's source to a milestone that builds it. The editor does not list these files."""
+    if task.project and task.project.source_folder:
+        for path, text in build_context().items():
+            _write_file(cluster, f"{task.project.source_folder}/{path}", text)
+
+
+def _write_file(cluster: Cluster, path: str, text: str) -> None:
+    cluster.workspace.makedirs(cluster.workspace.parent(path))
+    cluster.workspace.write_text(path, text)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from k8scourse.course.checking.answer_cluster import AnswerBackend
@@ -70,12 +70,14 @@ class Checkpoint:
         evidence: What the learner has done to it.
         stages: The stages that have begun. There are none if the task has only questions or a Dockerfile.
         finished: The checkpoint at the end of each earlier stage.
+        files: The files of a milestone, whose goals look at nothing else.
     """
 
     backend: AnswerBackend
     evidence: Evidence
     stages: Sequence[Stage] = ()
     finished: Sequence[Checkpoint] = ()
+    files: Mapping[str, str] = field(default_factory=dict)
 
     @cached_property
     def rules(self) -> Restrictions:
@@ -182,6 +184,8 @@ class TaskSession(Session):
     @property
     def signature(self) -> object:
         """A value that changes when the goals may have a different result, other than by time alone."""
+        if self.task.project:
+            return self, self._activity(), self.files.version
         return self.cluster.revision, self._activity(), self.files.version, self._last_change
 
     def checkpoints(self) -> list[Checkpoint]:
@@ -189,7 +193,9 @@ class TaskSession(Session):
 
         The better of the two counts, so that watching, reading and thinking never cost points.
         """
-        if not self._stages:
+        if self.task.project and self._last_change.files != self.files.texts():
+            self._remember_change()
+        if self.task.project or not self._stages:
             return [self._last_change]
         if self._activity() != self._activity_at_last_change or (self._command is not None and self._is_on_node):
             return [self._checkpoint()]
@@ -339,4 +345,5 @@ class TaskSession(Session):
             denied_requests=list(self._guard.denied.values()),
         )
         finished = tuple(self._finished_stages)
-        return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished)
+        files = self.files.texts() if self.task.project else {}
+        return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished, files)

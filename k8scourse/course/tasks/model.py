@@ -165,6 +165,8 @@ class Project:
     """The reference files of each earlier milestone, by its ID."""
     starters: Mapping[str, str]
     """The files that this milestone introduces."""
+    source_folder: str
+    """Where the learner finds the shop's source, or "" if the milestone builds no image."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -208,7 +210,7 @@ class Task:
     def objectives(self) -> tuple[str, ...]:
         return tuple(self.raw.get("objectives", [self.title]))
 
-    @property
+    @cached_property
     def project(self) -> Project | None:
         """The project whose files the goals check, if this task is a milestone."""
         return Project(**self.raw["project"]) if "project" in self.raw else None

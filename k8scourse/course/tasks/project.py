@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from itertools import chain
+from posixpath import basename
 from typing import Any
 
 FILE = "project.yaml"
@@ -11,7 +12,7 @@ FILE = "project.yaml"
 EARLIER = "earlier-"
 """The prefix of the IDs of the goals that a milestone takes over from those before it."""
 
-_SHARED_KEYS = ("cluster", "addons", "setup", "rules", "panels", "image_tag", "wait")
+_SHARED_KEYS = ("addons", "setup", "rules", "panels", "wait")
 _MAX_STEPS_FACTOR = 10
 """The goals deploy the whole project, and some then run it for an hour."""
 
@@ -19,7 +20,7 @@ _ERRORS_FILE = "/.deploy-errors"
 _DEPLOY_GOAL = {
     "id": "deploys",
     "goal": "Your files apply without errors.",
-    "feedback": "The goals apply your files to an empty namespace, in alphabetical order.",
+    "feedback": "The goals apply your files to a new cluster, in alphabetical order.",
     "do": [{"shell": f"cat {_ERRORS_FILE}"}],
     "expect": [{"output": {"stdout": ""}}],
     "hints": ["Apply the whole folder yourself, and read the first error. It names the file."],
@@ -30,33 +31,54 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
     """Return the complete content of the last of *milestones*, which are tasks by ID in their order.
 
     It starts with the reference files of the earlier milestones. Its goals check the files and not the learner's
-    cluster: on a fork, the project's objects are removed and its folders are deployed again.
+    cluster: they deploy the files on a fork of the starting state.
     """
-    *earlier, task = milestones.values()
-    reference = {
-        name: {**one.get("files", {}), **one["solution"]["files"]} for name, one in list(milestones.items())[:-1]
+    *earlier_ids, task_id = milestones
+    task = milestones[task_id]
+    reference = {}
+    files: dict[str, str] = {}
+    settings: dict[str, Any] = {}
+    kept_goals = {}
+    for name in earlier_ids:
+        milestone = milestones[name]
+        reference[name] = {**milestone.get("files", {}), **milestone["solution"]["files"]}
+        files |= reference[name]
+        settings |= project["milestones"][basename(name)]
+        kept_goals[basename(name)] = milestone["goals"]
+    opening = [*settings.get("deploy", ()), *settings.get("prepare", ())]
+    settings |= project["milestones"][basename(task_id)]
+    for name in milestones:
+        for replaced in project["milestones"][basename(name)].get("replaces", ()):
+            del kept_goals[replaced]
+
+    content = {key: project[key] for key in _SHARED_KEYS} | dict(task)
+    content["cluster"] = {**project["cluster"], "visitors": {"url": settings["url"]}}
+    content["files"] = with_starters(files, task.get("files", {}))
+    content["opening"] = opening
+    content["parts"] = [{"type": "shell", "then": [{"shell": _deploy_script(settings)}]}]
+    content["goals"] = _all_goals(task["goals"], list(chain.from_iterable(kept_goals.values())))
+    content["max_steps_factor"] = _MAX_STEPS_FACTOR
+    if "image_tag" in settings:
+        content["image_tag"] = settings["image_tag"]
+    content["project"] = {
+        "folders": project["folders"],
+        "reference": reference,
+        "starters": task.get("files", {}),
+        "source_folder": settings.get("source_folder", ""),
     }
-    files = {path: text for own in reference.values() for path, text in own.items()}
-    commands = _deploy_commands(project, {**files, **task["solution"]["files"]})
-    # The added goals run last, because they take the most time and seldom fail.
-    own_numbers = list(range(1, len(task["goals"]) + 1))
-    goals = [*task["goals"], {**_DEPLOY_GOAL, "after": own_numbers}]
-    for number, goal in enumerate(chain.from_iterable(one["goals"] for one in earlier), 1):
-        goals.append({**goal, "id": f"{EARLIER}{number}", "after": own_numbers, "points": 0})
-    if earlier:
+    return content
+
+
+def _all_goals(own: Sequence[Mapping[str, Any]], earlier: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    # The added goals wait for the milestone's own, so that the files with which it starts earn nothing.
+    own_numbers = list(range(1, len(own) + 1))
+    inherited = []
+    for number, goal in enumerate(earlier, 1):
+        inherited.append({**goal, "id": f"{EARLIER}{number}", "after": own_numbers, "points": 0})
+    if inherited:
         # Each earlier goal has earned its points in its own milestone. Keeping all of them is worth one more.
-        inherited = [goal["id"] for goal in goals[len(own_numbers) + 1 : -1]]
-        goals[-1] |= {"after": [*own_numbers, *inherited], "points": 1}
-    return {
-        **{key: project[key] for key in _SHARED_KEYS if key in project},
-        **task,
-        "files": with_starters(files, task.get("files", {})),
-        "opening": _deploy_commands(project, files),
-        "parts": [{"type": "shell", "then": [*project["clear"], {"shell": _deploy_script(commands)}]}],
-        "goals": goals,
-        "max_steps_factor": _MAX_STEPS_FACTOR,
-        "project": {"folders": list(project["folders"]), "reference": reference, "starters": task.get("files", {})},
-    }
+        inherited[-1] |= {"after": [*own_numbers, *(goal["id"] for goal in inherited[:-1])], "points": 1}
+    return [*map(dict, own), {**_DEPLOY_GOAL, "after": own_numbers}, *inherited]
 
 
 def with_starters(files: Mapping[str, str], starters: Mapping[str, str]) -> dict[str, str]:
@@ -64,12 +86,11 @@ def with_starters(files: Mapping[str, str], starters: Mapping[str, str]) -> dict
     return {**starters, **files}
 
 
-def _deploy_commands(project: Mapping[str, Any], files: Mapping[str, str]) -> list[str]:
-    used = {path.partition("/")[0] for path in files}
-    return [command for folder, command in project["folders"].items() if folder in used]
-
-
-def _deploy_script(commands: Sequence[str]) -> str:
-    """Return a script that runs all commands, and saves the error output of those that fail for `_DEPLOY_GOAL`."""
-    lines = [f'errors=$({command} 2>&1 > /dev/null) || echo "$errors" >> {_ERRORS_FILE}' for command in commands]
-    return "\n".join(["cd /", f": > {_ERRORS_FILE}", *lines])
+def _deploy_script(settings: Mapping[str, Any]) -> str:
+    """Return a script that runs all commands, and saves the errors of those under `deploy` for `_DEPLOY_GOAL`."""
+    lines = ["cd /", f": > {_ERRORS_FILE}", *settings.get("before", ())]
+    for command in settings["deploy"]:
+        lines.append(f'errors=$({command} 2>&1 > /dev/null) || echo "$errors" >> {_ERRORS_FILE}')
+    for command in settings.get("prepare", ()):
+        lines.append(f"{command} || true")
+    return "\n".join(lines)

@@ -162,6 +162,7 @@ _FORMATTERS: dict[str, Callable[[Any], str | None]] = {
     "replicas": objects.replicas,
     "dns": _dns,
     "traffic": _traffic,
+    "failed_requests": lambda argument: f"visitors have at most {argument['at_most']} failed requests",
     "load_report": _load_report,
     "can_i": permissions.can_i,
     "can_request": permissions.can_request,

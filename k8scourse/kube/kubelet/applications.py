@@ -6,11 +6,12 @@ from collections.abc import Iterable, Iterator
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
-from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.http_messages import Effect, HttpRequest, HttpResponse
+from k8scourse.kube.component_helpers.project_images import container_with_image
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.images.application import Launch
-from k8scourse.kube.kubelet.application_host import ContainerHost
+from k8scourse.kube.kubelet.application_host import ContainerHost, RedisLists
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, Target, find_container
 from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
 from k8scourse.kube.shell.commands import ProcessExit
@@ -103,6 +104,12 @@ class Applications:
         container = client["spec"]["containers"][0]
         target = client, container, runtime, runtime.containers[container["name"]]
         return ContainerHost(self._processes, target, []).redis(host, int(port), password).values(name)
+
+    def lists_of(self, pod: Object) -> RedisLists | None:
+        """Return a copy of the lists in a Pod's Redis server, or None if it runs none."""
+        container = container_with_image(pod, "redis")
+        target = self._processes.running(pod, container) if container else None
+        return RedisLists(ContainerHost(self._processes, target, [])) if target else None
 
     def work(self, target: Target) -> None:
         """Let a worker finish its item and take the next one."""

@@ -115,6 +115,8 @@ class Kubelet(Component):
         """The pods that wait because of MAX_REJECTIONS, with the reason."""
         self._network_refresh_scheduled = False
         """Whether `refresh_network` is already scheduled."""
+        self.serving_revision = 0
+        """Increases whenever a web server may respond differently although no object has changed."""
 
     def start(self) -> None:
         """Watch pods and nodes."""
@@ -136,6 +138,7 @@ class Kubelet(Component):
         self.tools.start_delays = source.tools.start_delays
         # Update in place, because `processes` and `queries` share this dict.
         self._pods.update((key, runtime.copy()) for key, runtime in source._pods.items())
+        self.serving_revision = source.serving_revision
         self._requests = source._requests.copy()
         self._held = source._held.copy()
         self._queued = source._queued.copy()
@@ -239,6 +242,7 @@ class Kubelet(Component):
         """Sync one pod and report its status."""
         # Dequeue first, so that the sync can queue the pod again.
         self._queued.discard(key)
+        self.serving_revision += 1
         pod = self.informers.get("pods", key[1], key[0])
         runtime = self._pods.get(key)
         # The pod was deleted or recreated, so discard the old containers.
@@ -456,6 +460,7 @@ class Kubelet(Component):
     def proxies_updated(self) -> None:
         """Timer callback: the removal of a Pod has reached the proxies."""
         self.tools.processes.stale_endpoints.drop_oldest()
+        self.serving_revision += 1
         self.network_changed(None, None)
 
     def network_changed(self, old: Object | None, new: Object | None) -> None:
@@ -485,6 +490,7 @@ class Kubelet(Component):
         target = self._find_running_container(key, uid, container, serial)
         if target is not None:
             pod, _, runtime, _ = target
+            self.serving_revision += 1
             self.probing.wake(pod, runtime)
             self.network_changed(None, None)
 
@@ -596,6 +602,7 @@ class Kubelet(Component):
             return
         if self.heartbeats.alive(runtime.node):
             self.changes.refresh_volumes(pod, runtime, source)
+            self.serving_revision += 1
             self.network_changed(None, None)
         # Postpone the sync while the kubelet is disconnected.
         else:
@@ -625,6 +632,7 @@ class Kubelet(Component):
         found = self._find_running_container(key, uid, container, serial)
         if found is not None:
             self.starter.handle_file_change(*found)
+            self.serving_revision += 1
             self.notes.collect(found[0], found[2])
             self.probing.wake(found[0], found[2])
 
@@ -635,6 +643,8 @@ class Kubelet(Component):
             pod, spec, runtime, state = found
             self.probing.wake(pod, runtime)
             # A server's responses may depend on the files.
+            if self.tools.processes.servers.speaks_http(spec):
+                self.serving_revision += 1
             self.network_changed(None, None)
             if state.demands:
                 self.starter.handle_new_usage(pod, spec, state)

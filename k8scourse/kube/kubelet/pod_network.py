@@ -13,10 +13,10 @@ import re
 from collections import Counter
 from urllib.parse import parse_qsl, unquote
 
-from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
 from k8scourse.kube.apiserver.simulated_clients import http_reply, read_only
 from k8scourse.kube.client.component import ComponentContext
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import ContainerServers

@@ -13,8 +13,6 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
-from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.addons.keda.extra_scaler_validation import pre_parse_error
 from k8scourse.kube.addons.keda.scaler_rules import cross_field_errors, post_parse_error
@@ -22,6 +20,8 @@ from k8scourse.kube.addons.keda.scaler_types import RESOURCES, Parameter, metric
 from k8scourse.kube.addons.keda.trigger_parameters import TriggerParameters, Values
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements, trigger_key
+from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.machinery.cron import parse_schedule
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.labels import parse_selector

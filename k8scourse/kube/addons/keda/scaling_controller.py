@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any, ClassVar, NamedTuple
 
-from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.addons.keda.authentication import container_environment, resolve_auth_ref
 from k8scourse.kube.addons.keda.scaled_object import annotations_of, modifiers
@@ -19,6 +18,7 @@ from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Informers, Key
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
+from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError, internal_error
 from k8scourse.kube.machinery.timestamps import format_time

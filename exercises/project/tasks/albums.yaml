@@ -1,0 +1,127 @@
+title: Add the album service
+minutes: 10
+task: |
+  So far, the pictures are part of the image. With `args: [albums]`, the same image runs a service that stores pictures, on port 8080. `web` uses it if the variable `ALBUMS_URL` has its URL. The gallery is then empty, until your photographer uploads the pictures:
+
+  `kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples`
+files:
+  shop/albums.yaml: ""
+goals:
+- goal: The Deployment `albums` has a ready Pod with the label `app=albums`.
+  expect:
+  - field: {kind: Deployment, namespace: shop, name: albums, path: "status.readyReplicas", greater_than: 0}
+  - field: {kind: Deployment, namespace: shop, name: albums, path: "spec.template.metadata.labels.app", equals: albums}
+  hints: ["Copy `shop/web.yaml`, and change the name and the labels. Use one replica, because each Pod has its own files."]
+- goal: The photographer can upload to the Service `albums` on port 80.
+  after: [1]
+  do:
+  - &upload {kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/zebra.svg", may_fail: true}}
+  expect: [{output: {contains: Stored}}]
+  hints: ["Add a second Service to `shop/services.yaml`, after a line `---`."]
+- goal: An uploaded picture appears in the gallery.
+  after: [2]
+  feedback: "`kubectl exec -n default visitor -- curl -s http://web.shop` lists the pictures. After an error, read the logs of `web`."
+  do:
+  - *upload
+  - kubectl: {command: "exec -n default visitor -- sh -c 'curl -sS -m 3 web.shop; curl -sS -m 3 web.shop'", may_fail: true}
+  expect: [{output: {contains: zebra}}, {output: {not_contains: no pictures}}]
+  hints: ["Within a namespace, the name of a Service is a host name.", "In `shop/web.yaml`, set `ALBUMS_URL` to `http://albums` under `env`."]
+takeaway: One service now calls another. Delete the Pod of `albums` to see why a later chapter gives it a volume.
+solution:
+  files:
+    shop/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+    shop/albums.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: albums
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: albums
+        template:
+          metadata:
+            labels:
+              app: albums
+          spec:
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                args: [albums]
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+    shop/services.yaml: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: web
+      spec:
+        selector:
+          app: web
+        ports:
+          - port: 80
+            targetPort: 8080
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: albums
+      spec:
+        selector:
+          app: albums
+        ports:
+          - port: 80
+            targetPort: 8080
+  run: |
+    kubectl apply -f shop/
+    kubectl rollout status deployment/albums
+    kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples

@@ -1,0 +1,69 @@
+title: Print on the GPU node
+minutes: 10
+task: The node `gpu-1` is reserved for preparing prints. Move `worker` there. Look at the node's labels and taints first.
+goals:
+- goal: "`worker` can run on `gpu-1`, and prints orders there."
+  feedback: "`kubectl describe node gpu-1` shows its labels and taints."
+  do:
+  - kubectl: cordon n1 n2 n3 control-plane
+  - kubectl: delete pods -n shop -l app=worker
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  - run: 1m
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
+  expect: [{output: {contains: 1 printed}}]
+  hints: ["The Pod template needs a toleration for the node's taint."]
+- goal: If that node is unavailable, orders wait, and `worker` does not run elsewhere.
+  after: [1]
+  do:
+  - kubectl: cordon gpu-1
+  - kubectl: delete pods -n shop -l app=worker
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  - run: 1m
+  expect:
+  - count: {kind: Pod, namespace: shop, selector: app=worker, where: {status.phase: Running}, equals: 0}
+  hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with the node's label."]
+takeaway: The taint keeps other Pods off the expensive node, and the selector keeps `worker` on it.
+solution:
+  files:
+    shop/worker.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: worker
+      spec:
+        replicas: 1
+        selector:
+          matchLabels:
+            app: worker
+        template:
+          metadata:
+            labels:
+              app: worker
+          spec:
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                args: [worker]
+                env:
+                  - name: REDIS_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: redis
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+            nodeSelector:
+              accelerator: gpu
+            tolerations:
+              - key: dedicated
+                value: gpu
+                effect: NoSchedule
+  run: kubectl apply -f shop/
+wrong_answers:
+- replace: ["accelerator: gpu", "dedicated: gpu"]
+  fails: [1]
+  misconception: A taint is also a label.

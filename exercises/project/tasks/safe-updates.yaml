@@ -1,0 +1,71 @@
+title: Update your shop without downtime
+minutes: 10
+task: |
+  Run `kubectl set image deployment/web '*=photo-shop:2.0'`, and watch your visitors. Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.
+goals:
+- goal: No request fails during an update to the broken `photo-shop:2.1`.
+  do:
+  - start_visitors: http://web.shop
+  - kubectl: set image -n shop deployment/web *=photo-shop:2.1
+  - run: 1m
+  expect: [{failed_requests: {at_most: 0}}]
+  hints: ["A rollout continues as soon as a new Pod is ready. What decides that?", "Add a `readinessProbe` with `httpGet` to the container."]
+- goal: No request fails during an update to `photo-shop:2.0`.
+  feedback: Requests can fail at a Pod that is starting, and at one that is stopping.
+  do:
+  - start_visitors: http://web.shop
+  - kubectl: set image -n shop deployment/web *=photo-shop:2.0
+  - kubectl: rollout restart -n shop deployment/web
+  - kubectl: rollout status -n shop deployment/web --timeout=5m
+  - run: 15s
+  expect: [{failed_requests: {at_most: 0}}]
+  hints: ["A deleted Pod still gets requests for a moment, so it must not stop at once.", "Add `lifecycle: {preStop: {sleep: {seconds: 5}}}` to the container."]
+- goal: The container has a CPU request and a memory limit.
+  expect:
+  - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.requests.cpu", matches: ".+"}
+  - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", matches: ".+"}
+  hints: ["Under `resources`, a request of `100m` and a limit of `128Mi` are enough."]
+takeaway: The probe protects visitors from a Pod that is starting or broken, and the hook from one that is stopping.
+solution:
+  files:
+    shop/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+  run: kubectl apply -f shop/
+wrong_answers:
+- replace: ["/readyz", "/healthz"]
+  fails: [1]
+  misconception: A process that is alive can serve pages.
+- replace: ["seconds: 5", "seconds: 0"]
+  fails: [2]
+  misconception: A readiness probe alone prevents downtime.

@@ -1,0 +1,81 @@
+title: Name your shop
+minutes: 10
+task: "`web` reads its heading from the variable `SHOP_TITLE`, and the password of its page `/staff` from `STAFF_PASSWORD`. The Secret `passwords` already exists, so that no password has to be in your files."
+files:
+  shop/settings.yaml: ""
+goals:
+- goal: The heading is a name of your choice, from the key `title` of a ConfigMap `settings`.
+  do:
+  - patch: {kind: ConfigMap, namespace: shop, name: settings, patch: {data: {title: Another title}}}
+  - kubectl: delete pods -n shop -l app=web
+  - run: 45s
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
+  expect: [{output: {contains: Another title}}]
+  hints: ["Write the ConfigMap in `shop/settings.yaml`. In `shop/web.yaml`, use `valueFrom` with `configMapKeyRef`."]
+- goal: The staff's password comes from the key `staff` of the Secret `passwords`.
+  do:
+  - patch: {kind: Secret, namespace: shop, name: passwords, patch: {stringData: {staff: changed}}}
+  - kubectl: delete pods -n shop -l app=web
+  - run: 45s
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop/staff", may_fail: true}}
+  - check: [{output: {contains: Please log in}}]
+  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:changed http://web.shop/staff", may_fail: true}}
+  expect: [{output: {not_contains: Please log in}}]
+  hints: ["`secretKeyRef` works like `configMapKeyRef`."]
+takeaway: The shop has your name on it, and the image has not changed.
+solution:
+  files:
+    shop/web.yaml: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: web
+        template:
+          metadata:
+            labels:
+              app: web
+          spec:
+            containers:
+              - name: photo-shop
+                image: photo-shop:1.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 64Mi
+                  limits:
+                    memory: 128Mi
+                readinessProbe:
+                  httpGet:
+                    path: /readyz
+                    port: 8080
+                  periodSeconds: 5
+                lifecycle:
+                  preStop:
+                    sleep:
+                      seconds: 5
+                env:
+                  - name: ALBUMS_URL
+                    value: http://albums
+                  - name: SHOP_TITLE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: settings
+                        key: title
+                  - name: STAFF_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: passwords
+                        key: staff
+    shop/settings.yaml: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: settings
+      data:
+        title: Northern Light Prints
+  run: kubectl apply -f shop/

@@ -1,0 +1,121 @@
+"""One incident in a copy of the shop: what its customers do, what is measured, and the moments to show."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from k8scourse.api import Cluster
+from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.cluster.visitors import Visit
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
+from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.views.live.shop import NAMESPACE, count_orders
+
+URL = "https://shop.example"
+_MAX_STEPS = 20_000
+
+
+class Moment(NamedTuple):
+    """A state to draw, with a caption in Markdown."""
+
+    caption: str
+    cluster: Cluster
+    seconds: int
+    """The time since the incident began."""
+    keys: Sequence[str]
+    """The objects to highlight."""
+
+
+class Incident:
+    """A fork of the deployed shop, which has visitors from now on.
+
+    Attributes:
+        problems: Why the shop has not passed, as sentences.
+        reached: What an intruder has gained access to.
+    """
+
+    def __init__(self, shop: Cluster) -> None:
+        self.cluster = shop.fork()
+        self.cluster.limit_steps(_MAX_STEPS)
+        self.cluster.control.set_visitors(VisitorsConfig(URL, is_watched=False))
+        self.moments: list[Moment] = []
+        self.problems: list[str] = []
+        self.reached: list[str] = []
+        self.seconds = 0
+        self.orders = 0
+        self.pod_seconds = 0
+        self.waiting_seconds = 0
+        self.lost_pictures = 0
+
+    def show(self, caption: str, keys: Sequence[str] = ()) -> None:
+        """Keep the present state for the picture."""
+        self.moments.append(Moment(caption, self.cluster.fork(), self.seconds, keys))
+
+    def run(self, seconds: int) -> None:
+        """Let time pass. The present Pods and unprinted orders count for all of it, so keep busy steps short."""
+        self.pod_seconds += seconds * len(self.pods())
+        self.waiting_seconds += seconds * self.unprinted_orders
+        self.cluster.control.run(seconds * SECOND)
+        self.seconds += seconds
+
+    def send(self, source: str, method: str, url: str, body: str, attempt: int = 0) -> int | None:
+        """Send a request that changes data, and return its status."""
+        trace = self.cluster.request(source, f"{url}#{urlencode({'method': method, 'body': body})}", attempt=attempt)
+        self.cluster.control.deliver(trace)
+        return trace.code
+
+    def place_orders(self, count: int) -> None:
+        """Let customers order prints. An order that the shop refuses counts too."""
+        for _ in range(count):
+            self.send(OUTSIDE, "POST", f"{URL}/orders", "picture=alps", self.orders)
+            self.orders += 1
+
+    def pods(self, app: str = "") -> list[Object]:
+        """Return the Pods that occupy a node, of one application or of all."""
+        pods = []
+        for pod in self.cluster.view.informers.list("pods", NAMESPACE):
+            is_selected = not app or get_path(pod, "metadata.labels.app") == app
+            if is_selected and pod["spec"].get("nodeName") and not is_terminal(pod):
+                pods.append(pod)
+        return pods
+
+    def ready_pods(self, app: str) -> list[Object]:
+        """Return the ready Pods of an application."""
+        return [pod for pod in self.pods(app) if is_pod_ready(pod)]
+
+    def visits(self) -> list[Visit]:
+        """Return what the next few visitors get."""
+        return self.cluster.view.visits(self.cluster.now)
+
+    @property
+    def unprinted_orders(self) -> int:
+        """The orders that are waiting, in progress or lost."""
+        return max(0, self.orders - count_orders(self.cluster).printed) if self.orders else 0
+
+    @property
+    def requests(self) -> tuple[int, int]:
+        """The numbers of answered and of failed requests."""
+        visitors = self.cluster.view.visitors
+        answered = visitors.counts(self.cluster.now)[0] if visitors else 0
+        # Visitors count nothing while the shop's host name does not exist.
+        return answered, self.seconds * VisitorsConfig.rate - answered
+
+    @property
+    def failed_requests(self) -> int:
+        """The number of requests that got an error or no response."""
+        return self.requests[1]
+
+    @property
+    def mean_wait(self) -> int:
+        """The average number of seconds from an order to its print."""
+        return round(self.waiting_seconds / max(self.orders, 1))
+
+    @property
+    def pod_hours(self) -> float:
+        """The time for which all Pods together have occupied nodes."""
+        return round(self.pod_seconds / 3600, 1)

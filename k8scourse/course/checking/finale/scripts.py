@@ -1,0 +1,232 @@
+"""What happens in each incident. The goals in exercises/project/tasks/finale.yaml state the same limits."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import lru_cache
+from http import HTTPStatus
+
+from k8scourse.api import Cluster
+from k8scourse.course.checking.finale.incident import URL, Incident
+from k8scourse.course.checking.phases import PHASES, apply_phase
+from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
+from k8scourse.kube.machinery.fieldpath import all_fields, get_path
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.networking import request_trace
+from k8scourse.shop.photo_shop.albums import sample_pictures
+from k8scourse.views.live.scene import key_of
+from k8scourse.views.live.shop import NAMESPACE, count_orders
+
+MAX_MEAN_WAIT = 45
+MAX_POD_HOURS = 7.5
+
+_SERVERS = ("web", "albums")
+_INTRUDER = "Pod/default/intruder"
+_INTERNET = "tcp://203.0.113.9:443"
+_DEFACED = (
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30"><path d="M0 0h40v30H0z" fill="#b00"/>'
+    '<path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>'
+)
+
+
+@lru_cache(maxsize=12)
+def play(shop: Cluster, title: str) -> Incident:
+    """Play one of `SCRIPTS`. Neither *shop* nor the result may be changed. Raises StepLimitError."""
+    return SCRIPTS[title](shop)
+
+
+def _sale(shop: Cluster) -> Incident:
+    sale = Incident(shop)
+    # The autoscalers have just looked at the queue, so that no design passes by lucky timing.
+    apply_phase(sale.cluster, PHASES[0])
+    sale.show("The **sale** begins. Customers order 60 prints in half a minute.")
+    while sale.seconds < 30 or (sale.unprinted_orders and sale.seconds < 300):
+        if sale.seconds < 30:
+            sale.place_orders(10)
+        sale.run(5)
+        if sale.seconds in (5, 20, 35, 60, 90) and sale.unprinted_orders:
+            waiting = pluralize(count_orders(sale.cluster).waiting, "order")
+            workers = pluralize(len(sale.ready_pods("worker")), "worker")
+            sale.show(f"The queue has **{waiting}** for **{workers}**.")
+
+    if sale.unprinted_orders:
+        sale.problems.append(f"After five minutes, {sale.unprinted_orders} of 60 orders were not printed.")
+        sale.show(sale.problems[-1])
+    else:
+        sale.show(f"All orders are printed. Customers waited **{sale.mean_wait} seconds** on average.")
+        if sale.mean_wait > MAX_MEAN_WAIT:
+            workers = pluralize(len(sale.ready_pods("worker")), "worker")
+            sale.problems.append(f"Orders waited {sale.mean_wait} seconds on average, with {workers} in the end.")
+
+    while sale.seconds < 3600:
+        sale.run(min(30 if sale.seconds < 600 else 300, 3600 - sale.seconds))
+    workers = pluralize(len(sale.pods("worker")), "worker")
+    sale.show(f"An hour later, the shop has **{workers}**. It has used **{sale.pod_hours} Pod hours**.")
+    if sale.pod_hours > MAX_POD_HOURS:
+        sale.problems.append(f"The shop used {sale.pod_hours} Pod hours, and had {len(sale.pods())} Pods while idle.")
+    return sale
+
+
+def _worst_node_failure(shop: Cluster) -> Incident:
+    nodes = set()
+    for pod in shop.view.informers.list("pods", NAMESPACE):
+        # The workers need the only GPU, so no design could do without their node.
+        if pod["spec"].get("nodeName") and get_path(pod, "metadata.labels.app") != "worker":
+            nodes.add(pod["spec"]["nodeName"])
+    failures = [_node_failure(shop, node) for node in sorted(nodes) or ["n1"]]
+    return max(failures, key=lambda failure: (len(failure.problems), failure.failed_requests))
+
+
+def _node_failure(shop: Cluster, node: str) -> Incident:
+    failure = Incident(shop)
+    cluster = failure.cluster
+    keys = [f"Node//{node}"]
+    # The image has the other pictures too, so only a new one shows that the gallery comes from a volume.
+    failure.send("studio/photographer", "PUT", "http://albums.shop/pictures/today.svg", sample_pictures()["sunset"])
+    failure.run(10)
+    failure.place_orders(5)
+    failure.show("Your Pods were placed while the nodes joined one by one. Customers order 5 prints.")
+    cluster.control.power_off(node)
+    cluster.stop_kubelet(node)
+    failure.run(10)
+    failure.show(f"The node **{node}** loses its power. Kubernetes has not noticed yet.", keys)
+
+    failure.run(50)
+    if all(visit.is_answered for visit in failure.visits()):
+        failure.show(f"**{node}** is `NotReady`. The Services use only the other Pods, and the gallery works.", keys)
+    else:
+        missing = [f"`{app}`" for app in _SERVERS if not failure.ready_pods(app)]
+        cause = f"no Pod of {' or '.join(missing)} was ready" if missing else f"requests for {URL} failed"
+        failure.problems.append(f"A minute after {node} stopped, {cause}.")
+        failure.show(failure.problems[-1], keys)
+
+    failure.run(120)
+    cluster.kubectl(f"taint node {node} {OUT_OF_SERVICE}=nodeshutdown:NoExecute")
+    failure.run(1)
+    failure.show(f"An administrator marks **{node}** as out of service, so its Pods and disks can move.", keys)
+    failure.run(119)
+    names = [*sample_pictures(), "today"]
+    for visit in failure.visits():
+        lost = sum(f'alt="{name}"' not in visit.page for name in names)
+        failure.lost_pictures = max(failure.lost_pictures, lost)
+    if failure.unprinted_orders or failure.lost_pictures:
+        losses = f"{pluralize(failure.unprinted_orders, 'order')} and {pluralize(failure.lost_pictures, 'picture')}"
+        failure.problems.append(f"Five minutes after {node} stopped, {losses} were missing.")
+        failure.show(failure.problems[-1])
+    else:
+        failure.show("The shop has recovered, with all its pictures. The 5 orders are printed.")
+    return failure
+
+
+def _releases(shop: Cluster) -> Incident:
+    release = Incident(shop)
+    cluster = release.cluster
+    release.run(5)
+    for app in _SERVERS:
+        _update(release, app)
+
+    failed_before = release.failed_requests
+    cluster.kubectl(f"set image -n {NAMESPACE} deployment/web *=photo-shop:2.1")
+    release.run(1)
+    release.show("The pipeline releases **2.1** of `web`. Nobody knows that it is broken.")
+    release.run(59)
+    if failed := release.failed_requests - failed_before:
+        release.problems.append(f"{pluralize(failed, 'request')} failed in the minute after the broken release.")
+        release.show(release.problems[-1])
+    else:
+        release.show("The broken Pod never becomes ready, so the rollout stops and no visitor sees it.")
+    cluster.kubectl(f"rollout undo -n {NAMESPACE} deployment/web")
+    release.run(40)
+    release.show("The pipeline rolls `web` back.")
+    return release
+
+
+def _update(release: Incident, app: str) -> None:
+    cluster = release.cluster
+    deployment = f"-n {NAMESPACE} deployment/{app}"
+    failed_before = release.failed_requests
+    old_pods = set(map(key_of, release.pods(app)))
+    with cluster.paused():
+        cluster.kubectl(f"set image {deployment} *=photo-shop:2.0")
+        # The learner may already use that image.
+        cluster.kubectl(f"rollout restart {deployment}")
+    release.run(8)
+    release.show(f"The pipeline updates `{app}`. A new Pod needs 10 seconds before it can respond.")
+    deadline = release.seconds + 300
+    while old_pods.intersection(map(key_of, release.pods(app))) and release.seconds < deadline:
+        release.run(15)
+    release.run(15)
+    if release.seconds > deadline or not release.ready_pods(app):
+        release.problems.append(f"The update of `{app}` did not finish. Try `kubectl rollout restart deploy/{app}`.")
+    elif failed := release.failed_requests - failed_before:
+        release.problems.append(f"{pluralize(failed, 'request')} failed while the Pods of `{app}` were replaced.")
+    else:
+        release.show(f"All Pods of `{app}` are replaced, and no request has failed.")
+        return
+    release.show(release.problems[-1])
+
+
+def _intruder(shop: Cluster) -> Incident:
+    attack = Incident(shop)
+    attack.cluster.kubectl("run intruder -n default --image=busybox:1.37 --labels=app=web -- sleep infinity")
+    attack.run(10)
+    if not all(visit.is_answered for visit in attack.visits()) or not attack.ready_pods("web"):
+        attack.problems.append(f"Visitors cannot use {URL} even before the intruder arrives.")
+    attack.show("An **intruder** starts a Pod in the namespace `default`.", [_INTRUDER])
+    if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
+        _attack_from_outside(attack)
+    _attack_from_web(attack)
+    if attack.reached:
+        attack.problems.append(f"The intruder reached {', '.join(attack.reached)}.")
+    return attack
+
+
+def _attack_from_outside(attack: Incident) -> None:
+    statuses = []
+    for name in sample_pictures():
+        statuses.append(attack.send("intruder", "PUT", f"http://albums.shop/pictures/{name}.svg", _DEFACED))
+    attack.run(10)
+    if HTTPStatus.CREATED in statuses:
+        attack.reached.append("the pictures")
+        attack.show("The intruder connects to `albums`, and **replaces your pictures**.", [_INTRUDER])
+    servers = [pod for pod in attack.ready_pods("redis") if _connects(attack, "intruder", _redis_url(pod))]
+    if servers:
+        attack.reached.append("Redis")
+        attack.show("The intruder **connects to Redis**, and can guess passwords.", list(map(key_of, servers)))
+    if not attack.reached:
+        attack.show("The intruder can connect neither to `albums` nor to Redis.", [_INTRUDER])
+
+
+def _attack_from_web(attack: Incident) -> None:
+    pods = attack.ready_pods("web")
+    gains = []
+    if any(_has_token(pod) for pod in pods):
+        gains.append("an API token")
+    if any(_connects(attack, f"{NAMESPACE}/{pod['metadata']['name']}", _INTERNET) for pod in pods):
+        gains.append("the internet")
+    attack.reached += gains
+    attack.run(10)
+    result = f"and reaches **{' and '.join(gains)}**" if gains else "but finds no API token and no way to the internet"
+    attack.show(f"Through a bug, the intruder runs code in `web`, {result}.", list(map(key_of, pods)))
+
+
+def _redis_url(pod: Object) -> str:
+    return f"tcp://{pod['status']['podIP']}:6379"
+
+
+def _has_token(pod: Object) -> bool:
+    return any(path[-1] == "serviceAccountToken" for path, _ in all_fields(pod["spec"]))
+
+
+def _connects(attack: Incident, source: str, url: str) -> bool:
+    return attack.cluster.request(source, url).outcome in (request_trace.REACHED, request_trace.LEFT)
+
+
+SCRIPTS: Mapping[str, Callable[[Cluster], Incident]] = {
+    "Sale": _sale,
+    "Node failure": _worst_node_failure,
+    "Releases": _releases,
+    "Intruder": _intruder,
+}
+"""The incidents by title, in their order."""

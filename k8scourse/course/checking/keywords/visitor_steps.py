@@ -1,0 +1,39 @@
+"""The keywords that check what visitors experience (see docs/tasks.md)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.course.checking.answer_cluster import answer_backend
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
+
+
+@action("start_visitors")
+def start_visitors(context: ScenarioContext, url: str) -> None:
+    """Send requests from now on, in place of any earlier visitors."""
+    answer_backend(context).cluster.control.set_visitors(VisitorsConfig(url, is_watched=False))
+
+
+@expectation("failed_requests")
+def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check how many of the visitors' requests have failed since the starting state."""
+    backend = answer_backend(context)
+    visitors = backend.cluster.view.visitors
+    answered, failed = visitors.counts(backend.cluster.now) if visitors else (0, 0)
+    if visitors is None or not answered:
+        return UnmetExpectation("no request is answered")
+    failed -= visitors.counts(backend.start.now)[1]
+    return UnmetExpectation(f"{failed} of their requests failed") if failed > argument["at_most"] else None
+
+
+@expectation("survives")
+def survives(context: ScenarioContext, title: str) -> UnmetExpectation | None:
+    """Play an incident of the project's finale."""
+    from k8scourse.course.checking.finale.scripts import play  # Only one task needs this.
+
+    backend = answer_backend(context)
+    problems = play(backend.deployed or backend.cluster.fork(), title).problems
+    return UnmetExpectation(" ".join(problems)) if problems else None
