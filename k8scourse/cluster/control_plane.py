@@ -195,6 +195,7 @@ class ControlPlane:
             self.config.stop_delays,
             _run_kubectl,
             COMPONENT_NAMES,
+            lambda: self.network,
         )
         self.watches = engine.components[Watches.name] = Watches(engine, informers)
 

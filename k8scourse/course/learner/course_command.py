@@ -94,7 +94,7 @@ def _export(attempt: Attempt) -> str:
     except OSError as error:
         return f"Cannot save the folder: {error.strerror}"
     warnings = [f"Warning: {path} is left out. {UNPORTABLE}" for path in unportable_files(attempt.task, files)]
-    return "\n".join([f"Saved your files in {folder}", *warnings])
+    return "\n".join([f"Saved your shop in {folder}", "Its README.md says how to run it on a real cluster.", *warnings])
 
 
 def _import(attempt: Attempt, *, is_reference: bool) -> str:

@@ -12,6 +12,7 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
+from k8scourse.shop.repository import repository_files
 
 FILES_SUFFIX = ".files.json"
 """The suffix of the copy of an attempt's files."""
@@ -89,15 +90,15 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
 
 
 def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:
-    """Write the project's files to a new folder in *parent*, and return it. Raises OSError."""
+    """Write the project's files and all that they need to a new folder in *parent*, and return it. Raises OSError."""
     names = (EXPORT_FOLDER if number == 1 else f"{EXPORT_FOLDER}-{number}" for number in count(1))
     target = next(parent / name for name in names if not (parent / name).exists())
     with tempfile.TemporaryDirectory(dir=parent) as staging:
         folder = Path(staging, EXPORT_FOLDER)
         folder.mkdir()
-        for path, text in project_files(task, files).items():
-            if text.strip():
-                (folder / path).parent.mkdir(parents=True, exist_ok=True)
-                (folder / path).write_text(text, "utf-8")
+        for path, text in repository_files(project_files(task, files), task.raw.get("image_tag", "")).items():
+            (folder / path).parent.mkdir(parents=True, exist_ok=True)
+            # Bash does not accept the line endings of Windows.
+            (folder / path).write_text(text, "utf-8", newline="\n")
         folder.rename(target)
     return target

@@ -83,7 +83,8 @@ def _all_goals(own: Sequence[Mapping[str, Any]], earlier: Sequence[Mapping[str, 
 
 def with_starters(files: Mapping[str, str], starters: Mapping[str, str]) -> dict[str, str]:
     """Return the files of earlier milestones and the new ones. Those come first, so that the editor shows them."""
-    return {**starters, **files}
+    # An empty file is one that an earlier milestone has removed.
+    return {**starters, **{path: text for path, text in files.items() if text}}
 
 
 def _deploy_script(settings: Mapping[str, Any]) -> str:

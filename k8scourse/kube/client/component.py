@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, ClassVar, Self
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP, SERVICE_ACCOUNT_USER, service_account_groups
 from k8scourse.kube.client.client import Client, Handler
@@ -21,6 +21,9 @@ from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
 from k8scourse.simulation.journal import Decision, Subject
+
+if TYPE_CHECKING:
+    from k8scourse.kube.networking.policies.network import ClusterNetwork
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +55,8 @@ class ComponentContext:
     """Runs a kubectl command for a container, with a handler and the current time."""
     programs: Mapping[str, Sequence[str]] = field(default_factory=dict[str, Sequence[str]])
     """The names of the components in each binary of the control plane."""
+    network: Callable[[], ClusterNetwork] | None = None
+    """Returns the shared index of the current Pods and NetworkPolicies."""
 
 
 class Component:

@@ -197,7 +197,6 @@ class PodNetwork:
 
     def trace(self, url: str, attempt: int = 0) -> RequestTrace:
         """Send a request along the same path as `Cluster.request`. Raises ValueError for an invalid URL."""
-        from k8scourse.kube.networking.policies.network import network_of
         from k8scourse.kube.networking.request import Tracer
 
         if url.startswith(KUBECTL):
@@ -210,7 +209,7 @@ class PodNetwork:
             self._servers,
             f"{metadata['namespace']}/{metadata['name']}",
             url,
-            network=network_of(self._informers, self._context.network_policy),
+            network=self._context.network() if self._context.network else None,
             attempt=attempt,
             sender=sender,
         ).trace()

@@ -91,6 +91,7 @@ from k8scourse.kube.storage.disks import Disks, Files
 _FIRST_MINUTE = 60_000_000_000
 _TARGET_ROOT = "/proc/1/root"
 _SYSTEM_FOLDERS = ("/bin/", "/sbin/", "/usr/")
+_MAX_SERVER_MACHINES = 32
 
 
 class Processes:
@@ -112,6 +113,8 @@ class Processes:
         self.applications = Applications(self, context)
         self.stale_endpoints = StaleEndpoints(context)
         self.updates = FileUpdates(self, context)
+        self._server_machines: dict[tuple[str, str], tuple[object, Machine]] = {}
+        """The latest result of `server_machine` for each container, with its inputs. Every request needs one."""
         self._serves = False
         """A reentrancy guard for serving a page: flushing other containers' writes can trigger more requests."""
 
@@ -279,11 +282,18 @@ class Processes:
                 self.flush_disks({mount.disk for mount in mounts})
             finally:
                 self._serves = False
-        current = replace(state, found=None, replaced_files=None)
-        machine = self.machine(pod, container, runtime, current, self._engine.now)
-        machine.files.overlay(container_files(mounts, {mount.disk: self._disks.read(mount.disk) for mount in mounts}))
-        machine.demands = list(state.demands)
-        return machine
+        contents = {mount.disk: self._disks.read(mount.disk) for mount in mounts}
+        inputs = pod, state.serial, contents, self.projected_files(pod, container, runtime, state)
+        key = runtime.uid, container["name"]
+        if key not in self._server_machines or self._server_machines[key][0] != inputs:
+            current = replace(state, found=None, replaced_files=None)
+            machine = self.machine(pod, container, runtime, current, self._engine.now)
+            machine.files.overlay(container_files(mounts, contents))
+            if len(self._server_machines) > _MAX_SERVER_MACHINES:
+                self._server_machines.clear()
+            self._server_machines[key] = inputs, machine
+        machine = self._server_machines[key][1]
+        return replace(machine, files=machine.files.copy(), now=self._engine.now, demands=list(state.demands))
 
     def lacks_document(self, pod: Object, container: Object, path: str) -> bool:
         """Return whether a real container certainly lacks *path* if `served_files` does."""
@@ -866,7 +876,8 @@ class Processes:
                 # Terminated containers have already flushed their writes.
                 if state is None or state.state != RUNNING or state.flushed_at == self._engine.now:
                     continue
-                if any(disk in disks for disk in state.found or ()):
+                # An application writes at once, through `persist`.
+                if state.launch is None and any(disk in disks for disk in state.found or ()):
                     writers[id(state)] = (pod, container, runtime, state)
         histories = [(self.history(*one, one[3].started_at, self._engine.now), one) for one in writers.values()]
         # If several have written the same file, the last one has seen the writes of the others.

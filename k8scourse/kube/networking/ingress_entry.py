@@ -36,6 +36,8 @@ class IngressResult:
     """The settings of the matching Ingress."""
     path: str = "/"
     """The path sent to the backend."""
+    location: str = ""
+    """The target of a redirect."""
 
 
 def is_ingress_host(objects: Objects, host: str) -> bool:
@@ -122,22 +124,24 @@ def _route_nginx(
     backend = ingress_nginx.find_backend(ingresses, host, url.path, settings)
     found = ingress_nginx.root_reply(settings.values(), url)
     if found is not None:
-        return _final_response(hops, host, outcomes.REACHED, found.reason, found.code)
+        return _final_response(hops, host, outcomes.REACHED, found.reason, found.code, found.location)
     if backend is None:
         return _not_found(hops, url, host)
     # Only the annotations of the Ingress with the matching rule apply.
     asked = settings[backend.ingress]
     found = ingress_nginx.reply(asked, url, has_certificate=ingress_routing.has_certificate(ingresses, host))
     if found is not None:
-        return _final_response(hops, "/".join(backend.ingress), outcomes.REACHED, found.reason, found.code)
+        return _final_response(
+            hops, "/".join(backend.ingress), outcomes.REACHED, found.reason, found.code, found.location
+        )
     return _forward(hops, backend, asked, url.path)
 
 
 def _final_response(
-    hops: tuple[Hop, ...], name: str, outcome: str, reason: str, code: int | None = None
+    hops: tuple[Hop, ...], name: str, outcome: str, reason: str, code: int | None = None, location: str = ""
 ) -> IngressResult:
     last = Hop(outcomes.INGRESS, name, reason, passed=False)
-    return IngressResult((*hops, last), outcome=outcome, reason=reason, code=code)
+    return IngressResult((*hops, last), outcome=outcome, reason=reason, code=code, location=location)
 
 
 def _not_found(hops: tuple[Hop, ...], url: Url, host: str) -> IngressResult:

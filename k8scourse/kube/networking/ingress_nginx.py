@@ -28,6 +28,7 @@ class ControllerResponse(NamedTuple):
 
     code: int
     reason: str
+    location: str = ""
 
 
 def find_backend(ingresses: Iterable[Object], host: str, path: str, settings: Mapping[Key, Settings]) -> Backend | None:
@@ -83,7 +84,8 @@ def root_reply(settings: Iterable[Settings], url: Url) -> ControllerResponse | N
     root = next((one.app_root for one in settings if one.app_root), "")
     if not root or url.path != "/":
         return None
-    return ControllerResponse(302, f"{PREFIX}{names.APP_ROOT} redirects / to {url.scheme}://{url.host}{root}")
+    location = f"{url.scheme}://{url.host}{root}"
+    return ControllerResponse(302, f"{PREFIX}{names.APP_ROOT} redirects / to {location}", location)
 
 
 def reply(settings: Settings, url: Url, *, has_certificate: bool) -> ControllerResponse | None:
@@ -96,13 +98,14 @@ def reply(settings: Settings, url: Url, *, has_certificate: bool) -> ControllerR
     if settings.redirect is not None:
         redirect = settings.redirect
         return ControllerResponse(
-            redirect.code, f"{PREFIX}{redirect.annotation} redirects all requests to {redirect.url}"
+            redirect.code, f"{PREFIX}{redirect.annotation} redirects all requests to {redirect.url}", redirect.url
         )
     # Without a certificate, redirect only if forced.
     if url.scheme == "http" and (settings.force_ssl_redirect or (settings.ssl_redirect and has_certificate)):
         path = url.path if settings.keep_slash else url.path.removesuffix("/")
         why = f"{PREFIX}{names.FORCE_SSL_REDIRECT} is set" if settings.force_ssl_redirect else "it has a certificate"
-        return ControllerResponse(TO_HTTPS, f"{url.host} redirects to HTTPS because {why}: https://{url.host}{path}")
+        location = f"https://{url.host}{path}"
+        return ControllerResponse(TO_HTTPS, f"{url.host} redirects to HTTPS because {why}: {location}", location)
     # Simulated requests have no credentials, so they always receive the challenge.
     if settings.auth_secret:
         return ControllerResponse(

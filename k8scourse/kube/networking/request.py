@@ -309,6 +309,7 @@ class Tracer:
         entry = ingress_entry.route_ingress(self._objects, replace(self._url, host=host), host, self._on_read, only)
         self._hops.extend(entry.hops)
         if entry.backend is None:
+            self._location = entry.location
             return _TraceResult(entry.outcome, entry.reason, entry.code)
         self._hops.extend(hops)
         if not entry.settings.allows(self._client.address):

@@ -1,0 +1,33 @@
+name: The exported shop on kind
+
+on:
+  schedule:
+    - cron: "43 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  kind:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+      - uses: helm/kind-action@v1
+        with:
+          version: v0.31.0
+          install_only: true
+      - run: make dev
+      - run: .venv/bin/python tools/export_shop.py
+      - run: shellcheck --external-sources ./*.sh kind/*.sh
+        working-directory: photo-shop
+      - run: bash photo-shop/setup.sh
+      - run: bash photo-shop/smoke-test.sh
+      - if: failure()
+        run: kubectl --kubeconfig photo-shop/.kubeconfig --context kind-photo-shop get pods,events --all-namespaces
+      - if: always()
+        run: bash photo-shop/teardown.sh
