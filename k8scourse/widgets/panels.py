@@ -148,9 +148,9 @@ def _scaling(cluster: Cluster) -> CourseWidget:
 
 
 def _shop(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.storefront import Storefront
+    from k8scourse.widgets.shop_picture import ShopPicture
 
-    return Storefront(cluster)
+    return ShopPicture(cluster, has_history=False)
 
 
 PANELS: Mapping[str, Panel] = {

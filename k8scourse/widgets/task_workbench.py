@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 import time
+from contextlib import suppress
+from typing import TYPE_CHECKING
 from collections.abc import Mapping
 from dataclasses import asdict, replace
 
+from k8scourse.course.tasks.model import Task
+from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.simulation.engine import StepLimitError
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
@@ -21,10 +26,15 @@ from k8scourse.widgets.base import Message
 from k8scourse.widgets.panels import PANELS, LivePanel
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
+if TYPE_CHECKING:
+    from k8scourse.widgets.shop_picture import Finale
+
+_FINALE = "Finale"
+
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
 
-_MILESTONE_SUBJECT = "The goals apply the folder `shop` to an empty namespace, so only your files count."
+_MILESTONE_SUBJECT = "The goals apply the folder `shop` to a new cluster, so only your files count."
 
 _PANEL_FOR_KIND = {
     "NetworkPolicy": "Connections",
@@ -61,7 +71,8 @@ class TaskWorkbench(BaseWorkbench):
         # A terminal would give away a prediction, and live goals would give away the answer to any question.
         self._has_terminal = attempt.task.has_terminal
         is_secret = all(goal.is_withheld for goal in attempt.instance.goals)
-        self._is_live = not (self._is_timed or is_secret or attempt.instance.questions)
+        self._finale = _finale_of(attempt.task)
+        self._is_live = not (self._is_timed or is_secret or attempt.instance.questions or self._finale)
         self._starts_paused = attempt.task.starts_paused
         self._has_feedback = False
         self._live_check: Steps[TaskResult] | None = None
@@ -75,7 +86,8 @@ class TaskWorkbench(BaseWorkbench):
         if attempt.setting("solved", bool) and not self._is_timed:
             self._check({})
             self._has_feedback = False
-        panels = {title: PANELS[title] for title in self._panel_titles() if title in PANELS}
+        known = {**PANELS, _FINALE: self._finale} if self._finale else PANELS
+        panels = {title: known[title] for title in self._panel_titles() if title in known}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
         for title, panel in panels.items():
             if isinstance(panel, LivePanel):
@@ -90,6 +102,10 @@ class TaskWorkbench(BaseWorkbench):
         attempt = self.attempt
         state = super().describe_state(known)
         state["task"] = self._exam() if self._is_timed else self._task()
+        if self._finale is not None:
+            state["task"]["play"] = self._finale.count
+            if self._live_check is not None:
+                state["task"]["summary"] = self._finale.progress
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
         state["stale"] |= self._needs_live_check() or self._answer_signature != self._cell_signature()
         state["versions"]["answer"] = self._answer and self._answer["version"]
@@ -109,7 +125,7 @@ class TaskWorkbench(BaseWorkbench):
             }
         return {
             **shared,
-            "check": self._check,
+            "check": self._start_finale if self._finale else self._check,
             "hint": self._hint,
             "solution": self._reveal_solution,
         }
@@ -149,7 +165,8 @@ class TaskWorkbench(BaseWorkbench):
     def _needs_live_check(self) -> bool:
         attempt = self.attempt
         if not self._is_live:
-            return self._live_check is not None and self._checked_work == self._work_signature()
+            is_wanted = self._finale is not None or self._checked_work == self._work_signature()
+            return self._live_check is not None and is_wanted
         if self._live_check is not None or self._checked_work != self._work_signature():
             return True
         is_solved = attempt.result is not None and attempt.result.complete
@@ -165,7 +182,7 @@ class TaskWorkbench(BaseWorkbench):
 
     def _continue_live_check(self) -> None:
         if self._live_check is None or self._checked_work != self._work_signature():
-            self._live_check = self.attempt.check_in_steps(diagnoses=self._has_feedback)
+            self._live_check = self._check_in_steps()
             self._checked_work = self._work_signature()
             self._check_seconds = 0
         steps = self._live_check
@@ -178,6 +195,21 @@ class TaskWorkbench(BaseWorkbench):
             self._show_result()
         else:
             self._live_check = steps
+
+    def _start_finale(self, _message: Message) -> None:
+        self._has_feedback = True
+        self.attempt.result = None
+        self._continue_live_check()
+
+    def _check_in_steps(self) -> Steps[TaskResult]:
+        if self._finale is not None:
+            # The check below reports these errors, and otherwise finds the incidents already played.
+            with suppress(NotSimulatedError, StepLimitError):
+                yield from self._finale.simulate(self.attempt.session.files.texts())
+                self.panels.close()
+                self.panels.select(_FINALE, self.cluster)
+                self.panels.update(self.cluster)
+        return (yield from self.attempt.check_in_steps())
 
     def _check(self, _message: Message) -> None:
         self._live_check = None
@@ -258,6 +290,8 @@ class TaskWorkbench(BaseWorkbench):
         attempt = self.attempt
         task, instance = attempt.task, attempt.instance
         result = attempt.result if self._is_live or attempt.is_result_current else None
+        if self._finale and attempt.result is not None and not attempt.result.complete:
+            result = attempt.result  # The learner needs the feedback while editing.
         goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
         for goal, check in zip(goals, instance.goals, strict=False):
             if check.question:
@@ -328,6 +362,14 @@ def _goal_message(goal: GoalView) -> Message:
     if (diagnosis := goal.diagnosis) is not None:
         message["diagnosis"] = {**vars(diagnosis), "place": diagnosis.place, "advice": diagnosis.advice}
     return message
+
+
+def _finale_of(task: Task) -> Finale | None:
+    if not task.project or _FINALE not in task.raw["panels"]:
+        return None
+    from k8scourse.widgets.shop_picture import Finale  # Only one task needs this.
+
+    return Finale(task)
 
 
 class PracticeExam(TaskWorkbench):

@@ -178,6 +178,8 @@ def test_the_course_index_agrees_with_the_chapter(chapter: Chapter) -> None:
 def test_every_task_of_the_core_path_comes_back_with_other_values() -> None:
     pages = [page for chapter in COURSE for page in chapter.pages if page.core]
     for task in (find_task(name) for page in pages for name in page.tasks):
+        if task.project:
+            continue  # The review never repeats a milestone.
         lesson = task.variant(SELF_STUDY).values
         review = task.variant(review_seed({"due": "2026-01-01"})).values
         remedy = (

@@ -36,7 +36,7 @@ export class Picture {
     this.position = element("span");
     this.back = iconButton("‹", "Previous step", () => this.#go(-1));
     this.forward = iconButton("›", "Next step", () => this.#go(1));
-    const replay = iconButton("↻", "Play again", () => this.#playFromStart());
+    const replay = iconButton("↻", "Play again", () => this.#playFrom(0));
     this.steps = element("div", { className: "k8s-lp-steps" }, this.back, this.position, this.forward, replay);
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
@@ -45,18 +45,24 @@ export class Picture {
     root.prepend(this.health, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
-      if (this.#runCommandOf(target)) return;
+      // The objects of a recording are not in the cluster, so they have no details.
+      if (this.#runCommandOf(target) || model.get("present").is_recording) return;
       const key = /** @type {Element} */ (target).closest("button")?.dataset.key ?? "";
       void this.#select(key === this.#selected ? "" : key);
     };
     this.stage.dom.onpointerover = ({ target }) =>
       this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
+    this.health.onclick = ({ target }) => {
+      const step = /** @type {Element} */ (target).closest("button")?.dataset.step;
+      if (step) this.#playFrom(Number(step));
+    };
     root.onkeydown = (event) => this.#onKey(event);
     this.update = () => this.#update();
     for (const name of EVENTS) model.on(name, this.update);
     this.#story = model.get("story");
     this.#number = this.#story.at(-1)?.number ?? 0;
-    this.#draw();
+    if (model.get("present").starts_playing) this.#playFrom(0);
+    else this.#draw();
   }
 
   dispose() {
@@ -86,14 +92,14 @@ export class Picture {
     this.#story = this.model.get("story");
     if (this.#selected && this.#story.at(-1)?.number > known) void this.#select(this.#selected);
     // A story without any known step comes from a new command, which skips what is still playing.
-    if (this.#story[0]?.number > known) this.#playFromStart();
+    if (this.#story[0]?.number > known) this.#playFrom(0);
     else if (this.#story.length && (this.#isHeld || this.#timer)) this.#draw();
     else this.#play(this.#index + 1);
   }
 
-  #playFromStart() {
+  #playFrom(index) {
     this.#isHeld = false;
-    this.#play(0);
+    this.#play(index);
   }
 
   #play(index) {
@@ -102,7 +108,7 @@ export class Picture {
     if (index < this.#story.length) {
       this.#number = this.#story[index].number;
       const duration = Math.max(MIN_STEP_MS, Math.min(MAX_STEP_MS, STORY_MS / this.#story.length));
-      this.#timer = setTimeout(() => this.#play(this.#index + 1), duration);
+      this.#timer = setTimeout(() => this.#play(this.#index + 1), this.#story[index].duration ?? duration);
     }
     this.#draw();
   }
@@ -139,7 +145,7 @@ export class Picture {
     this.#markSelection();
 
     replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? present.invitation));
-    replaceHtml(this.health, present.health);
+    replaceHtml(this.health, (isPast && step.health) || present.health);
     this.root.classList.toggle("k8s-lp-previewing", isPreview);
     this.root.dataset.playing = String(Boolean(this.#timer));
     this.steps.hidden = isPreview || this.#story.length < 2;

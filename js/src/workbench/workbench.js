@@ -53,6 +53,7 @@ function whenAttached(node) {
 class Workbench {
   #state;
   #progress;
+  #reportedPlay;
   #solvedAt = 0;
   #taskTimer = 0;
 
@@ -200,13 +201,22 @@ class Workbench {
     const { task, progress } = this.#state;
     clearTimeout(this.#taskTimer);
     this.#solvedAt = this.task.isSurprise(task) ? this.#solvedAt || Date.now() : 0;
-    if (Date.now() - this.#solvedAt < MAX_SUSPENSE_MS && this.panels.dom.querySelector('[data-playing="true"]')) {
+    const isPlaying = this.panels.dom.querySelector('[data-playing="true"]');
+    if (this.#awaitsReport() || (isPlaying && Date.now() - this.#solvedAt < MAX_SUSPENSE_MS)) {
       this.#taskTimer = setTimeout(() => this.#showTask(), 200);
     } else {
       this.task.update(task);
     }
     if (progress !== this.#progress) this.#emit("progress");
     this.#progress = progress;
+  }
+
+  /** Whether the finale has not reached its report yet. Until then, the goals must not give away its end. */
+  #awaitsReport() {
+    const { task, panels } = this.#state;
+    const isOver = panels.selected !== "Finale" || this.panels.dom.querySelector(`[data-play="${task.play}"]`);
+    if (isOver || this.#reportedPlay === undefined) this.#reportedPlay = task.play;
+    return this.#reportedPlay !== task.play;
   }
 
   #showNotices(notices) {

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.simulation.engine import StepLimitError
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
 from k8scourse.course.learner.walkthrough import INTRODUCTION
@@ -20,7 +22,8 @@ USAGE = """Usage:
                  [--verbose]             Also list every decision that led to it
 In a milestone of the project:
   course import [--reference]            Copy your files from the earlier milestones, or the reference files
-  course export                          Save your files as a folder next to the notebooks"""
+  course export                          Save your shop as a folder that runs on a real cluster
+  course report                          In the finale, print the report"""
 
 _MARKS = {"passed": "[x]", "failed": "[ ]", "open": "[ ]", "waiting": "[ ]", "hidden": "[?]"}
 
@@ -29,6 +32,8 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
     if attempt.task.project and words == ["export"]:
         return _export(attempt)
+    if attempt.task.project and "Finale" in attempt.task.raw["panels"] and words == ["report"]:
+        return _report(attempt)
     if attempt.task.project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)
     if words[:1] not in (["check"], ["hint"], ["solution"], ["explain"]):
@@ -85,6 +90,16 @@ def _solution(attempt: Attempt, words: list[str]) -> str:
     if number < len(steps):
         lines.append(f"Continue on your own, or with `course solution {number + 1}`.")
     return "\n".join(lines)
+
+
+def _report(attempt: Attempt) -> str:
+    from k8scourse.course.checking.finale.report import play_all, reference_files, report_text  # Only needed here.
+
+    task = attempt.task
+    try:
+        return report_text(play_all(task, attempt.session.files.texts()), play_all(task, reference_files(task)))
+    except (NotSimulatedError, StepLimitError) as error:
+        return f"Cannot play the finale: {error}"
 
 
 def _export(attempt: Attempt) -> str:

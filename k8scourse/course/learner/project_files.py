@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import tempfile
 from collections.abc import Mapping
 from itertools import count
@@ -92,7 +93,8 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
 def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:
     """Write the project's files and all that they need to a new folder in *parent*, and return it. Raises OSError."""
     names = (EXPORT_FOLDER if number == 1 else f"{EXPORT_FOLDER}-{number}" for number in count(1))
-    target = next(parent / name for name in names if not (parent / name).exists())
+    taken = {path.name.removesuffix(".zip") for path in parent.iterdir()}
+    target = next(parent / name for name in names if name not in taken)
     with tempfile.TemporaryDirectory(dir=parent) as staging:
         folder = Path(staging, EXPORT_FOLDER)
         folder.mkdir()
@@ -100,5 +102,8 @@ def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:
             (folder / path).parent.mkdir(parents=True, exist_ok=True)
             # Bash does not accept the line endings of Windows.
             (folder / path).write_text(text, "utf-8", newline="\n")
+        # JupyterLab cannot download a folder.
+        archive = shutil.make_archive(str(folder), "zip", staging, EXPORT_FOLDER)
         folder.rename(target)
+        Path(archive).rename(target.with_suffix(".zip"))
     return target

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
-from k8scourse.views.live.scene import Card, Objects, Scene, Stage
+from k8scourse.views.live.scene import Badge, Card, News, Objects, Scene, Stage
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 NAMESPACE = "shop"
+INTRUDER = "Pod/default/intruder"
+_QUEUE_PLACES = 60
 _CLIENTS = ("Pod/default/visitor", "Pod/studio/photographer")
 
 
@@ -38,36 +40,47 @@ def count_orders(cluster: BaseCluster) -> Orders:
 
 
 class ShopStage(Stage):
-    """Builds scenes with the Services and Pods of the shop."""
+    """Builds scenes with the Services, the order queue and the Pods of the shop."""
+
+    _orders = Orders(0, 0)
+    _powered_off: frozenset[str] = frozenset()
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        self._orders = count_orders(cluster)
+        self._powered_off = cluster.view.component(Kubelet).heartbeats.powered_off
+        return iter(())
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         scene = super().scene({key: obj for key, obj in objects.items() if key not in _CLIENTS}, queues)
-        nodes = []
-        for node in scene.nodes:
-            if node.label == "control-plane" and not node.pods:
-                continue
-            status = "NotReady" if node.state == "failing" else ""
-            pods = [_short(pod) if pod else None for pod in node.pods]
-            nodes.append(replace(node, status=status, notes=(), pods=pods))
-        services = [replace(service, notes=()) for service in reversed(scene.services)]
-        return Scene(services=services, nodes=nodes, unscheduled=[_short(pod) for pod in scene.unscheduled])
+        nodes = [node for node in scene.nodes if node.members or node.label != "control-plane"]
+        nodes.sort(key=lambda node: not node.label.startswith("n"))
+        if scene.unscheduled:
+            nodes.append(Card("//unscheduled", "unscheduled", "", "Waiting for a node", members=scene.unscheduled))
+        services = sorted(scene.services, key=lambda service: service.label != "web")
+        return Scene(
+            services=[self._small_service(service) for service in services],
+            nodes=[self._small_node(node) for node in nodes],
+            style="shop",
+        )
+
+    def _small_service(self, service: Card) -> Card:
+        if service.label != "redis" or service.state == "failing":
+            return replace(service, notes=())
+        waiting, printed = self._orders
+        badges = [Badge("", 3, place < waiting) for place in range(_QUEUE_PLACES)]
+        return replace(service, status=f"{waiting} waiting", notes=[f"{printed} printed"], badges=badges)
+
+    def _small_node(self, node: Card) -> Card:
+        pods = [_small_pod(pod) if pod else None for pod in node.members or ()]
+        node = replace(node, status="NotReady" if node.state == "failing" else "", notes=(), members=pods)
+        if node.label in self._powered_off:
+            return replace(node, state="failing", status=node.status or "No power")
+        return node
 
 
-def _short(pod: Card) -> Card:
-    """Name a Pod after its Deployment."""
-    return replace(pod, label=pod.label.partition("-…")[0])
-
-
-def with_live_state(scene: Scene, cluster: BaseCluster) -> Scene:
-    """Add what no object says: the orders in Redis, and that a node has lost its power."""
-    orders = count_orders(cluster)
-    services = []
-    for service in scene.services:
-        has_orders = service.label == "redis" and service.state != "failing"
-        notes = [f"{orders.waiting} waiting", f"{orders.printed} printed"] if has_orders else []
-        services.append(replace(service, notes=notes))
-    nodes = []
-    for node in scene.nodes:
-        is_off = node.label in cluster.view.component(Kubelet).heartbeats.powered_off
-        nodes.append(replace(node, state="failing", status=node.status or "No power") if is_off else node)
-    return replace(scene, services=services, nodes=nodes)
+def _small_pod(pod: Card) -> Card:
+    """Name a Pod after its Deployment, and shorten its status."""
+    if pod.key == INTRUDER:
+        return replace(pod, state="failing", status="default", badges=[Badge("!", 4, True)])
+    status = "Starting" if pod.state == "starting" else pod.status
+    return replace(pod, label=pod.label.partition("-…")[0], status=status)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlencode
 
+from k8scourse.views.live.scene import Flow
 from k8scourse.api import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.visitors import Visit
@@ -29,6 +30,8 @@ class Moment(NamedTuple):
     """The time since the incident began."""
     keys: Sequence[str]
     """The objects to highlight."""
+    flows: Sequence[Flow]
+    """The requests to draw besides those of the visitors."""
 
 
 class Incident:
@@ -52,9 +55,9 @@ class Incident:
         self.waiting_seconds = 0
         self.lost_pictures = 0
 
-    def show(self, caption: str, keys: Sequence[str] = ()) -> None:
+    def show(self, caption: str, keys: Sequence[str] = (), flows: Sequence[Flow] = ()) -> None:
         """Keep the present state for the picture."""
-        self.moments.append(Moment(caption, self.cluster.fork(), self.seconds, keys))
+        self.moments.append(Moment(caption, self.cluster.fork(), self.seconds, keys, flows))
 
     def run(self, seconds: int) -> None:
         """Let time pass. The present Pods and unprinted orders count for all of it, so keep busy steps short."""

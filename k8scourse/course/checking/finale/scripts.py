@@ -15,14 +15,15 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
 from k8scourse.shop.photo_shop.albums import sample_pictures
-from k8scourse.views.live.scene import key_of
-from k8scourse.views.live.shop import NAMESPACE, count_orders
+from k8scourse.views.live.scene import Flow, key_of
+from k8scourse.views.live.shop import INTRUDER, NAMESPACE, count_orders
 
 MAX_MEAN_WAIT = 45
 MAX_POD_HOURS = 7.5
 
 _SERVERS = ("web", "albums")
-_INTRUDER = "Pod/default/intruder"
+_ALBUMS = "Service/shop/albums"
+_REDIS = "Service/shop/redis"
 _INTERNET = "tcp://203.0.113.9:443"
 _DEFACED = (
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30"><path d="M0 0h40v30H0z" fill="#b00"/>'
@@ -48,7 +49,8 @@ def _sale(shop: Cluster) -> Incident:
         if sale.seconds in (5, 20, 35, 60, 90) and sale.unprinted_orders:
             waiting = pluralize(count_orders(sale.cluster).waiting, "order")
             workers = pluralize(len(sale.ready_pods("worker")), "worker")
-            sale.show(f"The queue has **{waiting}** for **{workers}**.")
+            flows = [Flow((_REDIS, key_of(pod)), True) for pod in sale.ready_pods("worker")]
+            sale.show(f"The queue has **{waiting}** for **{workers}**.", [_REDIS], flows)
 
     if sale.unprinted_orders:
         sale.problems.append(f"After five minutes, {sale.unprinted_orders} of 60 orders were not printed.")
@@ -173,7 +175,7 @@ def _intruder(shop: Cluster) -> Incident:
     attack.run(10)
     if not all(visit.is_answered for visit in attack.visits()) or not attack.ready_pods("web"):
         attack.problems.append(f"Visitors cannot use {URL} even before the intruder arrives.")
-    attack.show("An **intruder** starts a Pod in the namespace `default`.", [_INTRUDER])
+    attack.show("An **intruder** starts a Pod in the namespace `default`.", [INTRUDER])
     if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
         _attack_from_outside(attack)
     _attack_from_web(attack)
@@ -189,13 +191,15 @@ def _attack_from_outside(attack: Incident) -> None:
     attack.run(10)
     if HTTPStatus.CREATED in statuses:
         attack.reached.append("the pictures")
-        attack.show("The intruder connects to `albums`, and **replaces your pictures**.", [_INTRUDER])
-    servers = [pod for pod in attack.ready_pods("redis") if _connects(attack, "intruder", _redis_url(pod))]
-    if servers:
+        caption = "The intruder connects to `albums`, and **replaces your pictures**."
+        attack.show(caption, [INTRUDER, _ALBUMS], [Flow((INTRUDER, _ALBUMS), True)])
+    if any(_connects(attack, "intruder", _redis_url(pod)) for pod in attack.ready_pods("redis")):
         attack.reached.append("Redis")
-        attack.show("The intruder **connects to Redis**, and can guess passwords.", list(map(key_of, servers)))
+        caption = "The intruder **connects to Redis**, and can guess passwords."
+        attack.show(caption, [INTRUDER, _REDIS], [Flow((INTRUDER, _REDIS), True)])
     if not attack.reached:
-        attack.show("The intruder can connect neither to `albums` nor to Redis.", [_INTRUDER])
+        blocked = [Flow((INTRUDER, _ALBUMS), False), Flow((INTRUDER, _REDIS), False)]
+        attack.show("The intruder can connect neither to `albums` nor to Redis.", [INTRUDER], blocked)
 
 
 def _attack_from_web(attack: Incident) -> None:

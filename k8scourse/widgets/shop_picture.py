@@ -1,0 +1,166 @@
+"""The pictures of the project: the learner's shop, and the finale with its report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from k8scourse.course.checking.finale.incident import Incident, Moment
+from k8scourse.course.checking.finale.report import Incidents, figures, reference_files
+from k8scourse.course.checking.finale.scripts import SCRIPTS, play
+from k8scourse.course.checking.starting_state import deployed_state
+from k8scourse.course.tasks.model import Task
+from k8scourse.views.drawing.markup import Html, element
+from k8scourse.views.live.drawing import caption_html
+from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.shop import ShopStage
+from k8scourse.views.live.traffic import traffic_at
+from k8scourse.widgets.base import Message
+from k8scourse.widgets.live_picture import LivePicture
+
+if TYPE_CHECKING:
+    from k8scourse.api import Cluster
+
+_MS_PER_CHARACTER = 38
+"""Each step stays long enough to read its caption."""
+_NOTICEABLE = 1.1
+"""A figure is marked if it is this many times the reference's."""
+
+
+class ShopPicture(LivePicture):
+    """Shows the page that visitors get, the order queue, and the Pods of the shop."""
+
+    _stage_type = ShopStage
+
+
+class Finale:
+    """The latest plays of the finale in one workbench. It is also the panel that shows them.
+
+    Attributes:
+        count: The number of completed plays.
+        progress: What is being simulated, or "".
+    """
+
+    def __init__(self, task: Task) -> None:
+        self._task = task
+        self._shown = 0
+        self.count = 0
+        self.progress = ""
+        self.incidents: Incidents = {}
+        self.reference: Incidents = {}
+        self.previous: dict[str, str] = {}
+
+    def simulate(self, files: Mapping[str, str]) -> Iterator[None]:
+        """Play all incidents, pausing before each. Raises StepLimitError or NotSimulatedError."""
+        incidents: dict[str, Incident] = {}
+        reference: dict[str, Incident] = dict(self.reference)
+        for number, title in enumerate(SCRIPTS, 1):
+            self.progress = f"Simulating {number} of {len(SCRIPTS)}…"
+            yield
+            incidents[title] = play(deployed_state(self._task, files).cluster, title)
+            if title not in reference:
+                yield
+                reference[title] = play(deployed_state(self._task, reference_files(self._task)).cluster, title)
+        self.progress = "Playing…"
+        yield
+        if self.incidents:
+            self.previous = {name: figure.text for name, figure in figures(self.incidents).items()}
+        self.incidents = incidents
+        self.reference = reference
+        self.count += 1
+
+    def __call__(self, cluster: Cluster) -> LivePicture:
+        if not self.incidents:
+            return _OpeningPicture(cluster, has_history=False)
+        is_new = self._shown < self.count
+        self._shown = self.count
+        return FinalePicture(cluster, self, starts_playing=is_new)
+
+
+class _OpeningPicture(ShopPicture):
+    """The shop before the first play."""
+
+    def _health_checks(self) -> Html:
+        return _program({}, "")
+
+
+class FinalePicture(ShopPicture):
+    """Plays the incidents, and ends with the report. It does not follow the learner's cluster."""
+
+    def __init__(self, cluster: Cluster, finale: Finale, *, starts_playing: bool) -> None:
+        self._finale = finale
+        self._starts_playing = starts_playing
+        super().__init__(cluster, has_history=False)
+
+    def refresh(self) -> None:
+        if self.story:
+            return
+        incidents = self._finale.incidents
+        story = []
+        for title, incident in incidents.items():
+            self._stage.forget_room()
+            # All scenes come first, so that each node has its final size from the start.
+            scenes = [self._scene_at(moment) for moment in incident.moments]
+            for moment, scene in zip(incident.moments, scenes, strict=True):
+                story.append(self._step(moment, scene) | {"health": _program(incidents, title, moment.seconds)})
+                self._scene = scene
+        self._health = _program(incidents, "Report")
+        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "health": self._health}
+        passed = sum(not incident.problems for incident in incidents.values())
+        caption = f"Your shop passed **{passed} of {len(incidents)}** incidents."
+        self.story = [*story, self._numbered(report, caption, ())]
+        self.present = {**report, "is_recording": True, "starts_playing": self._starts_playing}
+
+    def show_preview(self, path: str) -> None:
+        pass  # The report stays in view while the learner improves a file.
+
+    def _scene_at(self, moment: Moment) -> Scene:
+        list(self._stage.observe(moment.cluster))
+        scene = self._stage.scene(self._stage.objects_of(moment.cluster), {})
+        return replace(scene, flows=moment.flows)
+
+    def _step(self, moment: Moment, scene: Scene) -> Message:
+        traffic = traffic_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
+        step = self._numbered(self._frame(scene, traffic), moment.caption, moment.keys)
+        return step | {"duration": _MS_PER_CHARACTER * len(moment.caption)}
+
+
+def _program(incidents: Incidents, current: str, seconds: int | None = None) -> Html:
+    """Return the row of incidents, with the result of those before *current*. Selecting one plays it."""
+    items = []
+    first_step = 0
+    is_past = bool(incidents)
+    for title in (*SCRIPTS, "Report"):
+        is_past = is_past and title != current
+        result = None
+        if is_past:
+            result = "failed" if incidents[title].problems else "passed"
+        button = element(
+            "button",
+            title,
+            type="button",
+            disabled=None if incidents else "disabled",
+            data_step=str(first_step),
+            data_result=result,
+            title=result,
+            aria_current="step" if title == current else None,
+        )
+        items.append(button)
+        first_step += len(incidents[title].moments) if title in incidents else 0
+    clock = "" if seconds is None else f"{seconds // 60}:{seconds % 60:02}"
+    return element("div", items, element("span", clock), class_="k8s-finale-program")
+
+
+def _report(finale: Finale) -> Html:
+    reference = figures(finale.reference)
+    headings = ["Result", "Your shop", "Reference", *(["Last play"] if finale.previous else [])]
+    rows = [element("tr", [element("th", heading, scope="col") for heading in headings])]
+    for name, figure in figures(finale.incidents).items():
+        is_worse = figure.cost > reference[name].cost * _NOTICEABLE
+        cells = [element("td", figure.text, data_worse=str(is_worse).lower()), element("td", reference[name].text)]
+        if finale.previous:
+            cells.append(element("td", finale.previous[name]))
+        rows.append(element("tr", element("th", name, scope="row"), cells))
+    table = element("table", element("tbody", rows), class_="k8s-finale-report", data_play=str(finale.count))
+    return element("div", table, class_="k8s-lp-scene")
