@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from itertools import chain
 from typing import TYPE_CHECKING
 
+from k8scourse.simulation.engine import gc_paused
 from k8scourse.course.checking.finale.incident import Incident, Moment
-from k8scourse.course.checking.finale.report import Incidents, figures, reference_files
+from k8scourse.course.checking.finale.report import Figure, Incidents, figures, reference_files
 from k8scourse.course.checking.finale.scripts import SCRIPTS, play
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
 from k8scourse.views.drawing.markup import Html, element
-from k8scourse.views.live.drawing import caption_html
 from k8scourse.views.live.scene import Scene
 from k8scourse.views.live.shop import ShopStage
 from k8scourse.views.live.traffic import traffic_at
@@ -33,6 +34,13 @@ class ShopPicture(LivePicture):
 
     _stage_type = ShopStage
 
+    def _frame(self, scene: Scene, traffic: Message | None) -> Message:
+        if traffic is not None:
+            # Routes are not drawn, so the lines from the visitors lead straight to the Services.
+            reached = set(chain.from_iterable(request["path"] for request in traffic["requests"]))
+            traffic = {**traffic, "entrances": [card.key for card in scene.services if card.key in reached]}
+        return super()._frame(scene, traffic)
+
 
 class Finale:
     """The latest plays of the finale in one workbench. It is also the panel that shows them.
@@ -48,27 +56,36 @@ class Finale:
         self.count = 0
         self.progress = ""
         self.incidents: Incidents = {}
-        self.reference: Incidents = {}
+        self.reference: dict[str, Figure] = {}
         self.previous: dict[str, str] = {}
 
     def simulate(self, files: Mapping[str, str]) -> Iterator[None]:
         """Play all incidents, pausing before each. Raises StepLimitError or NotSimulatedError."""
-        incidents: dict[str, Incident] = {}
-        reference: dict[str, Incident] = dict(self.reference)
+        incidents = {}
         for number, title in enumerate(SCRIPTS, 1):
             self.progress = f"Simulating {number} of {len(SCRIPTS)}…"
             yield
-            incidents[title] = play(deployed_state(self._task, files).cluster, title)
-            if title not in reference:
-                yield
-                reference[title] = play(deployed_state(self._task, reference_files(self._task)).cluster, title)
+            incidents[title] = self._play(files, title)
         self.progress = "Playing…"
         yield
         if self.incidents:
             self.previous = {name: figure.text for name, figure in figures(self.incidents).items()}
         self.incidents = incidents
-        self.reference = reference
         self.count += 1
+
+    def simulate_reference(self) -> Iterator[None]:
+        """Play the reference solution, once. There is time for that while the learner watches their own shop."""
+        if self.reference:
+            return
+        incidents = {}
+        for title in SCRIPTS:
+            yield
+            incidents[title] = self._play(reference_files(self._task), title)
+        self.reference = figures(incidents)
+
+    @gc_paused()
+    def _play(self, files: Mapping[str, str], title: str) -> Incident:
+        return play(deployed_state(self._task, files).cluster, title)
 
     def __call__(self, cluster: Cluster) -> LivePicture:
         if not self.incidents:
@@ -94,23 +111,27 @@ class FinalePicture(ShopPicture):
         super().__init__(cluster, has_history=False)
 
     def refresh(self) -> None:
-        if self.story:
-            return
         incidents = self._finale.incidents
-        story = []
+        story = self.story[:-1] or self._incident_steps(incidents)
+        self._health = _program(incidents, "Report")
+        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "health": self._health}
+        passed = sum(not incident.problems for incident in incidents.values())
+        caption = f"Your shop passed **{passed} of {len(incidents)}** incidents. Select one to see it again."
+        self._step_count = len(story)
+        with self.hold_sync():
+            self.story = [*story, self._numbered(report, caption, ())]
+            self.present = {**report, "is_recording": True, "starts_playing": self._starts_playing}
+
+    def _incident_steps(self, incidents: Incidents) -> list[Message]:
+        steps = []
         for title, incident in incidents.items():
             self._stage.forget_room()
             # All scenes come first, so that each node has its final size from the start.
             scenes = [self._scene_at(moment) for moment in incident.moments]
             for moment, scene in zip(incident.moments, scenes, strict=True):
-                story.append(self._step(moment, scene) | {"health": _program(incidents, title, moment.seconds)})
-                self._scene = scene
-        self._health = _program(incidents, "Report")
-        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "health": self._health}
-        passed = sum(not incident.problems for incident in incidents.values())
-        caption = f"Your shop passed **{passed} of {len(incidents)}** incidents."
-        self.story = [*story, self._numbered(report, caption, ())]
-        self.present = {**report, "is_recording": True, "starts_playing": self._starts_playing}
+                steps.append(self._step(moment, scene) | {"health": _program(incidents, title, moment.seconds)})
+            self._scene = scenes[-1]
+        return steps
 
     def show_preview(self, path: str) -> None:
         pass  # The report stays in view while the learner improves a file.
@@ -153,12 +174,12 @@ def _program(incidents: Incidents, current: str, seconds: int | None = None) -> 
 
 
 def _report(finale: Finale) -> Html:
-    reference = figures(finale.reference)
     headings = ["Result", "Your shop", "Reference", *(["Last play"] if finale.previous else [])]
     rows = [element("tr", [element("th", heading, scope="col") for heading in headings])]
     for name, figure in figures(finale.incidents).items():
-        is_worse = figure.cost > reference[name].cost * _NOTICEABLE
-        cells = [element("td", figure.text, data_worse=str(is_worse).lower()), element("td", reference[name].text)]
+        reference = finale.reference.get(name, Figure("…", figure.cost))
+        is_worse = figure.cost > reference.cost * _NOTICEABLE
+        cells = [element("td", figure.text, data_worse=str(is_worse).lower()), element("td", reference.text)]
         if finale.previous:
             cells.append(element("td", finale.previous[name]))
         rows.append(element("tr", element("th", name, scope="row"), cells))

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import time
-from contextlib import suppress
-from typing import TYPE_CHECKING
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import asdict, replace
+from typing import TYPE_CHECKING
 
-from k8scourse.course.tasks.model import Task
-from k8scourse.scenario.keywords import NotSimulatedError
-from k8scourse.simulation.engine import StepLimitError
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
@@ -19,9 +16,12 @@ from k8scourse.course.learner.goals import GoalView, goals_of, problems_of, summ
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
+from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.project import EARLIER
+from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
+from k8scourse.simulation.engine import StepLimitError
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.panels import PANELS, LivePanel
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
@@ -209,6 +209,9 @@ class TaskWorkbench(BaseWorkbench):
                 self.panels.close()
                 self.panels.select(_FINALE, self.cluster)
                 self.panels.update(self.cluster)
+                yield from self._finale.simulate_reference()
+                if self.panels.widget is not None:
+                    self.panels.widget.refresh()
         return (yield from self.attempt.check_in_steps())
 
     def _check(self, _message: Message) -> None:

@@ -202,3 +202,34 @@ def test_edited_source_is_not_run_and_gets_a_note(cluster):
 def test_the_image_has_the_library_versions_that_are_tested():
     constraints = (Path(__file__).parents[2] / "constraints.txt").read_text()
     assert set((FOLDER / "requirements.txt").read_text().split()) <= set(constraints.split())
+
+
+def test_redis_cli_reads_the_orders_with_the_right_password(cluster):
+    change(cluster, "redis", command=["redis-server", "--requirepass", "secret"])
+    run(cluster, "kubectl delete deployment worker; kubectl set env deployment/web REDIS_PASSWORD=secret")
+    curl(cluster, ORDER)
+    curl(cluster, ORDER.replace("alps", "city"))
+    client = "kubectl exec deploy/redis -- redis-cli"
+    assert run(cluster, f"{client} -a secret llen orders") == "2\n"
+    assert run(cluster, f"{client} -a secret -h redis LRANGE orders 0 -1") == "alps\ncity\n"
+    assert run(cluster, f"{client} -a secret lrange orders 0 0") == "alps\n"
+    assert run(cluster, f"{client} llen orders").startswith("NOAUTH")
+    assert cluster.shell(f"{client} -h nowhere llen orders").exit_code == 1
+
+
+def test_an_order_wakes_an_idle_keda(cluster):
+    cluster.install("keda")
+    trigger = {"type": "redis", "metadata": {"address": "redis.default:6379", "listName": "orders"}}
+    spec = {"scaleTargetRef": {"name": "worker"}, "triggers": [trigger]}
+    cluster.create({"apiVersion": "keda.sh/v1alpha1", "kind": "ScaledObject", "metadata": {"name": "w"}, "spec": spec})
+    cluster.run("2h")
+    assert cluster.get("deployment", "worker")["spec"]["replicas"] == 0
+    curl(cluster, ORDER)
+    cluster.run("40s")
+    assert "1 printed" in curl(cluster, STAFF)
+
+
+def test_explain_reports_the_broken_release_without_a_probe(cluster):
+    assert not cluster.explain("deployment/web").warnings
+    change(cluster, "web", image="photo-shop:2.1")
+    assert "autumn.css" in cluster.explain("deployment/web").headline

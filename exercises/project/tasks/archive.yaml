@@ -1,4 +1,4 @@
-title: Archive the pictures on a cheap disk
+title: Archive the pictures
 minutes: 10
 task: The given CronJob copies the pictures to the claim `archive` every night. Add its storage to `shop/storage.yaml`. `kubectl create job trial --from=cronjob/archive` runs it now.
 panels: [Storage, Shop, Cluster]

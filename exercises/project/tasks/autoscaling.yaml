@@ -1,10 +1,10 @@
-title: Scale the workers with the queue
+title: Scale to zero
 minutes: 15
 task: |
   `worker` occupies the GPU node even when nobody orders. Add a ScaledObject named `worker` to `shop/worker.yaml`. KEDA runs in the namespace `keda`. Its trigger `redis` takes `address`, `passwordFromEnv`, `listName` (here `orders`) and `listLength`, the orders per worker. To order 30 prints, run:
 
   `for i in $(seq 30); do kubectl exec -n default visitor -- curl -s -d picture=alps http://web.shop/orders; done`
-panels: [Shop, Scaling, Connections, Cluster]
+panels: [Shop, Scaling, Cluster]
 goals:
 - goal: KEDA can read the queue, and after six minutes without orders, no worker runs.
   feedback: "`kubectl describe scaledobject worker` shows KEDA's errors."

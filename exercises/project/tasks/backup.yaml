@@ -1,4 +1,4 @@
-title: Back up and restore the shop
+title: Back up and restore
 minutes: 15
 task: |
   Your files can recreate most of the shop, but not its Secrets. Velero runs in the namespace `velero`. Write a Schedule, and a Restore for emergencies, in which `scheduleName` selects the latest backup. Then rehearse: apply the Schedule, run `sleep 3600`, close the shop with `kubectl delete secret/passwords deployment/web`, and restore it.

@@ -1,7 +1,7 @@
-title: Try version 2.0 on some visitors
+title: Start a canary
 minutes: 15
 task: Version 2.0 has a dark design. Its Deployment and Service, `canary`, are given, but your network policies do not know them yet. The Gateway's proxy runs in the namespace `gateway-system`.
-panels: [Shop, Traffic, Connections, Cluster]
+panels: [Shop, Traffic, Connections]
 files:
   shop/canary.yaml: |
     apiVersion: apps/v1

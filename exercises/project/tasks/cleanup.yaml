@@ -1,4 +1,4 @@
-title: Clean up old Jobs and revisions
+title: Clean up
 minutes: 5
 task: Every release of `web` leaves a ReplicaSet behind, and every `kubectl create job NAME --from=cronjob/archive` a Job and its Pod. Let the cluster delete them.
 panels: [Owners, Shop]

@@ -1,19 +1,19 @@
-title: A sale, a node failure, a bad release and an intruder
+title: The finale
 minutes: 30
 task: Select **Check** to play four incidents against your files. Read the report, improve your design, and play again.
-panels: [Finale, Shop, Connections, Cluster]
+panels: [Finale, Shop, Connections]
 goals:
-- goal: "**Sale:** 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
+- goal: "Sale: 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
   expect: [{survives: Sale}]
   hints: ["A worker needs 10 seconds to start, and 3 for each print. When does the first one start, and how many follow?", "Look at `pollingInterval`, `maxReplicaCount` and `listLength`."]
-- goal: "**Node failure:** a minute after a node stops, the gallery works again. No order or picture is lost."
+- goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]
   hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
-- goal: "**Releases:** with that design, no request fails while `web` and `albums` are updated, or during a broken release."
+- goal: "Releases: once the shop survives a node failure, no request fails while `web` and `albums` are updated, or during a broken release."
   after: [2]
   expect: [{survives: Releases}]
   hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod."]
-- goal: "**Intruder:** a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."
+- goal: "Intruder: a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."
   expect: [{survives: Intruder}]
   hints: ["So far, your policies restrict only incoming connections.", "An egress policy for `web` must allow `albums`, Redis, and DNS on port 53 in `kube-system`."]
 takeaway: Your shop held. Run `course export` to save it as a folder for a real cluster.

@@ -1,4 +1,4 @@
-title: Serve HTTPS, and redirect a second name
+title: Serve HTTPS
 minutes: 10
 task: The staff's password crosses the internet unencrypted. The Secret `shop-tls` has a certificate for `shop.example`. You have also bought the name `photos.example`.
 goals:

@@ -1,4 +1,4 @@
-title: Allow only the connections that the shop needs
+title: Restrict connections
 minutes: 20
 task: Any Pod in the cluster can replace your pictures. `web` must stay open to everyone, and uses `albums` and Redis. `worker` uses Redis, and the namespace `studio` uploads to `albums`.
 panels: [Shop, Connections, Cluster]

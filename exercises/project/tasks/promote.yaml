@@ -1,4 +1,4 @@
-title: Release version 2.0 to everyone
+title: Release version 2.0
 minutes: 5
 task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and **Build** now names your image `my-shop:2.0`. Try to finish the release without a failed request.
 goals:

@@ -1,4 +1,4 @@
-title: Update your shop without downtime
+title: Update without downtime
 minutes: 10
 task: |
   Run `kubectl set image deployment/web '*=photo-shop:2.0'`, and watch your visitors. Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.

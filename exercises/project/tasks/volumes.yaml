@@ -1,4 +1,4 @@
-title: Keep the pictures and the orders
+title: Keep the data
 minutes: 20
 task: |
   Run `kubectl delete pods -l app=albums`, and watch the gallery. Both `albums` and Redis keep their data in `/data`. The StorageClass `shared` provides a network file system, and the driver `ebs.csi.aws.com` provides disks. To upload the pictures again, run:

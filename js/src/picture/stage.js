@@ -100,6 +100,7 @@ export class Stage {
   }
 
   #move(before) {
+    this.leaving.dataset.style = this.scene.dataset.style ?? "";
     const after = new Map(this.#movingParts().map((node) => [node, this.#boxOf(node)]));
     const shift = (node, axis) => (before.has(node) ? before.get(node)[axis] - after.get(node)[axis] : 0);
     for (const node of after.keys()) {

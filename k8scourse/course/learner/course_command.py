@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8scourse.scenario.keywords import NotSimulatedError
-from k8scourse.simulation.engine import StepLimitError
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
 from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
     from k8scourse.course.learner.attempt import Attempt

@@ -84,9 +84,9 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
             taken |= reference
     notices = [f"The file {path} of your earlier milestone is left out. {UNPORTABLE}" for path in left_out]
     if taken:
-        notices.append(
-            f"You have not solved every earlier milestone, so these are reference files: {', '.join(taken)}."
-        )
+        names = ", ".join(path for path, text in taken.items() if text)
+        which = f"these are reference files: {names}" if own else "you start with the reference files"
+        notices.append(f"You have not solved every earlier milestone, so {which}.")
     return with_starters({**own, **taken}, project.starters), notices
 
 

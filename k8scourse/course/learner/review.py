@@ -82,6 +82,7 @@ def todays_review(progress: Progress, today: date | None = None) -> Review:
 
 def _is_finished(chapter: Chapter, entries: Mapping[str, Entry]) -> bool:
     tasks = [task for page in chapter.pages if page.core for task in page.tasks]
+    tasks = [task for task in tasks if not task.startswith("project/")]  # A milestone has no other variant.
     is_solved = all(entries.get(task, {}).get("solved") for task in tasks)
     return bool(tasks) and is_solved and chapter.exercises in catalog.TOPICS
 

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import json
+import zipfile
 from pathlib import Path
 
 import pytest
 
 from k8scourse.course import Attempt
 from k8scourse.course.learner.project_files import project_files
-from k8scourse.course.learner.storefront import observe
 from k8scourse.course.loader import find_task, load_solution
 
 FRONT_PAGE = load_solution(find_task("project/front-page")).as_written["files"]["shop/web.yaml"]
-OWN_FRONT_PAGE = FRONT_PAGE.replace("Photo shop", "Ada's Photo shop")
+OWN_FRONT_PAGE = FRONT_PAGE.replace("replicas: 2", "replicas: 3")
 
 
 def solve(attempt: Attempt, **changes: str) -> None:
@@ -24,19 +24,14 @@ def solve(attempt: Attempt, **changes: str) -> None:
     assert attempt.check().complete
 
 
-def features(attempt: Attempt) -> dict[str, bool | None]:
-    attempt.run("sleep 60")
-    return {observation.feature.title: observation.works for observation in observe(attempt.cluster)}
-
-
 @pytest.mark.slow
 def test_the_next_milestone_starts_with_the_learners_files_even_if_it_was_opened_before(tmp_path: Path) -> None:
-    assert "reference files" in Attempt.open("project/routing", tmp_path).notices[0]
+    assert "reference files" in Attempt.open("project/safe-updates", tmp_path).notices[0]
     solve(Attempt.open("project/front-page", tmp_path), web=OWN_FRONT_PAGE)
-    attempt = Attempt.open("project/routing", tmp_path)
+    attempt = Attempt.open("project/safe-updates", tmp_path)
     assert attempt.notices == []
     attempt.run("sleep 30")
-    assert observe(attempt.cluster)[0].text == "Ada's Photo shop"
+    assert attempt.cluster.get("deployment", "web", namespace="shop")["status"]["readyReplicas"] == 3
     attempt.run("course import --reference")
     assert attempt.session.files.texts()["shop/web.yaml"] == FRONT_PAGE
     attempt.undo()
@@ -44,21 +39,22 @@ def test_the_next_milestone_starts_with_the_learners_files_even_if_it_was_opened
 
 
 def test_a_skipped_milestone_adds_reference_files_and_work_fixes_the_starting_files(tmp_path: Path) -> None:
-    first = Attempt.open("project/front-page", tmp_path)
-    solve(first, web=OWN_FRONT_PAGE)
-    attempt = Attempt.open("project/staff-login", tmp_path)
-    assert "shop/albums.yaml, shop/ingress.yaml." in attempt.notices[0]
-    attempt.write("shop/staff.yaml", "# Mine\n")
+    first = Attempt.open("project/albums", tmp_path)
+    own = "# Ada's\n" + load_solution(first.task).as_written["files"]["shop/web.yaml"]
+    solve(first, web=own)
+    attempt = Attempt.open("project/settings", tmp_path)
+    assert ": shop/routes.yaml." in attempt.notices[0]
+    attempt.write("shop/settings.yaml", "# Mine\n")
     first.write("shop/web.yaml", "# Changed later\n")
-    files = Attempt.open("project/staff-login", tmp_path).session.files.texts()
-    assert (files["shop/web.yaml"], files["shop/staff.yaml"]) == (OWN_FRONT_PAGE, "# Mine\n")
+    files = Attempt.open("project/settings", tmp_path).session.files.texts()
+    assert (files["shop/web.yaml"], files["shop/settings.yaml"]) == (own, "# Mine\n")
 
 
 def test_a_change_that_is_not_in_a_file_does_not_count_and_the_check_says_so(tmp_path: Path) -> None:
-    attempt = Attempt.open("project/staff-login", tmp_path)
+    attempt = Attempt.open("project/https", tmp_path)
     attempt.run("kubectl annotate deployment web shop.example/on-call=ada@shop.example")
     report = attempt.run("course check").stdout
-    assert "0 of 4 goals" in report
+    assert "0 of 5 goals" in report
     assert "counts only if it is also in a file" in report
     assert "still hold. (not checked yet)" in report
     report = attempt.run("kubectl get service web -o yaml | tee saved.yaml > shop/saved.yaml; course check").stdout
@@ -67,15 +63,19 @@ def test_a_change_that_is_not_in_a_file_does_not_count_and_the_check_says_so(tmp
 
 
 @pytest.mark.slow
-def test_breaking_an_earlier_milestone_fails_a_goal_and_a_feature(tmp_path: Path) -> None:
-    attempt = Attempt.open("project/policies", tmp_path)
-    assert features(attempt).items() >= {"Orders": True, "Prints": None}.items()
-    deny = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}"
-    attempt.write("shop/policies.yaml", f"---\n{deny}\n")
-    report = attempt.run("kubectl apply -f shop/; course check").stdout
-    assert "4 of 5 goals" in report
-    assert "This no longer holds: The Service `web` answers" in report
-    assert features(attempt)["Orders"] is False
+def test_breaking_an_earlier_milestone_fails_a_goal_even_before_the_file_is_applied(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/routing", tmp_path)
+    solve(attempt)
+    attempt.write("shop/web.yaml", attempt.session.files.texts()["shop/web.yaml"].replace("/readyz", "/healthz"))
+    report = attempt.run("course check").stdout
+    assert "2 of 3 goals" in report
+    assert "This no longer holds: No request fails" in report
+
+
+def test_a_rejected_file_is_named_while_the_goals_that_need_it_fail(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/front-page", tmp_path)
+    attempt.write("shop/web.yaml", FRONT_PAGE.replace("replicas", "replikas"))
+    assert "replikas" in attempt.run("course check").stdout
 
 
 def test_a_file_that_fails_to_apply_fails_a_goal_even_if_the_shop_works(tmp_path: Path) -> None:
@@ -83,7 +83,7 @@ def test_a_file_that_fails_to_apply_fails_a_goal_even_if_the_shop_works(tmp_path
     attempt.write("shop/web.yaml", FRONT_PAGE)
     attempt.write("shop/extra.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: Not_Valid}\n")
     report = attempt.run("course check").stdout
-    assert "3 of 4 goals" in report
+    assert "2 of 3 goals" in report
     assert "shop/extra.yaml, line 3" in report
 
 
@@ -93,7 +93,7 @@ def test_a_file_with_an_unportable_name_is_reported_wherever_it_is_left_out(tmp_
     attempt.write("shop/aux.yaml", "# Windows reserves this name.\n")
     assert "shop/aux.yaml" in attempt.run("course check").stdout
     assert "shop/aux.yaml" in attempt.run("course export").stdout
-    assert "shop/aux.yaml" in Attempt.open("project/routing", tmp_path).notices[0]
+    assert "shop/aux.yaml" in Attempt.open("project/safe-updates", tmp_path).notices[0]
 
 
 def test_an_export_never_replaces_an_earlier_one(tmp_path: Path) -> None:
@@ -102,16 +102,18 @@ def test_an_export_never_replaces_an_earlier_one(tmp_path: Path) -> None:
         attempt.write("shop/web.yaml", text)
         attempt.run("touch notes.txt; course export")
     Attempt.open("project/front-page", tmp_path)
-    saved = {path.relative_to(tmp_path).as_posix(): path.read_text() for path in tmp_path.glob("photo-shop*/**/*.*")}
+    saved = {path.relative_to(tmp_path).as_posix(): path.read_text() for path in tmp_path.glob("photo-shop*/shop/web.*")}
     assert saved == {"photo-shop/shop/web.yaml": "first", "photo-shop-2/shop/web.yaml": "second"}
+    assert not list(tmp_path.glob("photo-shop*/**/notes.txt"))
+    assert zipfile.Path(tmp_path / "photo-shop-2.zip", "photo-shop/shop/web.yaml").read_text() == "second"
 
 
 @pytest.mark.parametrize("path", ["../x", "shop/../../x", "/shop/x", "shop//x", "shop/CON", "shop", "shop/a/b"])
 def test_a_hostile_path_in_saved_work_is_left_out(path: str, tmp_path: Path) -> None:
     files = {"shop/a": "1", path: "2"}
-    assert project_files(find_task("project/routing"), files).get(path) is None
+    assert project_files(find_task("project/safe-updates"), files).get(path) is None
     folder = tmp_path / "my-work"
     (folder / "project").mkdir(parents=True)
     (folder / "progress.json").write_text(json.dumps({"project/front-page": {"solved": True}}))
     (folder / "project/front-page.files.json").write_text(json.dumps(files))
-    assert path not in Attempt.open("project/routing", tmp_path).session.files.texts()
+    assert path not in Attempt.open("project/safe-updates", tmp_path).session.files.texts()

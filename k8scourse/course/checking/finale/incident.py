@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlencode
 
-from k8scourse.views.live.scene import Flow
 from k8scourse.api import Cluster
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.visitors import Visit
@@ -15,6 +14,7 @@ from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.views.live.scene import Flow
 from k8scourse.views.live.shop import NAMESPACE, count_orders
 
 URL = "https://shop.example"

@@ -1,0 +1,72 @@
+"""The finale rewards each protective setting of the reference, and neither luck nor waste."""
+
+import pytest
+import yaml
+
+from k8scourse.course.checking.finale.report import figures, play_all, reference_files
+from k8scourse.course.checking.finale.scripts import play
+from k8scourse.course.checking.starting_state import deployed_state
+from k8scourse.course.loader import find_task
+from k8scourse.kube.machinery.fieldpath import set_path
+
+FINALE = find_task("project/finale")
+FILES = reference_files(FINALE)
+POD = "spec.template.spec"
+TEMPORARY = [{"name": "data", "emptyDir": {}}]
+SPREAD = {"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}
+
+pytestmark = pytest.mark.slow
+
+
+def changed(name, fields):
+    """Return a file with only its Deployment, in which *fields* are replaced."""
+    path = f"shop/{name}.yaml"
+    deployment = next(yaml.safe_load_all(FILES[path]))
+    for field, value in fields.items():
+        deployment = set_path(deployment, field, value)
+    return {path: yaml.safe_dump(deployment)}
+
+
+def spread(when_unsatisfiable):
+    constraints = [{**SPREAD, "whenUnsatisfiable": when_unsatisfiable}]
+    return changed("web", {f"{POD}.affinity": None, f"{POD}.topologySpreadConstraints": constraints})
+
+
+WEAKENED = {
+    "probe": (changed("web", {f"{POD}.containers[0].readinessProbe": None}), "Releases", "Failed in the releases"),
+    "hook": (changed("web", {f"{POD}.containers[0].lifecycle": None}), "Releases", "Failed in the releases"),
+    "albums' hook": (changed("albums", {f"{POD}.containers[0].lifecycle": None}), "Releases", "Failed in the releases"),
+    "spreading": (changed("web", {f"{POD}.affinity": None}), "Node failure", "Failed in the node failure"),
+    "required spreading": (spread("ScheduleAnyway"), "Node failure", "Failed in the node failure"),
+    "orders claim": (changed("redis", {f"{POD}.volumes": TEMPORARY}), "Node failure", "Orders lost"),
+    "pictures claim": (changed("albums", {f"{POD}.volumes": TEMPORARY}), "Node failure", "Pictures lost"),
+    "policies": ({"shop/policies.yaml": ""}, "Intruder", "The intruder reached"),
+    "token": (changed("web", {f"{POD}.automountServiceAccountToken": True}), "Intruder", "The intruder reached"),
+    "scaling up": (changed("worker", {}), "Sale", "Average wait in the sale"),
+    "scaling down": (changed("worker", {"spec.replicas": 6}), "Sale", "Pod hours in the sale"),
+}
+
+
+@pytest.fixture(scope="module")
+def reference():
+    return play_all(FINALE, FILES)
+
+
+@pytest.mark.parametrize("setting", WEAKENED)
+def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report(reference, setting):
+    files, title, row = WEAKENED[setting]
+    incident = play(deployed_state(FINALE, FILES | files).cluster, title)
+    assert incident.problems
+    assert not reference[title].problems
+    assert figures(reference | {title: incident})[row].cost > 1.5 * figures(reference)[row].cost
+
+
+def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
+    incidents = play_all(FINALE, FILES | spread("DoNotSchedule"))
+    assert not any(incident.problems for incident in incidents.values())
+
+
+def test_an_empty_folder_passes_no_incident():
+    incidents = play_all(FINALE, {})
+    assert all(incident.problems for incident in incidents.values())
+    assert figures(incidents)["Requests answered"].text == "0.0%"
