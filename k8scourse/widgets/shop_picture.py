@@ -7,12 +7,12 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from k8scourse.simulation.engine import gc_paused
 from k8scourse.course.checking.finale.incident import Incident, Moment
 from k8scourse.course.checking.finale.report import Figure, Incidents, figures, reference_files
 from k8scourse.course.checking.finale.scripts import SCRIPTS, play
 from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
+from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.scene import Scene
 from k8scourse.views.live.shop import ShopStage

@@ -212,7 +212,7 @@ class TaskWorkbench(BaseWorkbench):
                 yield from self._finale.simulate_reference()
                 if self.panels.widget is not None:
                     self.panels.widget.refresh()
-        return (yield from self.attempt.check_in_steps())
+        return (yield from self.attempt.check_in_steps(diagnoses=self._has_feedback))
 
     def _check(self, _message: Message) -> None:
         self._live_check = None
@@ -368,7 +368,7 @@ def _goal_message(goal: GoalView) -> Message:
 
 
 def _finale_of(task: Task) -> Finale | None:
-    if not task.project or _FINALE not in task.raw["panels"]:
+    if not task.is_finale:
         return None
     from k8scourse.widgets.shop_picture import Finale  # Only one task needs this.
 

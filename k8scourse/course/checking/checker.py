@@ -197,7 +197,7 @@ def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Dia
                 known.clear()
                 known[key] = diagnosis
             results[index] = replace(results[index], diagnosis=known[key])
-            if not snapshot.task.has_independent_goals:
+            if not (snapshot.task.has_independent_goals or snapshot.task.is_finale):
                 break
     return replace(checked.evaluation, goals=tuple(results))
 

@@ -32,7 +32,7 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
     """Run `course` with the arguments *words*, and return its output."""
     if attempt.task.project and words == ["export"]:
         return _export(attempt)
-    if attempt.task.project and "Finale" in attempt.task.raw["panels"] and words == ["report"]:
+    if attempt.task.is_finale and words == ["report"]:
         return _report(attempt)
     if attempt.task.project and words in (["import"], ["import", "--reference"]):
         return _import(attempt, is_reference=len(words) > 1)

@@ -216,6 +216,11 @@ class Task:
         return Project(**self.raw["project"]) if "project" in self.raw else None
 
     @property
+    def is_finale(self) -> bool:
+        """Whether this is the milestone whose goals are played as incidents."""
+        return self.project is not None and "Finale" in self.raw["panels"]
+
+    @property
     def penalty(self) -> float:
         """The share of the points that breaking a rule costs."""
         if self.assigned_penalty is not None:

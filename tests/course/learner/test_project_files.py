@@ -102,7 +102,9 @@ def test_an_export_never_replaces_an_earlier_one(tmp_path: Path) -> None:
         attempt.write("shop/web.yaml", text)
         attempt.run("touch notes.txt; course export")
     Attempt.open("project/front-page", tmp_path)
-    saved = {path.relative_to(tmp_path).as_posix(): path.read_text() for path in tmp_path.glob("photo-shop*/shop/web.*")}
+    saved = {
+        path.relative_to(tmp_path).as_posix(): path.read_text() for path in tmp_path.glob("photo-shop*/shop/web.*")
+    }
     assert saved == {"photo-shop/shop/web.yaml": "first", "photo-shop-2/shop/web.yaml": "second"}
     assert not list(tmp_path.glob("photo-shop*/**/notes.txt"))
     assert zipfile.Path(tmp_path / "photo-shop-2.zip", "photo-shop/shop/web.yaml").read_text() == "second"

@@ -148,7 +148,7 @@ def test_a_solved_task_stays_solved_and_one_that_was_not_started_earns_nothing(c
 def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> None:
     course.assignment = {"tasks": ["project/routing"]}
     milestone = find_task("project/routing")
-    earlier = load_solution(find_task("project/front-page")).as_written["files"]
+    earlier = milestone.raw["files"]
     files = load_solution(milestone).as_written["files"]
     for learner, carried in (("ada", earlier), ("bob", {"shop/web.yaml": "# lost\n"})):
         log = [["set", "files", carried], *(Action("write", text, path).to_json() for path, text in files.items())]

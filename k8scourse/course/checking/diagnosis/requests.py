@@ -104,7 +104,7 @@ def _misnamed_file(case: Case) -> Diagnosis | None:
 
 
 def _undeployable(case: Case, path: str) -> Diagnosis | None:
-    """Describe why a file of a project cannot be applied to an empty namespace, or cannot be built."""
+    """Describe why a file of a project cannot be applied to a new cluster, or cannot be built."""
     answer = case.answer
     if path.endswith("Dockerfile"):
         result = case.cluster.fork().shell(answer.file_commands[path][1])

@@ -65,6 +65,9 @@ def _search_among_problems(case: Case, trials: Trials) -> Steps[Diagnosis]:
 
 def _search(case: Case, trials: Trials) -> Steps[Diagnosis]:
     blocked = list(obstacles(case))
+    if case.answer.task.is_finale:
+        # An incident says what went wrong. The design is the learner's, and each trial would take seconds.
+        return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
     for obstacle in blocked:
         if obstacle.is_latest:
             return (yield from _with_wrong_word(case, trials, obstacle))

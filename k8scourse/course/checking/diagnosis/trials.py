@@ -201,7 +201,7 @@ class Trials:
             if target.kind == "object":
                 written = self._case.objects.get(target.key)
                 _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
-        return replace(checkpoint, backend=backend)
+        return replace(checkpoint, backend=backend, files={**checkpoint.files, **files})
 
 
 def _count_failures(commands: Sequence[CommandRecord]) -> int:

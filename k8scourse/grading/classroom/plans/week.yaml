@@ -9,13 +9,13 @@ assignments:
     tasks: [concepts]
   tuesday:   # scheduling and storage
     chapters: [annotations, taints, storage]
-    tasks: [annotations, taints/*, storage, project/front-page, project/routing, project/face-search, project/orders]
+    tasks: [annotations, taints/*, storage, project/front-page, project/routing, project/gpu-node, project/volumes]
   wednesday:   # security
     chapters: [network-policies, rbac]
     tasks: [network-policies/*, rbac/*, project/policies, project/deployer]
   thursday:   # building, releasing and scaling
     chapters: [event-driven-scaling, distroless-images, releasing]
-    tasks: [event-driven-scaling, distroless-images, releasing/*, project/autoscaling, project/prints]
+    tasks: [event-driven-scaling, distroless-images, releasing/*, project/autoscaling, project/own-image]
   friday:   # operations
     chapters: [garbage-collection, etcd, troubleshooting]
     tasks: [garbage-collection, etcd, troubleshooting/*]
