@@ -19,7 +19,7 @@ from k8scourse.kube.images.listening import listening_ports
 from k8scourse.kube.kinds.registry import UnknownResourceError
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.machinery.objects import Object, controller_of, key_of
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
 
 if TYPE_CHECKING:
@@ -86,7 +86,8 @@ def _server_errors(cluster: BaseCluster, obj: Object) -> Iterator[str]:
         for container in pod["spec"]["containers"]:
             response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/", (), "", 0))
             if response is not None and response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
-                log = f' and logs "{response.effects[0].text.strip()}"' if response.effects else ""
+                lines = [effect.text.strip() for effect in response.effects if effect.pod == key_of(pod)]
+                log = f' and logs "{lines[0]}"' if lines else ""
                 yield f"container {container['name']} responds to GET / with status {response.status}{log}"
                 return
 
