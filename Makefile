@@ -24,7 +24,7 @@ help:
 	@echo "make format      format the sources"
 	@echo "make lock        update constraints.txt and Binder's list (UPGRADE=1 for newer versions)"
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
-	@echo "make pictures    take the screenshots for the README and the widget gallery"
+	@echo "make pictures    take the screenshots for the README, the widget gallery and the lessons"
 	@echo "make lite        build the static site, with the documentation, in dist/lite"
 	@echo "make lite-check  run every chapter on the static site"
 	@echo "make binder-check  build Binder's environment from the last commit, and solve tasks in it"
@@ -80,6 +80,7 @@ pictures:
 	@$(START) --install test,docs
 	@$(BIN)/python tools/readme_pictures.py
 	@$(BIN)/python tools/widget_gallery.py
+	@$(BIN)/python tools/lesson_stills.py
 
 lock:
 	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \

@@ -87,8 +87,10 @@ def _lesson_tables(chapter: Chapter) -> str:
     heading = "Lessons"
     for lesson in lessons:
         path = "Core" if lesson.core else "Optional"
+        if lesson.lab:
+            path += ", or instead of the lessons"
         if lesson.part == PROJECT_PART:
-            path = PROJECT_PART  # A single milestone needs no table of its own.
+            path = f"{path} project"  # A single milestone needs no table of its own.
         elif lesson.part:
             heading = lesson.part
         parts.setdefault(heading, []).append((_link(overview, lesson), lesson.minutes, path))

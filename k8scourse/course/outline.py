@@ -4,7 +4,7 @@ A chapter is either one notebook, `notebooks/NN-name.ipynb`, or a folder `notebo
 and one notebook for each lesson, in the order of their names. The notebook metadata `k8scourse` describes them:
 
     chapter   on the chapter's only or first notebook: number, title, about, exercises, prerequisites, minutes
-    lesson    on a lesson: minutes, core, part
+    lesson    on a lesson: minutes, core, part, needs
 
 A notebook's title is its first heading, and its tasks are its `%task CHAPTER/SLUG` cells.
 """
@@ -13,13 +13,14 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from k8scourse.course.content import FILES_FOLDER, content_dir
+from k8scourse.course.glossary import definitions
 from k8scourse.course.loader import find_task
 from k8scourse.errors import K8sCourseError
 
@@ -27,6 +28,12 @@ START_PAGE = "00-start.ipynb"
 
 _TASK = re.compile(r"^%task +(\S+)", re.M)
 _HEADING = re.compile(r"^# +(.+)$", re.M)
+_LESSON_FIELDS = (
+    ("minutes", int, "15"),
+    ("core", bool, "true"),
+    ("part", str, '"Pods"'),
+    ("needs", list, '["core-concepts/services"]'),
+)
 
 
 class OutlineError(K8sCourseError, ValueError):
@@ -46,6 +53,18 @@ class Page:
     """Whether the lesson is on the core path. The others are optional."""
     part: str = ""
     """The heading under which the lesson is listed, in a chapter with several parts."""
+    needs: tuple[str, ...] = ()
+    """The names of the lessons without which this one cannot be followed."""
+
+    @property
+    def name(self) -> str:
+        """The file without its numbers, such as core-concepts/services, which stays the same if it is reordered."""
+        return re.sub(r"(^|(?<=/))\d+-|\.ipynb$", "", self.file)
+
+    @property
+    def lab(self) -> str:
+        """The ID of the page's task if it is a lab, or ""."""
+        return self.tasks[0] if self.tasks and "/lab-" in self.name else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +94,11 @@ class Chapter:
         """The tasks of the lessons, followed by the exercises."""
         return (*(task for page in self.pages for task in page.tasks), *self.exercise_ids)
 
+    def labs_for(self, page: Page) -> list[str]:
+        """Return the IDs of the labs that let a learner skip a lesson: all that follow it in its part."""
+        later = self.pages[self.pages.index(page) + 1 :] if page.tasks and not page.lab else ()
+        return [other.lab for other in later if other.lab and other.part == page.part]
+
 
 @dataclass(frozen=True, slots=True)
 class Outline:
@@ -84,6 +108,8 @@ class Outline:
     chapters: tuple[Chapter, ...]
     reference: tuple[Page, ...]
     """The notebooks that belong to no chapter, such as the glossary."""
+    glossary: Mapping[str, str] = field(default_factory=dict)
+    """The definition of each term, as it is written inside a sentence."""
 
 
 @cache
@@ -127,7 +153,10 @@ def read_outline(notebooks: Path, exercises: Path) -> Outline:
             start = pages[0]
         else:
             reference.extend(pages)
-    return Outline(start, tuple(sorted(chapters, key=lambda chapter: chapter.number)), tuple(reference))
+    chapters.sort(key=lambda chapter: chapter.number)
+    glossary = notebooks / "glossary.ipynb"
+    entries = _text(json.loads(glossary.read_text(encoding="utf-8")), "markdown") if glossary.is_file() else ""
+    return Outline(start, tuple(chapters), tuple(reference), definitions(entries))
 
 
 def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
@@ -138,14 +167,17 @@ def _read_page(path: Path, file: str) -> tuple[Page, Mapping[str, Any]]:
         raise OutlineError(f"{file} is not a notebook: {error}") from None
     metadata = notebook.get("metadata", {}).get("k8scourse", {})
     lesson = metadata.get("lesson", {})
-    if unknown := sorted(lesson.keys() - {"minutes", "core", "part"}):
-        raise OutlineError(f"{file}: metadata.k8scourse.lesson.{unknown[0]} is unknown; use minutes, core or part")
-    for field, kind, example in (("minutes", int, "15"), ("core", bool, "true"), ("part", str, '"Pods"')):
-        if field in lesson and not isinstance(lesson[field], kind):
-            problem = f"is {json.dumps(lesson[field])}; use a value such as {example}"
-            raise OutlineError(f"{file}: metadata.k8scourse.lesson.{field} {problem}")
+    if unknown := sorted(lesson.keys() - {"minutes", "core", "part", "needs"}):
+        raise OutlineError(
+            f"{file}: metadata.k8scourse.lesson.{unknown[0]} is unknown; use minutes, core, part or needs"
+        )
+    for key, kind, example in _LESSON_FIELDS:
+        if key in lesson and not isinstance(lesson[key], kind):
+            problem = f"is {json.dumps(lesson[key])}; use a value such as {example}"
+            raise OutlineError(f"{file}: metadata.k8scourse.lesson.{key} {problem}")
     heading = _HEADING.search(_text(notebook, "markdown"))
     tasks = tuple(dict.fromkeys(_TASK.findall(_text(notebook, "code"))))
+    lesson = {**lesson, "needs": tuple(lesson.get("needs", ()))}
     return Page(file, heading[1].strip() if heading else path.stem, tasks, **lesson), metadata
 
 
@@ -171,6 +203,15 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
         pages=pages,
         exercise_ids=tuple(name for slug in slugs if (name := f"{folder}/{slug}") not in tasks),
     )
+
+
+def unmet_needs(pages: Sequence[Page]) -> list[tuple[str, str]]:
+    """Return pairs of names: a lesson, and one that it needs but that does not come before it in *pages*."""
+    unmet = []
+    for index, page in enumerate(pages):
+        earlier = {other.name for other in pages[:index]}
+        unmet += [(page.name, name) for name in page.needs if name not in earlier]
+    return unmet
 
 
 def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, Any]:
@@ -201,7 +242,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
             "about": chapter.about,
             "prerequisites": list(chapter.prerequisites),
             "minutes": chapter.minutes,
-            "pages": [page_data(page) for page in chapter.pages],
+            "pages": [{**page_data(page), "labs": chapter.labs_for(page)} for page in chapter.pages],
             "exercises": [exercise_data(name) for name in chapter.exercise_ids],
         }
         for chapter in outline.chapters
@@ -210,4 +251,5 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
         "start": page_data(outline.start) if outline.start else None,
         "chapters": chapters,
         "reference": [page_data(page) for page in outline.reference],
+        "glossary": dict(outline.glossary),
     }

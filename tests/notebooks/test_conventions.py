@@ -18,7 +18,7 @@ from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.loader import exercise_ids, find_task, task_ids
-from k8scourse.course.outline import Chapter, course_notebooks, course_outline
+from k8scourse.course.outline import Chapter, course_notebooks, course_outline, unmet_needs
 from k8scourse.course.tasks.variants import SELF_STUDY
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -188,6 +188,12 @@ def test_every_task_of_the_core_path_comes_back_with_other_values() -> None:
         )
         assert lesson, remedy
         assert all(review[name] != value for name, value in lesson.items()), remedy
+
+
+@pytest.mark.parametrize("only_core", [True, False], ids=["core path", "complete course"])
+def test_a_path_has_every_lesson_that_its_lessons_need(only_core: bool) -> None:
+    pages = [page for chapter in COURSE for page in chapter.pages if page.core or not only_core]
+    assert not unmet_needs(pages), f"Correct `needs` or `core` in the lessons' metadata: {unmet_needs(pages)}"
 
 
 def as_python(code: str) -> str:

@@ -1,5 +1,6 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
+import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
 
 const OUTLINE = "course.json";
@@ -14,6 +15,8 @@ export class Course {
   /** @type {Record<string, {best?: number, points?: number, solved?: boolean, opened?: string, due?: string}>} */
   progress = {};
   outline = null;
+  /** @type {Glossary | undefined} */
+  glossary;
   root = "";
   /** All steps in reading order, with server paths. An exercise is its own only task. */
   steps = [];
@@ -37,6 +40,7 @@ export class Course {
       for (const step of [...this.steps, ...outline.reference]) step.path = PathExt.join(root, step.path);
       this.root = root;
       this.outline = outline;
+      this.glossary ??= new Glossary(outline.glossary ?? {});
       return this.refresh();
     }
   }
@@ -81,7 +85,10 @@ export class Course {
     return this.takesEverything ? PATH_NAMES.complete : PATH_NAMES.core;
   }
 
-  isOnPath = (step) => step.core === true || this.takesEverything;
+  /** Whether the learner has solved the labs of a lesson's part instead of the lesson. */
+  isSkipped = (step) => step.labs?.length > 0 && step.labs.every((id) => this.isSolved({ id })) && !this.isDone(step);
+
+  isOnPath = (step) => this.takesEverything || (step.core === true && !this.isSkipped(step));
 
   /** The steps that progress counts, and that Next and Continue follow. */
   get path() {

@@ -67,6 +67,7 @@ export class Lesson {
   #revealsGoals = false;
   #ending = h("section", { class: "k8s-ending", "aria-label": "Your progress" });
   #decorated = new WeakSet();
+  #firstUsesOfTerms = new Map();
   /** @type {{cluster?: Dock, task?: Dock}} */
   #docks = {};
   #selected;
@@ -343,7 +344,7 @@ export class Lesson {
   /** Moves on to what follows a task in this lesson. Returns false if nothing does. */
   continueAfter(target) {
     const index = this.#cells.indexOf(this.#taskCell(target));
-    const following = this.#cells.findIndex((cell, at) => at > index && cell.model.sharedModel.source.trim());
+    const following = this.#cells.findIndex((cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim());
     if (this.#course.isReference(this.path)) {
       this.#docks.task?.close();
       if (this.#preparedKernel) this.#showCards();
@@ -529,6 +530,10 @@ export class Lesson {
       if (cell instanceof CodeCell) void addCellButtons(cell, this.panel);
       // Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard.
       if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
+      if (cell instanceof MarkdownCell && this.#course.stepAt(this.path)) {
+        this.#course.glossary?.watch(cell, this.#firstUsesOfTerms);
+        cell.toggleClass("k8s-still-cell", cell.model.sharedModel.source.includes("](../figures/stills/"));
+      }
       presentPredictions(cell, (prediction) => this.#recordPrediction(prediction));
     }
     coverExplanations(this.#cells);
@@ -550,7 +555,7 @@ export class Lesson {
     const index = content.activeCellIndex;
     const step = index < this.#activeIndex && index > 0 ? -1 : 1;
     this.#activeIndex = index;
-    if (content.activeCell?.hasClass("k8s-setup-cell")) content.activeCellIndex = index + step;
+    if (content.activeCell?.node.matches(".k8s-setup-cell, .k8s-still-cell")) content.activeCellIndex = index + step;
   }
 
   /** Records the cells that have run on the present cluster, beginning with the one that created it. */
@@ -618,6 +623,7 @@ export class Lesson {
     const { model, sessionContext, content } = this.panel;
     this.taskDock?.close();
     model.sharedModel.deleteCellRange(0, model.cells.length);
+    this.#firstUsesOfTerms.clear();
     model.sharedModel.insertCells(0, cells);
     setProtected(this.panel, true);
     this.#hideSetup();

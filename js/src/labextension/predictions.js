@@ -69,6 +69,7 @@ function present(cell, paragraph, onAnswer) {
 export function coverExplanations(cells) {
   let isWaiting = false;
   for (const cell of cells) {
+    if (cell.hasClass("k8s-still-cell")) continue;
     if (cell instanceof MarkdownCell) {
       const startsAnew = asks(cell) || /^(#|---)/.test(textOf(cell));
       cell.toggleClass("k8s-covered", isWaiting && !startsAnew);

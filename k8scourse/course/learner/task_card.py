@@ -65,10 +65,20 @@ class TaskCard:
             element("p", element("strong", f"Your turn: {self.task.title}"), style=_PARAGRAPH_STYLE),
             map(_block, self._paragraphs),
             element("ul", [element("li", _inline(goal)) for goal in self._goals], style=_PARAGRAPH_STYLE),
-            button if has_button else None,
+            button if has_button else self._files(),
             class_="k8s-task-card",
             style=_CARD_STYLE,
         )
+
+    def _files(self) -> list[Html]:
+        """Render the files with which the task opens, for a reader who has no editor."""
+        # A milestone starts with the learner's own files.
+        files = {} if self.task.project or self.task.is_timed else self.task.instance(self.variant).files
+        blocks = []
+        for path, text in files.items():
+            if text.strip():
+                blocks.append(element("details", element("summary", element("code", path)), element("pre", text)))
+        return blocks
 
     @property
     def _paragraphs(self) -> list[str]:

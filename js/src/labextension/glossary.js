@@ -1,0 +1,69 @@
+import { h } from "./elements.js";
+
+const ID = "k8s-definition";
+/** Code is literal, a bold term is being defined on the spot, and the others are controls already. */
+const SKIPPED = "a, code, pre, strong, summary, button, h1, h2, h3, th, .k8s-term";
+
+/** Shows the glossary's definition when a term in a lesson has the pointer or the focus. */
+export class Glossary {
+  #definitions;
+  #pattern;
+  #tooltip = h("div", { id: ID, role: "tooltip", popover: "manual" });
+
+  /** @param {Record<string, string>} definitions by term */
+  constructor(definitions) {
+    this.#definitions = new Map(Object.entries(definitions));
+    const terms = Object.keys(definitions).filter((term) => /^[\w /-]+$/.test(term));
+    terms.sort((first, second) => second.length - first.length);
+    this.#pattern = new RegExp(`(?<![\\w-])(${terms.join("|") || "(?!)"})s?(?![\\w-])`, "g");
+    document.body.append(this.#tooltip);
+    for (const type of ["pointerover", "focusin"]) addEventListener(type, ({ target }) => this.#follow(target), true);
+    addEventListener("keydown", ({ key }) => key === "Escape" && this.#tooltip.togglePopover(false), true);
+    addEventListener("scroll", () => this.#follow(document.querySelector(".k8s-term:focus-visible")), true);
+  }
+
+  /**
+   * Marks the terms in a cell whenever it is rendered.
+   * @param {import("@jupyterlab/cells").MarkdownCell} cell
+   * @param {Map<string, unknown>} firstUses the cell that marks each term, so that a lesson marks it only once
+   */
+  watch(cell, firstUses) {
+    const { node } = cell.renderer;
+    const mark = () => this.#mark(node, firstUses);
+    const observer = new MutationObserver(mark);
+    observer.observe(node, { childList: true });
+    cell.disposed.connect(() => observer.disconnect());
+    mark();
+  }
+
+  #mark(root, firstUses) {
+    if (root.querySelector(".k8s-term")) return;
+    const marked = new Set();
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const text = /** @type {Text} */ (walker.currentNode);
+      if (text.parentElement.closest(SKIPPED)) continue;
+      const isNew = ([, term]) => !marked.has(term) && (firstUses.get(term) ?? root) === root;
+      const match = [...text.data.matchAll(this.#pattern)].find(isNew);
+      if (!match) continue;
+      const [words, term] = match;
+      marked.add(term);
+      firstUses.set(term, root);
+      const middle = text.splitText(match.index);
+      middle.splitText(words.length);
+      middle.replaceWith(h("span", { class: "k8s-term", tabindex: "0", "data-term": term, "aria-describedby": ID }, words));
+    }
+  }
+
+  #follow(target) {
+    if (target === this.#tooltip) return;
+    const definition = target?.matches?.(".k8s-term") && this.#definitions.get(target.dataset.term);
+    this.#tooltip.togglePopover(Boolean(definition));
+    if (!definition) return;
+    this.#tooltip.textContent = definition;
+    const { left, top, bottom } = target.getBoundingClientRect();
+    const { offsetWidth, offsetHeight, style } = this.#tooltip;
+    style.left = `${Math.max(8, Math.min(left, innerWidth - offsetWidth - 8))}px`;
+    style.top = `${bottom + offsetHeight < innerHeight ? bottom : top - offsetHeight}px`;
+  }
+}

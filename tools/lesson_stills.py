@@ -1,0 +1,109 @@
+"""Store a still of each lesson's live picture, for readers on GitHub and in the documentation.
+
+    python tools/lesson_stills.py [NOTEBOOK...]
+
+A lesson marks the moment with a Markdown cell that contains only `![still]()`, below the cell whose result it should
+show. This tool replaces that with the link and a description. JupyterLab hides the cell, because it has the picture.
+"""
+
+from __future__ import annotations
+
+import argparse
+import re
+import tempfile
+from contextlib import chdir
+from html import unescape
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+
+from execute_notebooks import ROOT, read_notebook, serialize_notebook, store
+from IPython.core.interactiveshell import InteractiveShell
+from IPython.utils.capture import capture_output
+from lab_in_browser import running_browser
+from PIL import Image
+from playwright.sync_api import Page
+
+import k8scourse
+from k8scourse.course.outline import course_notebooks
+from k8scourse.widgets.bundle import bundle
+from k8scourse.widgets.panels import PANELS
+
+STILLS = ROOT / "notebooks" / "figures" / "stills"
+_STILL = re.compile(r"!\[still\]\(\)|!\[[^\]]*\]\(\.\./figures/stills/[^)]+\)")
+_STYLE = """
+.k8scourse-widget.k8s-live { width: 790px; height: 390px }
+.k8s-lp-steps, .k8s-raft-buttons { display: none !important }
+"""
+_LOAD = """async (script) => {
+    window.renderers = await import(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
+}"""
+_DRAW = """async (state) => {
+    window.remove?.();
+    window.remove = renderers.picture({ model: { get: (name) => state[name], on() {}, off() {} }, el: document.body });
+    const frame = document.querySelector("iframe");
+    if (frame) await new Promise((resolve) => frame.addEventListener("load", resolve));
+}"""
+
+
+def play(shell: Any, cells: list[Any]) -> Any:
+    """Run the cells, and return the lesson's first picture, which has followed them."""
+    picture: Any = None
+    shell.user_ns.pop("cluster", None)
+    with tempfile.TemporaryDirectory() as folder, chdir(folder):
+        for cell in cells:
+            if cell["cell_type"] != "code" or cell["source"].startswith("%task"):
+                continue
+            with capture_output():
+                shell.run_cell(cell["source"]).raise_error()
+            cluster = shell.user_ns.get("cluster")
+            if cluster is not None and (picture is None or picture.cluster is not cluster):
+                titles = shell.magics_manager.registry["ClusterMagics"].panels or ["Cluster"]
+                picture = PANELS[titles[0]](cluster)
+    return picture
+
+
+def description(picture: Any) -> str:
+    """Return the alternative text: the last caption, and the first objects of the scene."""
+    caption = unescape(re.sub("<.*?>", "", picture.story[-1]["caption"])) if picture.story else ""
+    objects = "; ".join(" ".join(line.split()) for line in picture.describe().splitlines()[:10])
+    return re.sub(r'[][<>*`"$\\]', "", f"{caption} The picture shows: {objects}.".strip())
+
+
+def update(path: Path, shell: Any, page: Page) -> None:
+    """Take the still of one lesson, if it marks a moment."""
+    notebook = read_notebook(path)
+    cells = notebook["cells"]
+    index = next((index for index, cell in enumerate(cells) if _STILL.fullmatch(cell["source"])), None)
+    if index is None:
+        return
+    picture = play(shell, cells[:index])
+    page.evaluate(_DRAW, {"story": picture.story[-1:], "present": {**picture.present, "invitation": ""}, "preview": {}})
+    image = Image.open(BytesIO(page.locator(".k8s-live").screenshot())).convert("RGB")
+    name = f"{path.parent.name[:2]}-{path.stem.partition('-')[2]}.png"
+    image.quantize(128, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(STILLS / name, optimize=True)
+    cells[index]["source"] = f"![{description(picture)}](../figures/stills/{name})"
+    store(path, serialize_notebook(notebook, str(path)))
+    picture.close()
+    print(name, flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("notebooks", nargs="*", type=Path, help="default: all of notebooks/")
+    paths = parser.parse_args().notebooks or course_notebooks(ROOT / "notebooks")
+    shell = InteractiveShell.instance()
+    k8scourse.load_ipython_extension(shell)
+    script, sheet = bundle()
+    STILLS.mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory() as folder, running_browser(Path(folder)) as browser:
+        page = browser.new_page()
+        page.emulate_media(reduced_motion="reduce")
+        page.add_style_tag(content=sheet.decode() + _STYLE)
+        page.evaluate(_LOAD, script.decode())
+        for path in paths:
+            update(path.resolve(), shell, page)
+
+
+if __name__ == "__main__":
+    main()
