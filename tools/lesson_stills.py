@@ -79,9 +79,8 @@ def update(path: Path, shell: Any, page: Page) -> None:
         return
     picture = play(shell, cells[:index])
     page.evaluate(_DRAW, {"story": picture.story[-1:], "present": {**picture.present, "invitation": ""}, "preview": {}})
-    image = Image.open(BytesIO(page.locator(".k8s-live").screenshot())).convert("RGB")
     name = f"{path.parent.name[:2]}-{path.stem.partition('-')[2]}.png"
-    image.quantize(128, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(STILLS / name, optimize=True)
+    page.locator(".k8s-live").screenshot(path=STILLS / name)
     cells[index]["source"] = f"![{description(picture)}](../figures/stills/{name})"
     store(path, serialize_notebook(notebook, str(path)))
     picture.close()

@@ -51,7 +51,9 @@ export class Glossary {
       firstUses.set(term, root);
       const middle = text.splitText(match.index);
       middle.splitText(words.length);
-      middle.replaceWith(h("span", { class: "k8s-term", tabindex: "0", "data-term": term, "aria-describedby": ID }, words));
+      middle.replaceWith(
+        h("span", { class: "k8s-term", tabindex: "0", "data-term": term, "aria-describedby": ID }, words),
+      );
     }
   }
 

@@ -344,7 +344,9 @@ export class Lesson {
   /** Moves on to what follows a task in this lesson. Returns false if nothing does. */
   continueAfter(target) {
     const index = this.#cells.indexOf(this.#taskCell(target));
-    const following = this.#cells.findIndex((cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim());
+    const following = this.#cells.findIndex(
+      (cell, at) => at > index && !cell.hasClass("k8s-still-cell") && cell.model.sharedModel.source.trim(),
+    );
     if (this.#course.isReference(this.path)) {
       this.#docks.task?.close();
       if (this.#preparedKernel) this.#showCards();
