@@ -52,6 +52,7 @@ from k8scourse.simulation.locking import YieldingLock, synchronized
 if TYPE_CHECKING:
     from k8scourse.cluster.config import VisitorsConfig
     from k8scourse.cluster.visitors import Visit, Visitors
+    from k8scourse.kube.apiserver.authorization.rbac import AccessCheck
     from k8scourse.kube.etcd.raft.group import Group
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
     from k8scourse.kube.kubectl.kube_config import KubeConfig
@@ -284,6 +285,11 @@ class ControlPlane:
     def policy(self) -> Policy:
         """An immutable index of the current roles and bindings."""
         return self.server.rbac.policy
+
+    @property
+    def access_checks(self) -> tuple[AccessCheck, ...]:
+        """The authorizer's latest decisions about clients other than administrators."""
+        return self.server.access_checks
 
     @property
     def authorizer(self) -> Authorizer:

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.visitors import Visit, Visitors
     from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
     from k8scourse.kube.apiserver.authorization.policy import Policy
+    from k8scourse.kube.apiserver.authorization.rbac import AccessCheck
     from k8scourse.kube.apiserver.request import Request, Response
     from k8scourse.kube.apiserver.storage import Listener
     from k8scourse.kube.client.component import Component
@@ -78,6 +79,11 @@ class ClusterView(Protocol):
     @property
     def policy(self) -> Policy:
         """An immutable index of the current roles and bindings."""
+        ...
+
+    @property
+    def access_checks(self) -> tuple[AccessCheck, ...]:
+        """The authorizer's latest decisions about clients other than administrators."""
         ...
 
     @property

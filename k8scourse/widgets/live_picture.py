@@ -77,7 +77,7 @@ class LivePicture(CourseWidget):
         return f"<LivePicture {pluralize(nodes, 'node')}, {pluralize(pods, 'pod')}>"
 
     def state(self) -> object:
-        return super().state(), self.cluster.view.side_revisions
+        return super().state(), self.cluster.view.side_revisions, self.cluster.view.access_checks
 
     def refresh(self) -> None:
         cluster = self.cluster
@@ -89,12 +89,17 @@ class LivePicture(CourseWidget):
         steps = steps_since(cluster, self._revision, self._stage, told=len(self.story)) if is_continued else []
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
-            self._stage.forget_room()
+            self._stage.begin_story()
+        first_new = len(story)
         story += self._frames(steps)
         self._store = cluster.view.store
         self._revision = cluster.revision
         objects = self._stage.objects_of(cluster)
+        was_empty = bool(steps) and not self._scene_of(objects, cluster.now).cards
         for news in self._stage.observe(cluster):
+            if was_empty:
+                del story[first_new:]  # These steps would play over the note that there is nothing to show.
+                was_empty = False
             if news.is_command:
                 story = []
             frame = self._frame(self._scene_of(objects, cluster.now), None)

@@ -32,6 +32,13 @@ class WorkbenchMagics(Magics):
         self._ipython = shell
         self._course = course
         self._docked: dict[str, BaseWorkbench] = {}
+        shell.events.register("post_run_cell", self._follow_cell)
+
+    def _follow_cell(self, _result: object) -> None:
+        """Play each cell by itself and at once, even if others are already waiting."""
+        if (workbench := self._docked.get("")) is not None:
+            with workbench.cluster.view.lock:
+                workbench.panels.update(workbench.cluster)
 
     @line_magic
     def task(self, line: str) -> None:

@@ -93,7 +93,8 @@ class PanelTabs:
 
 
 def _state(cluster: Cluster) -> object:
-    return cluster, cluster.revision, cluster.view.side_revisions, cluster.view.visitors and cluster.now
+    view = cluster.view
+    return cluster, cluster.revision, view.side_revisions, view.access_checks, view.visitors and cluster.now
 
 
 def _namespace_of_last_binding(cluster: Cluster) -> str | None:

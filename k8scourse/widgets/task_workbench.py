@@ -143,7 +143,7 @@ class TaskWorkbench(BaseWorkbench):
         view = self.attempt.cluster.view
         if "kube-apiserver" not in view.config.components:
             return ["Raft"] if view.consensus else []
-        if any(part.kind == "dockerfile" for part in task.parts):
+        if any(path.endswith("Dockerfile") for path in self.attempt.session.files.texts()):
             return ["Layers", "Cluster"]
         titles = [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
         # The chart is empty until the autoscaler has decided something.

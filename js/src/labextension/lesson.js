@@ -383,6 +383,7 @@ export class Lesson {
       if (this.panel.isDisposed) return;
       if (kind === "task") remember(`task ${this.path}`, null);
       respectChoice();
+      void this.#course.refresh();
       this.#host.showDocks();
     });
     // A solved task stays until the reader moves on, even if the next card is already in view.
@@ -632,7 +633,14 @@ export class Lesson {
     this.#showProgress();
     content.activeCellIndex = 0;
     void content.scrollToItem(0);
-    await (this.kernel ? sessionContext.restartKernel() : this.reconnect());
+    if (!this.kernel) return this.reconnect();
+    // The connection drops during the restart, which is no reason to report a failure.
+    this.#isReconnecting = true;
+    this.#preparedKernel = null;
+    remember(`cells ${this.path}`, null);
+    for (const dock of this.docks) dock.showWaiting();
+    await sessionContext.restartKernel().finally(() => (this.#isReconnecting = false));
+    this.#followKernel();
   }
 
   writeAnswers(answers) {

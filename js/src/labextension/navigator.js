@@ -106,6 +106,7 @@ export class Navigator {
     this.#lessons.set(panel, lesson);
     panel.disposed.connect(() => {
       this.#lessons.delete(panel);
+      void this.#course.refresh(); // A task may have been solved while its picture was still playing.
       this.#course.changed.emit(undefined);
       if (!panel.sessionContext.isReady) this.#stopWhenStarted(path);
     });

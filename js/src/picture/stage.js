@@ -150,7 +150,7 @@ export class Stage {
 
   #drawWires(duration) {
     const links = this.entrances.map((to) => ["visitors", to, "route"]);
-    for (const { dataset } of this.objects) {
+    for (const { dataset } of this.#movingParts()) {
       const own = JSON.parse(dataset.links ?? "[]");
       for (const [to, kind] of own) {
         if (kind !== "owns" || own.length <= MAX_OWNER_WIRES) links.push([dataset.key, to, kind]);

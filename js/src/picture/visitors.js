@@ -37,7 +37,8 @@ export class Visitors {
     this.address.textContent = traffic.url;
     this.error.textContent = traffic.error;
     if (!traffic.error) this.#showPage(traffic.page);
-    this.counts.textContent = `Requests: ${traffic.answered} answered, ${traffic.failed} failed`;
+    const { answered, failed } = traffic;
+    this.counts.textContent = answered + failed ? `Requests: ${answered} answered, ${failed} failed` : "";
     this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed.`;
     select(this.bars)
       .selectAll("i")
@@ -63,14 +64,15 @@ export class Visitors {
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
     const route = stage.pathThrough(path);
     // Failed requests would pile up at the place where they stop.
-    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failed")].some((dot) => dot.dataset.route === route);
+    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failing")].some((dot) => dot.dataset.route === route);
     if (!route || isBlocked) return;
-    const dot = element("i", { className: answered ? "" : "k8s-lp-failed", "data-route": route });
+    const dot = element("i", { className: answered ? "" : "k8s-lp-failing", "data-route": route });
     dot.style.offsetPath = `path("${route}")`;
     stage.requests.append(dot);
     // A failed request stays for a moment in front of the object that did not serve it.
     const stop = "calc(100% - 9px)";
     const frames = answered ? { offsetDistance: ["0%", "100%"] } : { offsetDistance: ["0%", stop, stop] };
+    if (!answered) setTimeout(() => dot.classList.add("k8s-lp-failed"), 0.75 * TRAVEL_MS);
     dot.animate(frames, answered ? TRAVEL_MS : 1.5 * TRAVEL_MS).onfinish = () => dot.remove();
   }
 

@@ -172,7 +172,7 @@ class Workbench {
 
   #createMenu({ task }, dock, send) {
     let owner = "Clock";
-    if (dock) owner = task ? `Task: ${task.title}` : "Lesson's cluster";
+    if (dock) owner = task ? `Task: ${task.title.replace(/^\w+: /, "")}` : "Lesson's cluster";
     const menu = new ClusterMenu({ owner, send, run: (command) => this.terminal.run(command) });
     menu.dom.classList.toggle("k8s-wb-of-task", Boolean(dock && task));
     // A lesson shows its files in its own cells.
@@ -204,9 +204,9 @@ class Workbench {
     const isPlaying = this.panels.dom.querySelector('[data-playing="true"]');
     if (this.#awaitsReport() || (isPlaying && Date.now() - this.#solvedAt < MAX_SUSPENSE_MS)) {
       this.#taskTimer = setTimeout(() => this.#showTask(), 200);
-    } else {
-      this.task.update(task);
+      return;
     }
+    this.task.update(task);
     if (progress !== this.#progress) this.#emit("progress");
     this.#progress = progress;
   }

@@ -88,7 +88,7 @@ class APIServer(ServerState):
         info = request.info
         user = self._identify(request, info, request_metadata)
         request_metadata.user = user.name
-        verdict = self.authorizer.authorize(user, info)
+        verdict = self.authorize(user, info)
         # The audit log records the decision for denied requests too.
         if request_metadata.record is not None:
             request_metadata.annotations["authorization.k8s.io/decision"] = "allow" if verdict.allowed else "forbid"

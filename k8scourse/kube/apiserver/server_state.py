@@ -10,19 +10,21 @@ from functools import cached_property
 
 from k8scourse.kube.apiserver.admission.webhooks import AdmissionResponse, AdmissionReview
 from k8scourse.kube.apiserver.audit.log import AuditLog
-from k8scourse.kube.apiserver.authorization.authorizer import Authorizer
+from k8scourse.kube.apiserver.authorization.authorizer import AuthorizationDecision, Authorizer
 from k8scourse.kube.apiserver.authorization.impersonation import LEGACY, MODES, Impersonation
 from k8scourse.kube.apiserver.authorization.modes import build_authorizer
 from k8scourse.kube.apiserver.authorization.policy import Policy
-from k8scourse.kube.apiserver.authorization.rbac import RBACAuthorizer
+from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, RBACAuthorizer
 from k8scourse.kube.apiserver.custom_resources.versions import CustomResources
 from k8scourse.kube.apiserver.managed_fields.kinds import UNTYPED, builtin_kind
 from k8scourse.kube.apiserver.managed_fields.ownership import KindSchema
 from k8scourse.kube.apiserver.object_cache import ObjectCache
 from k8scourse.kube.apiserver.options import CONSTRAINED_IMPERSONATION, DEFAULT_OPTIONS, SCALE_TO_ZERO, Options
+from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.service_allocation import ServiceAddresses
 from k8scourse.kube.apiserver.storage import Storage
 from k8scourse.kube.apiserver.tokens.authenticator import TokenAuthenticator
+from k8scourse.kube.apiserver.users import MASTERS, UserInfo
 from k8scourse.kube.kinds.autoscaling.horizontal_pod_autoscaler import SCALE_TO_ZERO_AUTOSCALER
 from k8scourse.kube.kinds.catalog import strategy_for
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo
@@ -31,6 +33,8 @@ from k8scourse.kube.kinds.strategy import Strategy
 from k8scourse.kube.machinery import status
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.engine import Engine
+
+_MAX_ACCESS_CHECKS = 8
 
 
 class ServerState:
@@ -56,6 +60,8 @@ class ServerState:
         self.schemas = schemas
         self.tokens = TokenAuthenticator(storage, engine)
         self.rbac = RBACAuthorizer(storage, policy)
+        self.access_checks: tuple[AccessCheck, ...] = ()
+        """The latest decisions about clients other than administrators."""
         self.authorizer: Authorizer = build_authorizer(options.modes, storage, self.rbac)
         # With the feature gate disabled, only the legacy `impersonate` verb applies.
         modes = (LEGACY,) if CONSTRAINED_IMPERSONATION in options.gates_off else MODES
@@ -70,6 +76,16 @@ class ServerState:
         """The component that serves the webhook paths with each prefix."""
         self.custom_resources = CustomResources(storage)
         self.object_cache = ObjectCache()
+
+    def authorize(self, user: UserInfo, info: RequestInfo) -> AuthorizationDecision:
+        """Ask the authorizer, and keep its decision if a learner has asked for it."""
+        decision = self.authorizer.authorize(user, info)
+        is_routine = self.engine.running or MASTERS in user.groups or info.resource.startswith("selfsubject")
+        if info.is_resource_request and not is_routine:
+            earlier = self.access_checks[1 - _MAX_ACCESS_CHECKS :]
+            number = earlier[-1].number + 1 if earlier else 1
+            self.access_checks = (*earlier, AccessCheck(number, user, info, decision.allowed, self.rbac.policy))
+        return decision
 
     def read(self, resource: ResourceInfo, namespace: str, name: str) -> Object:
         """Return the stored object in the version of *resource*. Raises ApiError 404."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from itertools import permutations
+from string import ascii_lowercase
 from typing import Any
 
 from k8scourse.kube.etcd.raft.group import Group, Member
@@ -152,8 +153,9 @@ def _commands(data: Data, terms: Terms) -> dict[str, str]:
         commands["One round"] = "raft step"
         leaders = [node for node in data["nodes"] if node["role"] == "leader"]
         if leader := max(leaders, key=lambda node: node["term"], default=None):
-            index = leader["log"][-1]["index"] if leader["log"] else leader["commit"]
-            commands["Write"] = f"raft propose {leader['node']} x{index}; raft settle"
+            used = {entry["value"] for node in data["nodes"] for entry in node["log"]}
+            value = next((letter for letter in ascii_lowercase if letter not in used), "z")
+            commands["Write"] = f"raft propose {leader['node']} {value}; raft settle"
     if data["cuts"]:
         commands["Restore links"] = terms.heal
     return commands
@@ -169,4 +171,6 @@ def _log(node: Data, indexes: range, terms: Terms) -> Html:
         text = _format_entry(entry) if terms is RAFT else f"{entry['term']}:{index}"
         title = f"Entry {index}, {text}, {'' if entry['committed'] else 'not '}committed"
         cells.append(element("span", text, role="img", title=title, data_committed=str(entry["committed"]).lower()))
+    if entries and max(entries) < indexes.start:
+        cells = [element("i", f"ends earlier, at index {max(entries)}")]
     return element("div", element("b", node["node"]), cells, class_="k8s-raft-log", data_role=node["role"])

@@ -165,7 +165,7 @@ def _traffic(data: Data, terms: Terms) -> str:
             return f"{senders}, the leader, sent the entries that a follower had missed."
         elif name == "Forwarded write":
             return f"{senders} is not the leader, and forwarded the write."
-        elif name == "Heartbeat":
+        elif name == "Heartbeat" and nodes.get(message["to"], sender)["role"] != "down":
             return f"{terms.names([sender['node']])} sent heartbeats. A follower that gets them starts no election."
     return ""
 

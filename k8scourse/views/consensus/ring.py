@@ -92,7 +92,7 @@ def _translate(point: complex) -> str:
 
 
 def _member(node: Data) -> list[Html]:
-    role = {"down": "✕ stopped", "leader": "★ leader", "pre-candidate": "pre-cand."}.get(node["role"], node["role"])
+    role = {"down": "✕ down", "leader": "★ leader", "pre-candidate": "pre-cand."}.get(node["role"], node["role"])
     shapes = [
         element("circle", r=_MEMBER, class_="k8s-raft-body"),
         element("text", node["node"], y=-10, font_size=17, font_weight=700),

@@ -99,7 +99,9 @@ class ConnectionStage(Stage):
             side,
             peer.name,
             status="" if is_client else f"{peer.port}/{peer.protocol}",
-            notes=[f"isolated by {', '.join(sorted(policies))}"] if policies and not self.hides_causes else (),
+            notes=[f"{'egress' if is_client else 'ingress'}: {', '.join(sorted(policies))}"]
+            if policies and not self.hides_causes
+            else (),
             links=[(_key("Server", arrow.server), self._line(arrow)) for arrow in arrows if is_client],
             relation=f"cannot reach {', '.join(blocked)}" if blocked else "",
             details=details,

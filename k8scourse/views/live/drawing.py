@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _COLORS = 6
+_NOTE_LENGTH = 24
+_LABEL_LENGTH = 12
 _SHORT_KINDS = {
     "HorizontalPodAutoscaler": "Autoscaler",
     "PersistentVolumeClaim": "Volume claim",
@@ -82,10 +84,10 @@ class Drawing:
         for badge in card.badges:
             color = badge.color % _COLORS if badge.color >= 0 else "none"
             badges.append(element("i", badge.text, data_color=color, data_ready=str(badge.is_ready).lower()))
-        notes = [element("span", note, class_="k8s-lp-note") for note in card.notes]
+        notes = [element("span", _breakable(note), class_="k8s-lp-note") for note in card.notes]
         content: Child = (
             element("span", kind, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
-            element("b", card.label),
+            element("b", card.label, class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
             element("span", card.status, class_="k8s-lp-status") if card.status else None,
             [element("span", tag, class_="k8s-lp-tag") for tag in card.tags],
@@ -112,6 +114,12 @@ class Drawing:
             return drawn
         pods = element("div", self._cards(card.members), class_="k8s-lp-pods")
         return element("div", drawn, pods, class_="k8s-lp-node", data_uid=f"{card.uid}-pods", data_state=card.state)
+
+
+def _breakable(text: str) -> list[Child]:
+    """Let a long taint or annotation wrap between its parts, and not inside a word."""
+    first, *rest = re.split(r"(?<=[:=/])(?=\w{4})", text) if len(text) > _NOTE_LENGTH else [text]
+    return [first, *((Html("<wbr>"), part) for part in rest)]
 
 
 def _describe(card: Card) -> str:

@@ -11,6 +11,7 @@ from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.storage.well_known import SELECTED_NODE
 from k8scourse.views.live import scene
 from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of, pod_state
 
@@ -136,6 +137,8 @@ def _is_deletion(old: Object, new: Object | None) -> bool:
 
 def _finalizer_cause(obj: Object | None) -> str:
     finalizers = get_path(obj, "metadata.finalizers")
+    if finalizers and "foregroundDeletion" in finalizers:
+        return "In a foreground deletion, the owner stays until its dependents are gone."
     return f"The finalizer `{finalizers[0]}` delays the removal." if finalizers else ""
 
 
@@ -161,6 +164,9 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         and get_path(old, "status.phase") != get_path(new, "status.phase") == "Bound"
     ):
         return _about(obj, f"{actor} bound {{}} to a volume.")
+    selected_node = ("metadata", "annotations", SELECTED_NODE)
+    if (node := get_path(new, selected_node)) and not get_path(old, selected_node):
+        return _about(obj, f"{actor} picked **{node}** for the Pod that uses {{}}, and waits for a volume there.")
     if obj["kind"] == "PersistentVolume":
         if get_path(old, "status.phase") != get_path(new, "status.phase") == "Released":
             return _about(obj, f"{actor} released {{}}, because its claim is gone.")

@@ -20,7 +20,7 @@ class RaftStage(Stage):
     """Plays each round of messages. Raft keeps no history of them, so they are recorded from the first look onward."""
 
     has_preview = False
-    invitation = "Select a member to stop it, or a link to cut it."
+    invitation = "Select a circle to stop that server, or a line to cut that link."
     _data: Data | None = None
     _recorder: Recorder | None = None
     _seen = 0

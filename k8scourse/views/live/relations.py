@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from k8scourse.analysis.access.subjects import is_default, subject_of
+from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.events import enumeration
-from k8scourse.views.live.scene import Card, Objects, Scene, Stage, card_of, is_system, key_beside, key_of
+from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage, card_of, is_system, key_beside, key_of
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
 
 _BOOKKEEPING = ("Event", "Lease", "Endpoints")
 _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
@@ -78,11 +83,50 @@ def _by_depth(cards: Mapping[str, Card], dependents: Mapping[str, list[str]]) ->
 class RoleStage(Stage):
     """Shows the chain that RBAC follows: from a subject through a binding to the rules of a role."""
 
+    _seen = 0
+    _request: Card | None = None
+    _path: tuple[str, ...] = ()
+
     def needs(self, kind: str) -> bool:
         return kind in (*_BINDINGS, *_ROLES, "ServiceAccount")
 
     def tells_about(self, kind: str, author: str) -> bool:
         return self.needs(kind)
+
+    def begin_story(self) -> None:
+        self._request = None  # Its answer may no longer be true.
+        self._path = ()
+
+    def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        checks = cluster.view.access_checks
+        told = set()
+        for check in checks:
+            if check.number > self._seen and check.policy is cluster.view.policy:
+                caption = self._show(check)
+                if caption not in told:
+                    yield News(caption, self._path)
+                told.add(caption)
+        self._seen = checks[-1].number if checks else 0
+
+    def _show(self, check: AccessCheck) -> str:
+        """Put a request into the scene, and return its caption."""
+        info = check.info
+        user = check.user.name.removeprefix("system:serviceaccount:")
+        action = f"{info.verb} {info.resource}/{info.subresource}".removesuffix("/")
+        place = f"in {info.namespace}" if info.namespace else "cluster-wide"
+        card = Card("//request", "request", "Request", f"{user}: {action}", "failing", "Forbidden", [place])
+        self._request = replace(card, state="ready", status="Allowed") if check.allowed else card
+        self._path = ()
+        sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} **{user}** to `{action}` {place}"
+        if not check.allowed:
+            return f"{sentence}, because no binding grants it."
+        if (match := find_grant(check.policy, check.user, info)) is None:
+            return f"{sentence}."
+        binding, entry, role = match.grant
+        subject = subject_of(entry, match.grant.namespace)
+        self._path = (f"{subject.kind}/{subject.namespace}/{subject.name}", key_of(binding), key_of(role or binding))
+        self._request = replace(self._request, links=[(self._path[0], "allowed")])
+        return f"{sentence}, because of the {binding['kind']} **{binding['metadata']['name']}**."
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         own = sorted(filter(_is_from_a_user, objects.values()), key=key_of)
@@ -107,7 +151,9 @@ class RoleStage(Stage):
                 roles[key] = replace(_role(key, objects), state="pending", status="No binding refers to it")
         who = [pointing(named(key, objects), "is a subject of", cards) for key, cards in subjects.items()]
         hint = "Only the built-in roles and bindings exist. Yours appear here."
-        return Scene(levels=[who, bindings, list(roles.values())], hint=hint)
+        requests = [self._request] if self._request else []
+        flows = [Flow((request.key, *self._path), answered=True) for request in requests if self._path]
+        return Scene(levels=[requests, who, bindings, list(roles.values())], hint=hint, flows=flows, style="roles")
 
 
 def named(key: str, objects: Objects) -> Card:

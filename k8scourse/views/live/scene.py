@@ -286,7 +286,7 @@ class Stage:
         return scene
 
     def with_room(self, scene: Scene) -> Scene:
-        """Give each node as many places as it has needed since `forget_room`, so that nodes do not move."""
+        """Give each node as many places as it has needed since `begin_story`, so that nodes do not move."""
         nodes = []
         for node in scene.nodes:
             pods = node.members or ()
@@ -294,8 +294,8 @@ class Stage:
             nodes.append(replace(node, members=[*pods, *empty]))
         return replace(scene, nodes=nodes)
 
-    def forget_room(self) -> None:
-        """Let the nodes shrink."""
+    def begin_story(self) -> None:
+        """Forget what belonged to the previous command, so that the nodes can shrink."""
         self._room = {}
 
     def _color(self, pod: Object) -> int:
@@ -343,6 +343,10 @@ class Stage:
             if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
                 links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
+        # Only a large request explains where a Pod fits.
+        cpu = pod_requests(pod).get("cpu")
+        if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes):
+            notes.append(f"requests {cpu.as_float():g} CPU")
         return replace(
             card_of(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links
         )
@@ -472,6 +476,7 @@ def _queue(scaler: Object, length: float, pods_by_owner: Mapping[str, list[Objec
         name,
         "unready" if length else "plain",
         f"{length:g} waiting" if length else "Empty",
+        notes=["at the last poll"],
         badges=[Badge("", 3, place < length) for place in range(_QUEUE_PLACES)],
         links=[(key_of(pod), "route" if is_pod_ready(pod) else "idle") for pod in workers[:MAX_CARDS]],
         details=["This is the length that KEDA read at its last poll. A queue is not a Kubernetes object."],

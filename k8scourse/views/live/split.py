@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.traffic import REQUESTS, destination, route_probes, send
+from k8scourse.kube.networking.objects import HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Badge, Card, Flow, News, Objects, Scene, Stage
@@ -36,6 +37,7 @@ class SplitStage(Stage):
     """Sends a series of requests for each match of the HTTPRoutes."""
 
     _series: Mapping[str, list[_Result]] = field(default_factory=dict)
+    _weights: str = ""
 
     def needs(self, kind: str) -> bool:
         return False
@@ -50,6 +52,7 @@ class SplitStage(Stage):
             title = probe.url + "".join(f" with {name}: {value}" for name, value in probe.headers.items())
             series[title] = [self._result(trace) for trace in send(cluster, probe)]
         self._series = series
+        self._weights = "" if self.hides_causes else _weights(cluster)
         for title, results in series.items():
             if results and Counter(results) != Counter(before.get(title, ())):
                 shares = []
@@ -68,7 +71,8 @@ class SplitStage(Stage):
                 if results:
                     flows.append(Flow((_key(title), results[number].key), results[number].is_answered))
         sources = [self._source(title, results) for title, results in self._series.items()]
-        return Scene(levels=[sources, targets], flows=flows, style="split")
+        legend = {"none": self._weights} if self._weights else {}
+        return Scene(levels=[sources, targets], flows=flows, legend=legend, style="split")
 
     def _result(self, trace: RequestTrace) -> _Result:
         if trace.server is not None and trace.code == 200:
@@ -107,6 +111,16 @@ class SplitStage(Stage):
             details=[result.reason or "Finding the cause is part of this task."],
             command="kubectl describe httproutes -A",
         )
+
+
+def _weights(cluster: BaseCluster) -> str:
+    """Describe the first rule that divides its requests, or return ""."""
+    for route in cluster.view.informers.list(HTTP_ROUTES):
+        for rule in route["spec"]["rules"]:
+            backends = [f"{backend['name']} {backend['weight']}" for backend in rule.get("backendRefs", ())]
+            if len(backends) > 1:
+                return f"Weights in the HTTPRoute {route['metadata']['name']}: {', '.join(backends)}"
+    return ""
 
 
 def _key(title: str) -> str:

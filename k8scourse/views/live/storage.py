@@ -45,7 +45,7 @@ class StorageStage(Stage):
         places = [self._place(name, pods, objects) for name, pods in sorted(pods_by_node.items())]
         columns = [places, _in_order_of([pod for place in places for pod in place.members or () if pod], claims)]
         columns.append(_in_order_of(columns[-1], volumes))
-        columns.append(_in_order_of(columns[-1], classes))
+        columns.append(list(classes.values()))
         return Scene(levels=columns, hint="Pods appear here with their claims and volumes.", style="storage")
 
     def _place(self, name: str, pods: list[Card], objects: Objects) -> Card:

@@ -27,6 +27,19 @@ def test_a_claim_outlives_its_deletion_while_a_pod_uses_it() -> None:
     assert "disk: Released" in picture.describe()
 
 
+def test_a_request_travels_through_the_binding_that_allows_it() -> None:
+    picture = example("RoleGraph")
+    story = play(picture, "kubectl auth can-i delete pods --as=ann; kubectl get pods --as=ann")
+    assert_in_order(story, "forbids ann to delete pods", "allows ann to list pods", "support")
+    assert picture.present["flows"][0]["path"][1:] == (
+        "User//ann",
+        "RoleBinding/default/support",
+        "Role/default/pod-reader",
+    )
+    assert "allows" not in play(picture, "kubectl get pods --as=ann; kubectl delete rolebinding support")
+    assert "Allowed" not in picture.describe()
+
+
 def test_a_label_opens_a_connection() -> None:
     picture = example("PolicyGraph")
     story = play(picture, "kubectl label pod web app=api --overwrite")

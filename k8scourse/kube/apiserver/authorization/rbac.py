@@ -26,6 +26,16 @@ class RuleMatch(NamedTuple):
     """Whether the same grant allows the request for every name and namespace."""
 
 
+class AccessCheck(NamedTuple):
+    """A client's request, or its `can-i` question, with the answer and the roles and bindings of that moment."""
+
+    number: int
+    user: UserInfo
+    info: RequestInfo
+    allowed: bool
+    policy: Policy
+
+
 def find_grant(policy: Policy, user: UserInfo, info: RequestInfo) -> RuleMatch | None:
     """Return the first grant and rule that allow the request, or None."""
     names_matter = False

@@ -58,7 +58,7 @@ def _read(call: RequestContext, validate: Callable[[Object], list[FieldError]]) 
 def _evaluate(call: RequestContext, review: Object, subject: UserInfo) -> Object:
     info, errors = attributes_from_spec(review["spec"])
     # Use the same authorizer as real requests so that the results agree.
-    verdict = call.server.authorizer.authorize(subject, info)
+    verdict = call.server.authorize(subject, info)
     result: Object = {"allowed": verdict.allowed}
     if verdict.reason:
         result["reason"] = verdict.reason
