@@ -1,4 +1,4 @@
-"""Solve a task in JupyterLab on a laptop's screen, and save the pictures that the README and the site show.
+"""Release the shop in JupyterLab on a laptop's screen, and save the pictures that the README and the site show.
 
     python tools/readme_pictures.py
 
@@ -15,15 +15,14 @@ from pathlib import Path
 from lab_in_browser import ROOT, TOKEN, running_browser, running_course
 from PIL import Image
 from playwright.sync_api import Page, expect
+from workbench_in_browser import WorkbenchPage
 
 IMAGES = ROOT / "docs" / "images"
-LESSON = "notebooks/01-core-concepts/10-deployments.ipynb"
-TASK = "concepts/complete-a-deployment"
-EDITS = {
-    "# Add the selector here.": ("selector:", "matchLabels:", "app: gallery"),
-    "# Add the labels of the Pods here.": ("metadata:", "labels:", "app: gallery"),
-}
-"""The lines that replace each comment. The editor indents them."""
+LESSON = "notebooks/01-core-concepts/15-rolling-updates.ipynb"
+SETUP = (
+    "kubectl create deployment web --image=photo-shop:1.0 --replicas=2; sleep 10; "
+    "kubectl expose deployment web --port=80 --target-port=8080; sleep 15; clear\n"
+)
 
 
 class Recorder:
@@ -45,57 +44,50 @@ class Recorder:
 
     def save(self, path: Path) -> None:
         # With one palette, a frame stores only the pixels that changed.
-        palette = self.frames[-1].quantize(255)
+        samples = self.frames[0], self.frames[len(self.frames) // 2], self.frames[-1]
+        width, height = samples[0].size
+        sheet = Image.frombytes("RGB", (width, 3 * height), b"".join(frame.tobytes() for frame in samples))
+        palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE, kmeans=1000)
         first, *rest = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in self.frames)
         first.save(path, save_all=True, append_images=rest, duration=self.milliseconds, loop=0, optimize=True)
+
+
+def wait_for_playback(page: Page) -> None:
+    for is_playing in ("true", "false"):
+        expect(page.locator(".k8s-dock .k8s-live:visible")).to_have_attribute("data-playing", is_playing)
 
 
 def record_steps(recorder: Recorder) -> None:
     """Take a frame of each step that the picture has played."""
     picture = recorder.page.locator(".k8s-dock .k8s-live:visible")
-    expect(picture).to_have_attribute("data-playing", "false")
+    wait_for_playback(recorder.page)
     back, forward, _ = picture.locator(".k8s-lp-steps button").all()
     while back.is_enabled():
         back.click()
     while True:
         recorder.page.wait_for_timeout(700)  # The objects are still moving.
-        recorder.show(1500)
+        recorder.show(900)
         if not forward.is_enabled():
             return
         forward.click()
 
 
-def solve(recorder: Recorder) -> None:
-    """Open the task, complete its manifest, apply it, and list the Pods."""
+def release(recorder: Recorder) -> None:
+    """Start version 1, release the broken version, and then the working one."""
     page = recorder.page
-    dock = page.locator(".k8s-dock:visible")
-    terminal = dock.locator(".xterm-rows")
-    expect(terminal).to_contain_text("$")
-    card = page.locator(f'[data-k8s-task="{TASK}"]')
-    card.click()
-    expect(page.get_by_role("list", name="Goals")).to_be_visible()
-    expect(dock.get_by_text("n1", exact=True).first).to_be_visible()
+    bench = WorkbenchPage(page)
+    expect(bench.root.locator(".xterm-rows")).to_contain_text("$")
+    bench.paste(SETUP)
+    bench.choose("Pause the clock")
+    expect(bench.root).to_contain_text("2 endpoints")
+    expect(bench.root.locator(".k8s-live")).to_have_attribute("data-playing", "false")
     recorder.show(2000)
-    for comment, lines in EDITS.items():
-        dock.locator(".cm-line", has_text=comment).click()
-        page.keyboard.press("End")
-        page.keyboard.press("Shift+Home")
-        for line in lines:
-            recorder.type(line)
-            if line != lines[-1]:
-                page.keyboard.press("End")
-                page.keyboard.press("Shift+Enter")
-    dock.locator(".xterm-screen").click()
-    recorder.type("kubectl apply -f gallery.yaml")
-    page.keyboard.press("Enter")
-    expect(terminal).to_contain_text("created")
-    expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
-    expect(dock.get_by_text("Ready", exact=True).nth(1)).to_be_visible()
-    record_steps(recorder)
-    dock.locator(".xterm-screen").click()
-    recorder.type("kubectl get pods\n")
-    expect(terminal).to_contain_text("Running")
-    recorder.show(4000)
+    for version, seconds in (("2.1", 10), ("2.0", 35)):
+        bench.input.focus()
+        recorder.type(f"kubectl set image deployment/web photo-shop=photo-shop:{version}; sleep {seconds}")
+        page.keyboard.press("Enter")
+        record_steps(recorder)
+        recorder.show(3000)
 
 
 def main() -> None:
@@ -113,7 +105,7 @@ def main() -> None:
             page.request.put(settings, data={"raw": json.dumps({"theme": f"JupyterLab {theme}"})})
             page.goto(f"{lab.url}/lab/tree/{LESSON}?token={TOKEN}")
             recorder = Recorder(page)
-            solve(recorder)
+            release(recorder)
             recorder.frames[-1].save(IMAGES / f"workbench-{theme.lower()}.png", optimize=True)
             recorder.save(IMAGES / f"workbench-{theme.lower()}.gif")
 

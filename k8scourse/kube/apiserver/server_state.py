@@ -10,7 +10,7 @@ from functools import cached_property
 
 from k8scourse.kube.apiserver.admission.webhooks import AdmissionResponse, AdmissionReview
 from k8scourse.kube.apiserver.audit.log import AuditLog
-from k8scourse.kube.apiserver.authorization.authorizer import AuthorizationDecision, Authorizer
+from k8scourse.kube.apiserver.authorization.authorizer import MASTERS, AuthorizationDecision, Authorizer
 from k8scourse.kube.apiserver.authorization.impersonation import LEGACY, MODES, Impersonation
 from k8scourse.kube.apiserver.authorization.modes import build_authorizer
 from k8scourse.kube.apiserver.authorization.policy import Policy
@@ -24,7 +24,7 @@ from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.service_allocation import ServiceAddresses
 from k8scourse.kube.apiserver.storage import Storage
 from k8scourse.kube.apiserver.tokens.authenticator import TokenAuthenticator
-from k8scourse.kube.apiserver.users import MASTERS, UserInfo
+from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.kinds.autoscaling.horizontal_pod_autoscaler import SCALE_TO_ZERO_AUTOSCALER
 from k8scourse.kube.kinds.catalog import strategy_for
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo
