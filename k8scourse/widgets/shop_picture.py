@@ -125,7 +125,7 @@ class FinalePicture(ShopPicture):
     def _incident_steps(self, incidents: Incidents) -> list[Message]:
         steps = []
         for title, incident in incidents.items():
-            self._stage.forget_room()
+            self._stage.begin_story()
             # All scenes come first, so that each node has its final size from the start.
             scenes = [self._scene_at(moment) for moment in incident.moments]
             for moment, scene in zip(incident.moments, scenes, strict=True):
