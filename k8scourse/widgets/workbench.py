@@ -11,7 +11,6 @@ import traitlets
 
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.api import Cluster
-from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import Recording, Sandbox
 from k8scourse.session.session import note
@@ -266,7 +265,7 @@ class Terminal(Workbench):
 
 def warm_up() -> None:
     """Load what a lesson's first commands need, in a kernel that is waiting for its notebook."""
-    cluster = Cluster(nodes=1, workspace=MemoryWorkspace())
+    cluster = Cluster.from_config({"nodes": 1})
     cluster.terminal().transcript("kubectl create deployment web --image=nginx\nkubectl get pods")
 
 
