@@ -86,6 +86,7 @@ def write_autograder(
     secret: Path | None = None,
     regrade: Collection[str] = (),
     known: Collection[str] = (),
+    dropped_faults: Collection[str] = (),
 ) -> Path:
     """Write an autograder folder, and a zip archive of the generated files next to it.
 
@@ -96,6 +97,7 @@ def write_autograder(
         secret: The file with the secret that the variants were derived from.
         regrade: The exercises whose answers are graded even if they were written for another version.
         known: The course's other exercises, whose answers may be in the same download.
+        dropped_faults: The faults of exams whose goals earn their points.
 
     Returns:
         The path of the archive.
@@ -112,6 +114,7 @@ def write_autograder(
             "exercises": ids,
             "penalties": {one.id: one.assigned_penalty for one in exercises},
             "regrade": sorted(regrade),
+            "dropped_faults": sorted(dropped_faults),
             "known": sorted({*ids, *exercise_ids(), *known}),
         }
         (staging / SETTINGS).write_text(json.dumps(settings) + "\n", "utf-8")
@@ -168,7 +171,13 @@ def grade_submission(home: Path) -> dict[str, Any]:
     exercises = [
         with_record(find_task(name), source).with_penalty(settings["penalties"][name]) for name in settings["exercises"]
     ]
-    grader = Grader(exercises, settings["known"], secret, regrade=frozenset(settings["regrade"]))
+    grader = Grader(
+        exercises,
+        settings["known"],
+        secret,
+        regrade=frozenset(settings["regrade"]),
+        dropped_faults=frozenset(settings["dropped_faults"]),
+    )
     worker = Worker()
     try:
         record = grader.grade(_entry(home, source / ROSTER), worker)

@@ -15,15 +15,14 @@ from functools import partial
 from pathlib import Path
 from typing import TextIO
 
-from k8scourse.cli.workshop import UsageError, load_workshop
-from k8scourse.course.loader import TaskNotFoundError, select_exercises
+from k8scourse.course.loader import TaskNotFoundError
+from k8scourse.course.tasks.assignment_file import AssignmentError
+from k8scourse.errors import K8sCourseError
+from k8scourse.grading.classroom.course import OVERRIDES_FILE, Assignment, Course, check_worksheet
 from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
 from k8scourse.grading.classroom.policy import (
     GradingPolicy,
     InvalidExtensionError,
-    check_extensions,
-    check_names,
-    read_rules,
 )
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner
 from k8scourse.grading.execution.batch import GradingPool, entries_of, grade_class
@@ -32,11 +31,10 @@ from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.journal import FILE, GradeJournal
 from k8scourse.grading.execution.lock import GradingLockError, grading_lock
-from k8scourse.grading.execution.workers import RequestExecutor, WorkerClosedError, WorkerPool, WorkerStartError
+from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
-from k8scourse.grading.gradebook.overrides_file import overrides_path
 from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
@@ -54,8 +52,14 @@ from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 
+
+class UsageError(K8sCourseError):
+    """The command-line arguments are invalid. The message explains how to fix them."""
+
+
 FATAL_ERRORS = (
     *(
+        AssignmentError,
         UsageError,
         TaskNotFoundError,
         InvalidRosterError,
@@ -120,26 +124,27 @@ class GradingJob:
     sheet: GradeSheet | None
 
     @classmethod
-    def for_workshop(cls, args: argparse.Namespace) -> GradingJob:
-        """Load the files that the workshop options name."""
-        workshop = load_workshop(args)
-        rules = read_rules(args.rules) if args.rules else GradingPolicy()
-        try:
-            check_names(rules, workshop.known_ids)
-        except ValueError as error:
-            raise UsageError(f"{args.rules}: {error}") from error
-        check_extensions(rules, workshop.learners or ())
-        regrade = frozenset(select_exercises(args.regrade, workshop.known_ids) if args.regrade else ())
-        gradebook = args.gradebook or f"sqlite:///{workshop.out / 'gradebook.db'}"
+    def of(cls, course: Course, assignment: Assignment, *, with_worksheet: bool = True) -> GradingJob:
+        """Return the job for an assignment. Raises one of FATAL_ERRORS if its worksheet is invalid."""
+        policy, worksheet = assignment.policy, assignment.worksheet if with_worksheet else None
+        if with_worksheet:
+            check_worksheet(course, assignment)
         return cls(
-            submissions=args.submissions or args.course / "submissions",
-            out=workshop.out,
-            gradebook=gradebook,
-            overrides=overrides_path(args.course, gradebook),
-            grader=Grader(workshop.exercises, workshop.known_ids, workshop.secret, regrade=regrade),
-            roster=workshop.learners,
-            rules=rules,
-            sheet=GradeSheet(args.worksheet, args.canvas_assignment or "", rules.zone) if args.worksheet else None,
+            submissions=assignment.submissions,
+            out=course.folder / "grades" / assignment.name,
+            gradebook=course.gradebook,
+            overrides=course.folder / OVERRIDES_FILE,
+            grader=Grader(
+                assignment.exercises,
+                course.exercise_ids,
+                course.secret,
+                regrade=assignment.regrade,
+                questions=assignment.questions,
+                dropped_faults=assignment.dropped_faults,
+            ),
+            roster=course.learners,
+            rules=policy,
+            sheet=GradeSheet(worksheet, assignment.canvas_assignment, policy.zone) if worksheet else None,
         )
 
     @contextmanager
@@ -211,15 +216,13 @@ def _grade_entries(
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
             folder.claim(output_names(entries, job.sheet))
-            attention |= outputs.run_attention(job.sheet)
+            with pool.borrow() as worker:
+                attention |= outputs.run_attention(job.sheet, partial(job.grader.evaluate, call=worker.call))
             outputs.write_run_attention(attention)
             attention |= grading_warnings(outputs.scores_and_grades(), outputs.people, job.rules)
-            with pool.borrow() as worker:
-                _write_outputs(job, outputs, attention, worker, out)
+            _write_outputs(job, outputs, attention, out)
             if any(change.before for change in changes):
                 print_changes(changes, outputs.people, out)
-                if not job.rules.assignment:
-                    print("if this is unexpected, note that --rules and --regrade apply to one run only", file=out)
             if job.sheet is not None and not outputs.has_matched_submission:
                 outputs.remove_lms_files(job.sheet)
                 print("no LMS file was written, because no submission belongs to a learner", file=out)
@@ -291,16 +294,14 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
     return 0
 
 
-def _write_outputs(
-    job: GradingJob, outputs: Outputs, attention: Attention, worker: RequestExecutor, out: TextIO
-) -> None:
-    digest = outputs.write(partial(job.grader.evaluate, call=worker.call), attention)
+def _write_outputs(job: GradingJob, outputs: Outputs, attention: Attention, out: TextIO) -> None:
+    digest = outputs.write()
     print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
     print_attention(attention, out)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")
     print(f"{', '.join(counts)}; digest {digest[:16]}", file=out)
     print(f"wrote {FINAL_GRADES_FILE}, the raw scores and the reports to {job.out}", file=out)
-    if job.rules.assignment and any(item.pending for item in outputs.statistics):
+    if any(item.pending for item in outputs.statistics):
         print(f"to grade the pending answers, run `k8scourse course review {job.rules.assignment}`", file=out)
 
 

@@ -1,4 +1,4 @@
-"""`k8scourse gradebook points | withdraw | release | history`: override, release and audit grades."""
+"""`k8scourse gradebook points | settle | withdraw | release | history`: override, release and audit grades."""
 
 from __future__ import annotations
 
@@ -14,15 +14,14 @@ from rich.text import Text
 
 from k8scourse.cli.subparsers import SubParsers
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.classroom.course import COURSE_FILE, gradebook_url, load_course
+from k8scourse.grading.classroom.course import COURSE_FILE, OVERRIDES_FILE, gradebook_url, load_course
 from k8scourse.grading.classroom.written import InvalidRubricScoreError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import GradebookChange, HistoryEntry, current_author
-from k8scourse.grading.gradebook.overrides_file import overrides_path
 from k8scourse.grading.sanitize import printable
+from k8scourse.scenario.diagnostics import suggest
 
-_GRADEBOOK_HELP = "SQLAlchemy URL (default: `gradebook` in course.yaml, or sqlite:///grades/gradebook.db)"
 _RERUN_HINT = "to update the output files, rerun your grading command"
 
 
@@ -44,6 +43,11 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     )
     points.add_argument("--extra-credit", action="store_true", help="allow more points than the exercise has")
     points.add_argument("--clear", action="store_true", help="remove the points and the comment")
+    settle = verbs.add_parser("settle", help="decide all of a learner's pending grades, as after a wrong upload")
+    settle.add_argument("learner", metavar="LEARNER")
+    settle.add_argument("assignment", metavar="ASSIGNMENT")
+    settle.add_argument("percent", metavar="PERCENT", type=float, help="the share of the points, from 0 to 100")
+    settle.add_argument("--comment", metavar="TEXT", help="comment shown to the learner")
     selection = withdraw.add_mutually_exclusive_group()
     selection.add_argument("--attempt", type=int, metavar="N", help="which attempt, if there are several")
     selection.add_argument("--clear", action="store_true", help="count the withdrawn attempts again")
@@ -52,9 +56,9 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     history = verbs.add_parser("history", help="list changes with their author, time and reason")
     history.add_argument("learner", nargs="?", default="", metavar="LEARNER")
     history.add_argument("--exercise", default="", metavar="EXERCISE")
-    for verb in (points, withdraw, release, history):
-        verb.add_argument("--gradebook", metavar="URL", help=_GRADEBOOK_HELP)
-    for verb in (points, withdraw, release):
+    for verb in (points, settle, withdraw, release, history):
+        verb.add_argument("-C", "--course", type=Path, default=Path(), metavar="DIR", help="the course's folder")
+    for verb in (points, settle, withdraw, release):
         verb.add_argument("--reason", required=True, metavar="TEXT", help="reason to record in the history")
         verb.add_argument("--author", metavar="NAME", help="author of the change (default: current user)")
     parser.set_defaults(run_command=main)
@@ -65,8 +69,7 @@ def main(args: argparse.Namespace, *, out: TextIO | None = None) -> int:
     """Run the subcommand. Return 0 on success, or 2 on a gradebook error."""
     stream = out or sys.stdout
     try:
-        url = args.gradebook or gradebook_url(Path())
-        gradebook = Gradebook(url, overrides_path(Path(), url))
+        gradebook = Gradebook(gradebook_url(args.course), args.course / OVERRIDES_FILE)
         try:
             _run_subcommand(args, gradebook, stream)
         finally:
@@ -84,6 +87,12 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
     author = current_author(args.author, args.reason)
     if args.verb == "release":
         changes = gradebook.release(args.exercises, author)
+    elif args.verb == "settle":
+        assignments = load_course(args.course).assignments
+        if args.assignment not in assignments:
+            raise GradebookError(f'there is no assignment "{args.assignment}"; {suggest(args.assignment, assignments)}')
+        tasks = assignments[args.assignment].graded_ids
+        changes = gradebook.settle(args.learner, tasks, author, args.percent, args.comment)
     elif args.verb == "withdraw" and args.clear:
         changes = gradebook.clear_withdrawals(args.learner, args.exercise, author)
     elif args.verb == "withdraw":
@@ -115,7 +124,7 @@ def _rubric_score(args: argparse.Namespace) -> tuple[float, str]:
     """Return the points of a written answer, and a comment that lists them by criterion."""
     if args.points is not None:
         raise InvalidRubricScoreError("--rubric adds up the points itself, so omit POINTS")
-    assignments = load_course(Path()).assignments.values() if Path(COURSE_FILE).is_file() else ()
+    assignments = load_course(args.course).assignments.values()
     questions = {question.id: question for assignment in assignments for question in assignment.questions}
     if args.exercise not in questions:
         raise InvalidRubricScoreError(f"{args.exercise} is not a written question in {COURSE_FILE}; specify POINTS")

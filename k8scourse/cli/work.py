@@ -1,50 +1,99 @@
-"""`k8scourse work`: move a learner's work between computers in one file."""
+"""`k8scourse work`: open and hand in assignments, and move a learner's work between computers."""
 
 from __future__ import annotations
 
 import argparse
 import sys
+from itertools import count
 from pathlib import Path
 
 from k8scourse.cli.subparsers import SubParsers
-from k8scourse.course.learner.archive import ArchiveError, pack_work, restore_work
+from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
 from k8scourse.course.learner.progress import working_folder
 from k8scourse.course.learner.work_folder import OUTLINE_FILE
+from k8scourse.course.tasks.assignment_file import AssignmentError
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     """Register the ``work`` subcommand."""
     parser = subparsers.add_parser(
-        "work",
-        help="download or restore your work",
-        description=(
-            "Save your progress, files and notebooks in one zip file, or merge such a file into your working folder. "
-            "Restoring never overwrites your changes and never lowers a score."
-        ),
+        "work", description="Open and hand in assignments, or download and restore your work."
     )
-    parser.add_argument("action", choices=("download", "restore"))
-    parser.add_argument("file", type=Path, metavar="FILE", help="the zip file")
-    parser.add_argument("--folder", type=Path, metavar="WORK", help="working folder (default: this one, or ./work)")
+    verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
+
+    def add(name: str, action: object, text: str) -> argparse.ArgumentParser:
+        verb = verbs.add_parser(name, help=text, description=f"{text[0].upper()}{text[1:]}.")
+        verb.add_argument("--folder", type=Path, metavar="WORK", help="working folder (default: this one, or ./work)")
+        verb.set_defaults(action=action)
+        return verb
+
+    opening = add("open", _open, "open an assignment file; a corrected one keeps your work")
+    opening.add_argument("file", type=Path, metavar="FILE")
+    opening.add_argument("--id", required=True, help="the ID that your instructor gave you")
+    handing_in = add("hand-in", _hand_in, "write the file to submit for an assignment")
+    handing_in.add_argument("name", metavar="ASSIGNMENT")
+    handing_in.add_argument("--out", type=Path, default=Path(), metavar="DIR", help="where to write it (default: here)")
+    download = add("download", _download, "save your progress, files and notebooks in one zip file")
+    restore = add("restore", _restore, "merge such a file into your working folder, without overwriting your changes")
+    for verb in (download, restore):
+        verb.add_argument("file", type=Path, metavar="FILE", help="the zip file")
     parser.set_defaults(run_command=main)
     return parser
 
 
 def main(args: argparse.Namespace) -> int:
-    """Write or restore the archive, and return the exit code."""
+    """Run the command, and return the exit code."""
     folder = args.folder or working_folder()
     if not (folder / OUTLINE_FILE).is_file():
         return _fail(f"{folder} is not a working folder; create one with `k8scourse lab`, or pass --folder")
-    if args.action == "download":
-        archive, notes = pack_work(folder)
-        with args.file.open("xb") as file:  # An existing file may be the only copy of other work.
-            file.write(archive)
-        print(f"Your work is saved in {args.file}.", *notes, sep="\n")
-        return 0
     try:
-        print(*restore_work(args.file.read_bytes(), folder).notes, sep="\n")
-    except ArchiveError as error:
-        return _fail(f"{args.file}: {error}")
+        args.action(args, folder)
+    except (ArchiveError, AssignmentError) as error:
+        return _fail(f"{args.file}: {error}" if "file" in args else str(error))
     return 0
+
+
+def _open(args: argparse.Namespace, folder: Path) -> None:
+    assignment, result = open_assignment(args.file.read_bytes(), args.id, folder)
+    print(*result.notes, sep="\n")
+    for item in assignment.items:
+        place = f"the lesson task {item.id}" if item.kind == "task" else folder / assignment.path(item)
+        due = f" (due {item.due.replace('T', ' ')})" if item.due else ""
+        print(f"- {item.title}{due}: {place}")
+        if item.kind == "question":
+            for line in item.content.splitlines():
+                print("   ", "".join(filter(str.isprintable, line)))
+    print(f"When you have finished, run `k8scourse work hand-in {assignment.name}`.")
+
+
+def _hand_in(args: argparse.Namespace, folder: Path) -> None:
+    submission = hand_in(folder, args.name)
+    args.out.mkdir(parents=True, exist_ok=True)
+    first = args.out / submission.file_name
+    path = first
+    for number in count(1):
+        if not path.exists():
+            break
+        path = first.with_stem(f"{first.stem} ({number})")
+    _write_new(path, submission.archive)
+    for status in submission.items:
+        print(f"{status.state:8} {status.title}: {status.detail}")
+    print(*submission.notes, f"Wrote {path}. Your work is not handed in until you submit this file.", sep="\n")
+
+
+def _download(args: argparse.Namespace, folder: Path) -> None:
+    archive, notes = pack_work(folder)
+    _write_new(args.file, archive)
+    print(f"Your work is saved in {args.file}.", *notes, sep="\n")
+
+
+def _restore(args: argparse.Namespace, folder: Path) -> None:
+    print(*restore_work(args.file.read_bytes(), folder).notes, sep="\n")
+
+
+def _write_new(path: Path, content: bytes) -> None:
+    with path.open("xb") as file:  # An existing file may be the only copy of other work.
+        file.write(content)
 
 
 def _fail(message: str) -> int:

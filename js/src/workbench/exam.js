@@ -1,6 +1,6 @@
 import { button, element } from "../dom.js";
 
-/** Shows an exam one task at a time, with flags and a timer. The timer only informs: nothing is locked. */
+/** Shows an exam one goal at a time, with flags and a timer. The timer only informs: nothing is locked. */
 export class ExamView {
   #index = 0;
   #isConfirming = false;
@@ -12,7 +12,7 @@ export class ExamView {
     this.prose = prose;
     this.redraw = redraw;
     this.storage = storage;
-    this.#index = storage.get("exam-task") ?? 0;
+    this.#index = storage.get("exam-goal") ?? 0;
     this.timer = element("span", { className: "k8s-wb-timer", role: "timer", "aria-label": "Time left" });
     this.interval = setInterval(() => this.#drawTimer(), 1000);
   }
@@ -30,21 +30,21 @@ export class ExamView {
     }
     const finish = button("Finish exam", () => this.#confirm(true));
     finish.dataset.key = "finish";
-    return { controls: [this.timer, finish], content: this.#isConfirming ? this.#confirmation() : this.#currentTask() };
+    return { controls: [this.timer, finish], content: this.#isConfirming ? this.#confirmation() : this.#currentGoal() };
   }
 
   dispose() {
     clearInterval(this.interval);
   }
 
-  #currentTask() {
+  #currentGoal() {
     const { goals, exam } = this.#task;
     const index = Math.min(this.#index, goals.length - 1);
     const goal = goals[index];
     const steps = goals.map((other, number) => {
       const isFlagged = exam.flags.includes(other.id);
       const step = button(`${number + 1}${isFlagged ? " ⚑" : ""}`, () => this.#show(number));
-      step.setAttribute("aria-label", `Task ${number + 1}: ${other.title}${isFlagged ? ", flagged" : ""}`);
+      step.setAttribute("aria-label", `Goal ${number + 1}: ${other.title}${isFlagged ? ", flagged" : ""}`);
       step.setAttribute("aria-pressed", String(number === index));
       step.dataset.key = `step-${number}`;
       return step;
@@ -54,7 +54,7 @@ export class ExamView {
     );
     flag.dataset.key = "flag";
     return [
-      element("nav", { className: "k8s-wb-steps", "aria-label": "Exam tasks" }, ...steps, flag),
+      element("nav", { className: "k8s-wb-steps", "aria-label": "Exam goals" }, ...steps, flag),
       this.prose(`**${index + 1}. ${goal.title}** (${goal.points} points). ${goal.text}`),
       element("details", {}, element("summary", {}, "Instructions"), this.prose(exam.introduction)),
     ];
@@ -62,7 +62,7 @@ export class ExamView {
 
   #confirmation() {
     const flagged = this.#task.exam.flags.length;
-    const facts = `${this.timer.textContent}. ${flagged === 1 ? "1 task is" : `${flagged} tasks are`} flagged.`;
+    const facts = `${this.timer.textContent}. ${flagged === 1 ? "1 goal is" : `${flagged} goals are`} flagged.`;
     const finish = primary("Finish now", () => {
       this.#isConfirming = false;
       void this.send("finish_exam");
@@ -79,7 +79,7 @@ export class ExamView {
 
   #show(index) {
     this.#index = index;
-    this.storage.set("exam-task", index);
+    this.storage.set("exam-goal", index);
     this.redraw();
   }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from base64 import b64decode
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any, NamedTuple
@@ -27,6 +28,9 @@ _FREE = re.compile(
 )
 """Fields of a new object that a learner may choose, as long as the result works."""
 _WHOLE_LISTS = ("command", "args", "accessModes")
+
+Settings = Sequence[tuple[Path, dict[str, Any]]]
+"""The fields that a solution sets, each with the comparison of a `field` expectation."""
 
 
 class GoalProposal(NamedTuple):
@@ -73,11 +77,15 @@ def _address(obj: Object) -> dict[str, str]:
 
 def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[GoalProposal]:
     settings = [(path, rule) for path, rule in _differences(old or {}, new, ()) if _is_chosen(path, old, new, after)]
-    if old is None and not settings:
+    behaviors = list(_behavior_goals(new, settings, after))
+    for _, covered in behaviors:
+        settings = [setting for setting in settings if setting not in covered]
+    yield from (goal for goal, _ in behaviors)
+    if old is None and not settings and not behaviors:
         yield GoalProposal(_name(new), f"{_title(new)} exists.", [{"exists": _address(new)}])
     for topic, group in groupby(settings, lambda setting: _topic(new, setting[0])):
         own = list(group)
-        words = ", and ".join(_describe(path[len(topic) - 1 :], rule) for path, rule in own)
+        words = ", and ".join(_describe(path[len(topic) - 1 :], rule, new) for path, rule in own)
         expect = [{"field": {**_address(new), "path": format_path(path), **rule}} for path, rule in own]
         yield GoalProposal(f"{_name(new)}-{topic[-1]}".lower(), f"In the {title(_address(new))}, {words}.", expect)
     if expect := list(readiness([new])):
@@ -85,6 +93,57 @@ def _object_goals(old: Object | None, new: Object, after: Cluster) -> Iterator[G
         yield GoalProposal(f"{_name(new)}-ready", f"{_title(new)} {state}.", expect)
     if new["kind"] == "Service" and new["spec"].get("ports"):
         yield _request_goal(new)
+
+
+def _behavior_goals(obj: Object, settings: Settings, after: Cluster) -> Iterator[tuple[GoalProposal, Settings]]:
+    """Yield goals that test the effect of settings, each with the settings that then need no comparison."""
+    if obj["kind"] == "PodDisruptionBudget":
+        status = after.get(obj["kind"], obj["metadata"]["name"], namespace=obj["metadata"]["namespace"])["status"]
+        text = f"{_title(obj)} keeps {status['desiredHealthy']} of {status['expectedPods']} Pods available."
+        keys = ("desiredHealthy", "expectedPods")
+        expect = [{"field": {**_address(obj), "path": f"status.{key}", "equals": status[key]}} for key in keys]
+        yield GoalProposal(f"{_name(obj)}-protects", text, expect), _matching(settings, r"spec\.m(in|ax)\w+")
+    if obj["kind"] == "Ingress" and (routes := _routes(obj)):
+        text = " ".join(f"`{route['url']}` leads to the Service `{route['service']}`." for route in routes)
+        goal = GoalProposal(f"{_name(obj)}-routes", text, [{"route": route} for route in routes])
+        if after.list("ingressclasses"):
+            yield goal, _matching(settings, r"spec\.(rules|ingressClassName)")
+    for path, rule in _matching(settings, r".*readinessProbe\.\w+\.port"):
+        text = f"{_title(obj)} has a readiness probe of the type `{path[-2]}`, which succeeds."
+        has_probe = {"field": {**_address(obj), "path": format_path(path), "absent": False}}
+        yield GoalProposal(f"{_name(obj)}-probe", text, [has_probe, *readiness([obj])]), [(path, rule)]
+    for path, rule in _matching(settings, r".*\.containers\[0\]\.env"):
+        variable = rule.get("includes", {})
+        if "value" in variable and (goal := _variable_goal(obj, variable["name"], after)):
+            yield goal, [(path, rule)]
+
+
+def _matching(settings: Settings, pattern: str) -> Settings:
+    return [(path, rule) for path, rule in settings if re.fullmatch(pattern, format_path(path))]
+
+
+def _routes(ingress: Object) -> list[dict[str, str]]:
+    routes = []
+    for rule in ingress["spec"].get("rules", ()):
+        host = rule.get("host", "example.com").replace("*", "www")
+        for entry in rule.get("http", {}).get("paths", ()):
+            if service := get_path(entry, "backend.service.name"):
+                routes.append({"url": f"http://{host}{entry.get('path', '/')}", "service": service})
+    return routes
+
+
+def _variable_goal(obj: Object, variable: str, after: Cluster) -> GoalProposal | None:
+    """Return the goal that a running container has a variable, or None if its image cannot show that."""
+    metadata = obj["metadata"]
+    command = f"exec -n {metadata['namespace']} {obj['kind'].lower()}/{metadata['name']} -- printenv {variable}"
+    running = after.fork()
+    running.run("2m")
+    output = running.kubectl(command)
+    if output.exit_code:
+        return None
+    text = f"{_title(obj)} runs with the environment variable `{variable}={output.stdout.strip()}`."
+    expect = [{"output": {"stdout": output.stdout}}]
+    return GoalProposal(f"{_name(obj)}-{variable}".lower(), text, expect, [{"kubectl": command}])
 
 
 def _request_goal(service: Object) -> GoalProposal:
@@ -157,8 +216,10 @@ def _topic(obj: Object, path: Path) -> Path:
     return path[:2] if path[0] in ("spec", "metadata") else path[:1]
 
 
-def _describe(path: Path, rule: Mapping[str, Any]) -> str:
+def _describe(path: Path, rule: Mapping[str, Any], obj: Object) -> str:
     ((comparison, value),) = rule.items()
+    if obj["kind"] == "Secret" and path[0] == "data" and comparison == "equals":
+        return f"the key `{path[-1]}` has the value `{b64decode(value).decode(errors='replace')}`"
     verbs = {"equals": "is", "includes": "has an entry with", "excludes": "has no entry with", "absent": "is not set"}
     return f"`{format_path(path)}` {verbs[comparison]}" + ("" if comparison == "absent" else f" {_words(value)}")
 

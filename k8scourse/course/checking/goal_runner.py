@@ -101,11 +101,25 @@ class GoalRunner:
         for backend in self._final_states():
             if (result := self._first_failure(backend, goal)) is not None:
                 if backend is self.final_state:
-                    return result
+                    return self._with_repairs(goal, result)
                 return replace(result, why=f"{result.why}\n{TIMING_NOTE}".strip())
             if not has_load:
                 break
         return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+
+    def _with_repairs(self, goal: Goal, failed: GoalResult) -> GoalResult:
+        """Give a goal that is not met an equal share of its points for each fault that is repaired."""
+        repaired: set[str] = set()
+        for repair in goal.repairs:
+            test = replace(goal, do=repair.do, expect=repair.expect)
+            if not repaired.issuperset(repair.faults) and self._first_failure(self.final_state, test) is None:
+                repaired.update(repair.faults)
+        if not repaired:
+            return failed
+        total = len({fault for repair in goal.repairs for fault in repair.faults})
+        points = min(max(1, goal.points * len(repaired) // total), goal.points - 1)
+        text = f"{len(repaired)} of {total} faults: {', '.join(sorted(repaired))}"
+        return replace(failed, repaired=text, partial_points=points)
 
     def _check_question(self, goal: Goal) -> GoalResult:
         chosen = dict(self.work.choices).get(goal.id)

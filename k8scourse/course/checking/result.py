@@ -122,11 +122,14 @@ class GoalResult:
     """The requirement or the question."""
     diagnosis: Diagnosis | None = None
     """Set for the first failed goal, if a diagnosis was asked for."""
+    repaired: str = ""
+    """Which faults of an exam's failed goal are repaired."""
+    partial_points: int = 0
 
     @property
     def earned(self) -> int:
-        """The goal's points if it passed, otherwise 0."""
-        return self.points if self.verdict == "passed" else 0
+        """The goal's points if it passed, otherwise those for its repaired faults."""
+        return self.points if self.verdict == "passed" else self.partial_points
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""

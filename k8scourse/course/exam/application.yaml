@@ -19,6 +19,6 @@ client:
   metadata: {name: client}
   spec: {containers: [{name: main, image: "curlimages/curl:8.11.1", command: [sleep, infinity]}]}
 task: >-
-  You are on call for a photo shop. Each part below has one fault. Find the faults and fix them. Unless a task says
+  You are on call for a photo shop. Each part below has one fault. Find the faults and fix them. Unless a goal says
   otherwise, its objects are in the namespace `default`. To send test requests, use `kubectl exec client -- curl URL`.
   The parts are independent, so you can work on them in any order.

@@ -39,6 +39,27 @@ class Exam(Task):
         )
         return [Fault(name, one["id"], one["cause"], one["diagnosis"], one["fix"].strip()) for name, one in chosen]
 
+    @property
+    def fault_names(self) -> list[str]:
+        """The names of all faults that a learner can have, as EXAM/GOAL/FAULT."""
+        names = []
+        for goal in self.raw["goals"]:
+            names += [f"{self.id}/{goal['id']}/{one}" for one in self.raw["variables"][fault_variable(goal["id"])]]
+        return names
+
+    def fault_name(self, fault: Fault) -> str:
+        """Return the entry of `fault_names` for a fault."""
+        return f"{self.id}/{fault.topic}/{fault.id}"
+
+    def answer_key(self, variant: Variant) -> str:
+        """Return the faults of a variant with their fixes, in Markdown."""
+        titles = {goal.id: goal.title for goal in self.instance(variant).goals}
+        paragraphs = []
+        for fault in self.faults(variant):
+            heading = f"**{titles[fault.topic]}** (`{self.fault_name(fault)}`)"
+            paragraphs += [heading, fault.cause, f"````sh\n{fault.fix}\n````"]
+        return "\n\n".join(paragraphs)
+
     def correct_answers(self, variant: Variant) -> Sequence[Any]:
         return [escape_variables("\n".join(fault.fix for fault in self.faults(variant)))]
 

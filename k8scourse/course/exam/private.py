@@ -8,10 +8,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import combinations
 from pathlib import Path
 from typing import Any
 
 from k8scourse.course.exam.catalog import broken_object
+from k8scourse.course.exam.differences import describe_faults, restored
 from k8scourse.course.exam.generator import Exam, Fault, fault_variable, with_exam_settings
 from k8scourse.course.exam.requirements import guards, readiness
 from k8scourse.course.exam.stated_values import offset_rule, offset_variable, stated_variables, wrong_values
@@ -20,6 +23,7 @@ from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import FieldPathError
 from k8scourse.kube.machinery.fieldpath import Path as FieldPath
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.yaml_writer import dump_yaml
 from k8scourse.scenario.diagnostics import Violation, suggest
 
 Data = Mapping[str, Any]
@@ -30,10 +34,10 @@ NO_FAULT = "none"
 """The fault of a goal that has none, as while the faults of another goal are verified."""
 
 _INSTRUCTIONS = (
-    "A task can have several faults, and a setting that causes no error can still contradict the requirement. Correct "
+    "A goal can have several faults, and a setting that causes no error can still contradict the requirement. Correct "
     "the faults themselves, and keep everything else: do not remove a probe, a limit or a policy, and do not grant "
-    "more than the task needs. A task earns its points if its requirement is met and its Pods are ready. You can work "
-    "on the tasks in any order."
+    "more than the goal needs. Each fault that you repair earns points. For all points of a goal, its requirement must "
+    "be met and its Pods must be ready. You can work on the goals in any order."
 )
 _ACCESS_KINDS = ("RoleBinding", "NetworkPolicy")
 
@@ -52,31 +56,70 @@ class PrivateExam(Exam):
             fault = _chosen_fault(name, goal, variant) or {"id": NO_FAULT}
             misconfigured = self._misconfigured_goal(name, variant)["objects"]
             replaced = [
-                json.dumps(obj)
+                dump_yaml(obj).rstrip()
                 for obj in goal["objects"]
                 if obj not in misconfigured or (object_name(obj) == fault.get("object") and "fix" not in fault)
             ]
             script = [fault["fix"].strip()] if "fix" in fault else []
-            script += ["kubectl replace --force -f - <<'EOF'", *replaced, "EOF"] if replaced else []
+            script += ["kubectl replace --force -f - <<'EOF'", "\n---\n".join(replaced), "EOF"] if replaced else []
             if script:
-                faults.append(Fault(name, fault["id"], "", {}, "\n".join(script)))
+                cause = describe_faults(goal["objects"], self._broken_objects(name, variant))
+                faults.append(Fault(name, fault["id"], cause, {}, "\n".join(script)))
         return faults
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
         template = {key: value for key, value in self.raw.items() if key not in ("variables", "topics")}
         raw = substitute_variables(template, variant.values)
-        shared, goals = raw["given"], self._goals(variant)
-        given, guarded = list(shared), []
-        for written, (name, goal) in zip(raw["goals"], goals.items(), strict=True):
-            fault = _chosen_fault(name, goal, variant)
-            misconfigured = self._misconfigured_goal(name, variant)
-            given += _with_fault(misconfigured["objects"], _chosen_fault(name, misconfigured, variant))
-            others = [obj for other in goals.values() if other is not goal for obj in other["objects"]]
-            added = guards(goal, fault, shared, others) if self.settings.get("has_guards", True) else ()
-            guarded.append({**written, "expect": [*goal.get("expect", ()), *readiness(goal["objects"]), *added]})
+        given = list(raw["given"])
+        guarded = []
+        for written in raw["goals"]:
+            name = written["id"]
+            given += self._broken_objects(name, variant)
+            guarded.append({**written, **self._test(name, variant), "repairs": self._repairs(name, variant)})
         # A field that a fault adds must not stand out by being the last one.
         given = json.loads(json.dumps(given, sort_keys=True))
         return {**raw, "given": given, "goals": guarded}
+
+    def _test(self, name: str, variant: Variant) -> dict[str, Any]:
+        """Return the `do` and `expect` of a goal, with the expectations that every goal gets."""
+        goals = self._goals(variant)
+        goal = goals.pop(name)
+        expect = [*goal.get("expect", ()), *readiness(goal["objects"])]
+        if self.settings.get("has_guards", True):
+            shared = substitute_variables(self.raw["given"], variant.values)
+            others = [obj for other in goals.values() for obj in other["objects"]]
+            expect += guards(goal, _chosen_fault(name, goal, variant), shared, others)
+        return {"do": goal.get("do", []), "expect": expect}
+
+    def _repairs(self, name: str, variant: Variant) -> list[Data]:
+        """Return the tests that show single faults of a goal to be repaired, or none if it has only one fault."""
+        template = self.settings["goals"][name]
+        goal = substitute_variables(template, variant.values)
+        fault = _chosen_fault(name, goal, variant)
+        values = wrong_values(self.settings.get("variables", {}), goal["stated"], name, variant)
+        wrong = [variable for variable in goal["stated"] if values[variable] != variant.values[variable]]
+        if len(wrong) + bool(fault) < 2:
+            return []
+        labels = {}
+        repairs = []
+        for variable in wrong:
+            misconfigured = substitute_variables(template["objects"], {**variant.values, variable: values[variable]})
+            labels[variable] = f"the value of `{variable}`"
+            repairs.append({"faults": [labels[variable]], "expect": restored(goal["objects"], misconfigured)})
+        outage = [f"the fault in {fault['object']}"] if fault else []
+        if fault and not fault.get("delete"):
+            repairs.append({"faults": outage, "expect": restored(goal["objects"], _with_fault(goal["objects"], fault))})
+        # Any other repair counts if the application then works, with the values that the learner has overlooked.
+        for count in range(1, len(wrong) + 1):
+            for overlooked in combinations(wrong, count):
+                kept = replace(variant, values={**variant.values, **{one: values[one] for one in overlooked}})
+                corrected = [label for variable, label in labels.items() if variable not in overlooked]
+                repairs.append({"faults": [*outage, *corrected], **self._test(name, kept)})
+        return [repair for repair in repairs if repair["expect"]]
+
+    def _broken_objects(self, name: str, variant: Variant) -> list[Object]:
+        misconfigured = self._misconfigured_goal(name, variant)
+        return list(_with_fault(misconfigured["objects"], _chosen_fault(name, misconfigured, variant)))
 
     def _goals(self, variant: Variant) -> dict[str, Data]:
         return substitute_variables(self.settings["goals"], variant.values)

@@ -1,6 +1,6 @@
 """Values that only a goal's requirement determines.
 
-A fault operator leaves an inconsistency, which a script can find and remove. Here, a variable has another one of its
+A fault operator leaves an inconsistency, which causes an outage. Here, a variable has another one of its
 values throughout a goal's objects. They agree with each other, and only the requirement says that they are wrong.
 """
 

@@ -1,11 +1,13 @@
-"""Moves a learner's work between working folders in one zip file.
+"""Moves files into and out of a working folder: assignments, submissions, and all of a learner's work.
 
-The archive has the paths of the working folder, and four kinds of files:
+An archive of work has the paths of the working folder. A submission is the part that one assignment needs:
 
     my-work/           progress, and the log and files of each attempt
     notebooks/files/   the files of the lessons
     *.ipynb            notebooks that the learner changed or added, without outputs
-    *.md               the answers to an instructor's written questions
+    *.md               notes and written answers
+    assignments/       the assignments that the learner has opened
+    preferences.json   the path that they chose through the course
 
 An archive is hostile input. Everything in it is validated before the first file is written. Restoring never puts a
 Python module next to a notebook, and never adds Python to a notebook of the course.
@@ -13,25 +15,48 @@ Python module next to a notebook, and never adds Python to a notebook of the cou
 
 from __future__ import annotations
 
-import base64
 import io
 import json
 import stat
 import unicodedata
 import zipfile
 import zlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path, PurePosixPath
-from typing import Any, Literal
+from typing import Literal
 
-from k8scourse.course.content import FILES_FOLDER, content_dir
+from k8scourse.course.content import FILES_FOLDER
+from k8scourse.course.learner.assignments import (
+    ItemStatus,
+    assignment_files,
+    attempt_key,
+    find_assignment,
+    has_own_cells,
+    item_status,
+    log_name,
+)
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
-from k8scourse.course.learner.progress import Progress, working_folder
+from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
-from k8scourse.course.learner.work_folder import cell_sources, content_without_outputs, is_unchanged_copy
-from k8scourse.course.outline import course_notebooks
+from k8scourse.course.learner.work_folder import (
+    PREFERENCES_FILE,
+    cell_sources,
+    is_unchanged_copy,
+    plain_notebook,
+)
+from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
+from k8scourse.course.tasks.assignment_file import (
+    MANIFEST,
+    AssignmentError,
+    Item,
+    LearnerAssignment,
+    normalized_id,
+    parse_assignment,
+    read_assignment_file,
+    read_manifest,
+)
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
@@ -46,9 +71,10 @@ _PROGRESS = "my-work/progress.json"
 _LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
 _DATA_MAGICS = ("%%answer ", "%%manifest ", "%%shell\n")
 """Cells that begin with one of these contain no Python."""
-_KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
 
-Kind = Literal["progress", "log", "attempt files", "lesson record", "lesson file", "notebook", "text"]
+Kind = Literal[
+    "preferences", "assignment", "progress", "log", "attempt files", "lesson record", "lesson file", "notebook", "text"
+]
 
 
 class ArchiveError(K8sCourseError, ValueError):
@@ -57,12 +83,93 @@ class ArchiveError(K8sCourseError, ValueError):
 
 @dataclass(slots=True)
 class Restored:
-    """The result of `restore_work`."""
+    """The result of `restore_work` or `open_assignment`."""
 
     written: list[str] = field(default_factory=list)
     """The files that were added or changed, relative to the working folder."""
     notes: list[str] = field(default_factory=list)
     """A summary, followed by a sentence for each file that was restored under another name."""
+
+
+@dataclass(frozen=True, slots=True)
+class HandIn:
+    """The file that a learner submits for one assignment, and what it holds."""
+
+    file_name: str
+    archive: bytes
+    items: list[ItemStatus]
+    notes: list[str]
+    """A sentence for each file that was left out."""
+
+
+def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[LearnerAssignment, Restored]:
+    """Add an assignment to a working folder, or update it and keep the work.
+
+    Args:
+        content: The assignment file.
+        learner: The learner's ID.
+        folder: The working folder.
+
+    Returns:
+        The assignment, and what was written.
+
+    Raises:
+        AssignmentError: If the file is invalid, or has nothing for that ID.
+        ArchiveError: If another file is in the way.
+        OSError: If a file cannot be read or written.
+    """
+    assignment = read_assignment_file(content, learner)
+    merge = _Merge(folder, {})
+    previous = read_manifest(merge.local(f"{assignment.folder}/{MANIFEST}"))
+    if previous is None:
+        note = f"Opened {assignment.name} for {assignment.learner}."
+    elif normalized_id(previous.learner) != normalized_id(learner):
+        note = f"{assignment.name} is now open for {assignment.learner}, whose exercises may have other values."
+    elif previous.issued >= assignment.issued:
+        assignment = previous
+        note = f"You already have this version of {assignment.name}, or a newer one."
+    else:
+        changed = ", ".join(item.title for item in assignment.items if item not in previous.items)
+        note = f"Updated {assignment.name}. Your work is kept." + (f" Read these again: {changed}." if changed else "")
+    merge.add_assignment(assignment)
+    merge.save()
+    return assignment, Restored(list(merge.writes), [note])
+
+
+def hand_in(folder: Path, name: str) -> HandIn:
+    """Collect the work on one assignment. `restore_work` accepts the result too.
+
+    Args:
+        folder: The working folder.
+        name: The name of the assignment, or of its folder.
+
+    Returns:
+        The submission.
+
+    Raises:
+        AssignmentError: If no such assignment is open.
+        OSError: If a file cannot be read.
+    """
+    assignment = find_assignment(folder, name)
+    own_files = list(_files_in(folder / assignment.folder))
+    paths = list(own_files)
+    for item in assignment.items:
+        log = log_name(item)
+        paths += [folder / log, folder / (log.removesuffix(".jsonl") + FILES_SUFFIX)]
+    files, notes = _collect(folder, filter(Path.exists, paths))
+    for path in own_files:
+        if (
+            _kind(path.relative_to(folder).as_posix()) is None
+            and not path.name.startswith(".")
+            and path.suffix != ".bak"
+        ):
+            notes.append(f"Left out: {path.name}. If it is a part of your answer, submit it as a separate file.")
+    keys = set(map(attempt_key, assignment.items))
+    files[_PROGRESS] = json.dumps(
+        {key: entry for key, entry in Progress(folder).read().items() if key in keys}
+    ).encode()
+    statuses = [item_status(assignment, item, files.get) for item in assignment.items]
+    return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
 
 
 def pack_work(folder: Path) -> tuple[bytes, list[str]]:
@@ -77,30 +184,42 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     Raises:
         OSError: If a file cannot be read.
     """
+    files, notes = _collect(folder, _files_in(folder))
+    return _zip(files), notes
+
+
+def _zip(files: Mapping[str, bytes]) -> bytes:
     archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w") as packed:
+        for name, content in files.items():
+            packed.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
+    return archive.getvalue()
+
+
+def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], list[str]]:
+    files: dict[str, bytes] = {}
     notes: list[str] = []
     total = 0
-    with zipfile.ZipFile(archive, "w") as packed:
-        for path in _files_in(folder):
-            name = path.relative_to(folder).as_posix()
-            if "/my-work/" in name and name.endswith(".jsonl") and _kind(name) is None:
-                expected = name[name.rindex("/my-work/") + 1 :]
-                notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
-            is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
-            if not is_work or is_unchanged_copy(folder, name):
-                continue
-            try:
-                if path.is_symlink() or not path.is_file() or _kind(name) is None:
-                    raise ArchiveError(f"{name} is a link or has a name that cannot be restored")
-                content = _validated(name, path.read_bytes())
-                if len(packed.filelist) >= MAX_FILES or total + len(content) > MAX_TOTAL_BYTES:
-                    raise ArchiveError(f"{name} does not fit into the archive")
-            except ArchiveError as error:
-                notes.append(f"Left out: {error}.")
-                continue
-            total += len(content)
-            packed.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
-    return archive.getvalue(), notes
+    for path in paths:
+        name = path.relative_to(folder).as_posix()
+        if "/my-work/" in name and name.endswith(".jsonl") and _kind(name) is None:
+            expected = name[name.rindex("/my-work/") + 1 :]
+            notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
+        is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
+        if not is_work or is_unchanged_copy(folder, name):
+            continue
+        try:
+            if path.is_symlink() or not path.is_file() or _kind(name) is None:
+                raise ArchiveError(f"{name} is a link or has a name that cannot be restored")
+            content = _validated(name, path.read_bytes())
+            if len(files) >= MAX_FILES or total + len(content) > MAX_TOTAL_BYTES:
+                raise ArchiveError(f"{name} does not fit into the archive")
+        except ArchiveError as error:
+            notes.append(f"Left out: {error}.")
+            continue
+        total += len(content)
+        files[name] = content
+    return files, notes
 
 
 def _files_in(folder: Path) -> Iterator[Path]:
@@ -132,12 +251,11 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
     for name in files:
         _check_target(folder, name)
     merge = _Merge(folder, files)
-    for name in files:
-        merge.add(name)
-    for name, content in merge.writes.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        with atomic_write_binary(folder / name) as file:
-            file.write(content)
+    try:
+        merge.add_all()
+    except AssignmentError as error:
+        raise ArchiveError(str(error)) from None
+    merge.save()
     progress = Progress(folder)
     if _PROGRESS in files:
         progress.merge(json.loads(files[_PROGRESS]))
@@ -160,6 +278,10 @@ def _kind(name: str) -> Kind | None:
         return None if name.casefold().startswith((_LESSON_FILES, "my-work/")) or "~" in name else "notebook"
     if name.startswith(_LESSON_FILES):
         return "lesson record" if name.endswith(RECORD_SUFFIX) else "lesson file"
+    if name == PREFERENCES_FILE:
+        return "preferences"
+    if len(parts) == 3 and (parts[0], parts[2]) == (ASSIGNMENTS_FOLDER, MANIFEST):
+        return "assignment"
     if name == _PROGRESS:
         return "progress"
     if name.startswith("my-work/") and name.endswith((".jsonl", FILES_SUFFIX)):
@@ -207,27 +329,14 @@ def _validated(name: str, content: bytes) -> bytes:
     kind = _kind(name)
     try:
         if kind == "notebook":
-            return _plain_notebook(json.loads(content))
-        if kind in ("progress", "attempt files") and not isinstance(json.loads(content), dict):
+            return json.dumps(plain_notebook(json.loads(content)), indent=1).encode()
+        if kind == "assignment" and name != f"{parse_assignment(json.loads(content)).folder}/{MANIFEST}":
+            raise ValueError
+        if kind in ("preferences", "progress", "attempt files") and not isinstance(json.loads(content), dict):
             raise TypeError
     except (ValueError, TypeError, LookupError, AttributeError, RecursionError):
         raise ArchiveError(f"{name} is damaged") from None
     return content
-
-
-def _plain_notebook(notebook: Mapping[str, Any]) -> bytes:
-    """Return a notebook without outputs, and without metadata that could hide a cell or choose another kernel."""
-
-    def course_metadata(holder: Mapping[str, Any]) -> dict[str, Any]:
-        return {key: dict(value) for key, value in holder.get("metadata", {}).items() if key == "k8scourse"}
-
-    cells: list[dict[str, Any]] = []
-    for number, cell in enumerate(notebook["cells"], 1):
-        by_type = {"code": {"outputs": [], "execution_count": None}, "markdown": {}, "raw": {}}[cell["cell_type"]]
-        common = {"id": f"cell-{number}", "metadata": course_metadata(cell), "source": "".join(cell["source"])}
-        cells.append({"cell_type": cell["cell_type"], **common, **by_type})
-    metadata = {**course_metadata(notebook), "kernelspec": _KERNEL}
-    return json.dumps({"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}, indent=1).encode()
 
 
 def _check_target(folder: Path, name: str) -> None:
@@ -240,7 +349,7 @@ def _check_target(folder: Path, name: str) -> None:
 
 
 class _Merge:
-    """Decides what to write for each file of an archive, without writing anything."""
+    """Decides what to write for each file of an archive. Nothing is written before `save`."""
 
     def __init__(self, folder: Path, files: Mapping[str, bytes]) -> None:
         self.writes: dict[str, bytes] = {}
@@ -248,13 +357,82 @@ class _Merge:
         self._folder = folder
         self._files = files
 
-    def add(self, name: str) -> None:
+    def add_all(self) -> None:
+        merged = set()
+        for name, content in self._files.items():
+            if _kind(name) == "assignment":
+                merged.update(self._restore_assignment(parse_assignment(json.loads(content))))
+        for name in self._files:
+            if name not in merged:
+                self._add(name)
+
+    def add_assignment(self, assignment: LearnerAssignment) -> None:
+        files = assignment_files(assignment, lambda name: self.writes.get(name, self.local(name)))
+        for name, content in files.items():
+            self.writes.pop(name, None)
+            self._write(name, content)
+
+    def save(self) -> None:
+        for name in self.writes:
+            _check_target(self._folder, name)
+        for name, content in self.writes.items():
+            (self._folder / name).parent.mkdir(parents=True, exist_ok=True)
+            with atomic_write_binary(self._folder / name) as file:
+                file.write(content)
+
+    def _restore_assignment(self, restored: LearnerAssignment) -> list[str]:
+        """Combine the answers of both places under the newer version, and return the files that this covers."""
+        manifest = f"{restored.folder}/{MANIFEST}"
+        present = read_manifest(self.local(manifest)) or restored
+        present_items = {item.id: item for item in (*present.reading, *present.items)}
+        merged = [manifest]
+        for item in (*restored.reading, *restored.items):
+            name = restored.path(item)
+            if name not in self._files:
+                continue
+            if item.kind == "question":
+                self._add_written_answer(name, item)
+            else:
+                self._add_handout(name, item, present_items.get(item.id, item))
+            merged.append(name)
+        is_same_learner = normalized_id(present.learner) == normalized_id(restored.learner)
+        if not is_same_learner:
+            self.notes.append(
+                f"{present.name} stays open for {present.learner}. The file is that of {restored.learner}."
+            )
+        self.add_assignment(restored if is_same_learner and restored.issued > present.issued else present)
+        return merged
+
+    def _add_written_answer(self, name: str, item: Item) -> None:
+        local = (self.local(name) or b"").strip()
+        other = self._files[name].strip()
+        if other in local:
+            return
+        if local in other:
+            self.writes[name] = self._files[name]
+        else:
+            self.writes[name] = local + b"\n\n" + other
+            self.notes.append(
+                f'Your answer to "{item.title}" now has both versions. Delete the one that you do not want.'
+            )
+
+    def _add_handout(self, name: str, restored: Item, present: Item) -> None:
+        local = self.local(name)
+        other = self._files[name]
+        if local is not None and (cell_sources(local) == cell_sources(other) or not has_own_cells(other, restored)):
+            return
+        if local is None or (present.variant == restored.variant and not has_own_cells(local, present)):
+            self.writes[name] = other
+        else:
+            self._keep_both(name, other, f"{name.removesuffix('.ipynb')}.restored", ".ipynb", "you changed it here too")
+
+    def _add(self, name: str) -> None:
         kind = _kind(name)
-        local = self._local(name)
+        local = self.local(name)
         other = self._files[name]
         if kind == "progress" or local == other:
             return
-        if local is None:
+        if local is None or kind == "preferences":
             self.writes[name] = other
         elif kind == "log":
             self._add_log(name, local, other)
@@ -267,12 +445,12 @@ class _Merge:
         elif kind == "text":
             self._keep_both(name, other, f"{name.removesuffix('.md')}.restored", ".md", "it is different here")
 
-    def _local(self, name: str) -> bytes | None:
+    def local(self, name: str) -> bytes | None:
         path = self._folder / name
         return path.read_bytes() if path.is_file() else None
 
     def _write(self, name: str, content: bytes) -> None:
-        if content != self._local(name):
+        if content != self.local(name):
             self.writes[name] = content
 
     def _add_log(self, name: str, local: bytes, other: bytes) -> None:
@@ -285,7 +463,7 @@ class _Merge:
     def _add_lesson_file(self, name: str, local: bytes, other: bytes) -> None:
         if was_written_by_cell(name, other, self._files.get):
             return
-        if was_written_by_cell(name, local, self._local):
+        if was_written_by_cell(name, local, self.local):
             self.writes[name] = other
         else:
             # `kubectl apply -f FOLDER` ignores this extension.
@@ -310,7 +488,7 @@ class _Merge:
             is_in_archive = any(f"{file}/".startswith(f"{copy}/") for file in self._files)
             if path.is_symlink() or is_in_archive:
                 continue
-            if not path.exists() or self._local(copy) == other:
+            if not path.exists() or self.local(copy) == other:
                 self._write(copy, other)
                 self.notes.append(f"{name} is unchanged, because {reason}. The restored version is {path.name}.")
                 return
@@ -319,26 +497,3 @@ class _Merge:
 def _python_cells(notebook: bytes) -> set[str]:
     cells = cell_sources(notebook) or []
     return {text for kind, text in cells if kind == "code" and text.strip() and not text.startswith(_DATA_MAGICS)}
-
-
-def download_reply() -> dict[str, Any]:
-    """Return the work in this kernel's working folder, as JSON for the JupyterLab extension."""
-    archive, notes = pack_work(working_folder())
-    return {"archive": base64.b64encode(archive).decode(), "notes": notes}
-
-
-def restore_reply(encoded: str) -> dict[str, Any]:
-    """Restore a base64-encoded archive in this kernel's working folder, and return JSON for the extension."""
-    try:
-        restored = restore_work(base64.b64decode(encoded), working_folder())
-    except ArchiveError as error:
-        return {"error": f"Nothing was changed: {error}."}
-    return {"written": restored.written, "notes": restored.notes}
-
-
-def original_reply(name: str) -> dict[str, Any]:
-    """Return the cells of the course's notebook *name* as a learner first gets them, as JSON for the extension."""
-    notebooks = content_dir("notebooks")
-    if notebooks / name not in course_notebooks(notebooks):
-        return {"error": f"The installed course has no lesson {name}."}
-    return {"cells": json.loads(content_without_outputs(notebooks / name))["cells"]}

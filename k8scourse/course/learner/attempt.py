@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import re
+import secrets
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -33,6 +34,7 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.host.atomic import atomic_write
+from k8scourse.host.build import build_id
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import Action, is_log
 from k8scourse.session.journal import Journal, has_work
@@ -82,7 +84,7 @@ class Attempt(Recording):
         self._result_signature: object = None
         self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None
-        path = self.progress.folder / _file_name(self.key)
+        path = self.progress.folder / attempt_path(self.key)
         self._files_path = path.with_name(f"{path.name}{FILES_SUFFIX}")
         journal = Journal(path.with_name(f"{path.name}.jsonl"))
         self._starting_files, notices = self._carry_files(journal)
@@ -124,6 +126,8 @@ class Attempt(Recording):
         for words in self._take_course_commands():
             output += super().do(Action("note", run_course_command(self, words)))
         self._save_files()
+        if has_work([action]):
+            self._identify_log()
         return output
 
     def choose(self, question: str, option: str) -> None:
@@ -170,6 +174,7 @@ class Attempt(Recording):
             return
         self.replace(log_of(self.task, self.variant, answers))
         self.remember_cells(answers)
+        self._identify_log()
 
     def remember_cells(self, answers: Mapping[str, str]) -> None:
         """Note that the answer cells have had this text, so that running them later does not replace newer work."""
@@ -304,6 +309,14 @@ class Attempt(Recording):
         self.session.course_commands = []
         return commands
 
+    def _identify_log(self) -> None:
+        """Record the build, and a random ID by which a grader recognizes a copy even after it was continued."""
+        self.remember("build", build_id())
+        if not self.setting("id", str):
+            self.remember("id", secrets.token_hex(8))
+            if isinstance(self.task, Handout):
+                self._report(answered=True)
+
     def _record(self, result: TaskResult) -> None:
         if has_work(self.journal.actions):
             self.remember("earned", result.earned)
@@ -354,7 +367,7 @@ class Attempt(Recording):
         self.remember("version", version)
 
 
-def _file_name(key: str) -> Path:
+def attempt_path(key: str) -> Path:
     """Return the relative path of an attempt's files, without a suffix. The key may come from a hostile handout."""
     chapter, _, slug = key.replace(" ", "@").partition("/")
     if all(re.fullmatch(r"\w[\w@+.-]{0,99}", name, re.ASCII) and is_portable(name) for name in (chapter, slug)):

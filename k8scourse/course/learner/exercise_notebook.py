@@ -12,7 +12,7 @@ from typing import Any
 from k8scourse.course.checking.checker import tolerated_keys
 from k8scourse.course.learner.work_folder import serialize_notebook
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
-from k8scourse.course.tasks.handout import parse_handout, serialize_handout, variant_id
+from k8scourse.course.tasks.handout import Handout, serialize_handout
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
@@ -40,13 +40,17 @@ def notebook_text(task: Task, variant: Variant | None = None) -> str:
     return serialize_notebook(notebook_of(task, variant))
 
 
-def handout_text(task: Task, variant: Variant) -> str:
-    """Return a notebook that contains the public part of a variant, and so works without the exercise's files."""
-    public = serialize_handout(task, variant, tolerated_keys(task, variant))
-    # The cells are made from the public part alone, so that they cannot reveal anything else.
-    handout = parse_handout(public)
-    cells = _cells(handout, handout.variant(variant.seed), f"%handout {public}")
-    return serialize_notebook(_notebook(task, variant_id(variant.seed), cells))
+def public_part(task: Task, variant: Variant) -> str:
+    """Return the handout of a variant as JSON."""
+    return serialize_handout(task, variant, tolerated_keys(task, variant))
+
+
+def handout_notebook(handout: Handout) -> dict[str, Any]:
+    """Return a notebook that contains a handout, and so works without the exercise's files."""
+    variant = handout.raw["variant"]
+    # Serializing it again keeps a hostile handout on the line of its magic.
+    magic = f"%handout {json.dumps(handout.raw, separators=(',', ':'))}"
+    return _notebook(handout, variant, _cells(handout, handout.variant(variant), magic))
 
 
 def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from k8scourse.course.tasks.variants import Variant
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.views.drawing.markup import Html, element, fragment, prose
 
-MINUTES_PER_TASK = 6
+MINUTES_PER_GOAL = 6
 PRACTICE_MAX_STEPS = 10_000_000
 """The step limit of an incident's cluster, high enough to stop only infinite loops."""
 
@@ -42,12 +42,12 @@ def find_practice_exam(task_id: str) -> tuple[Exam, Variant] | None:
 
 
 def practice_exam(number: int, topics: Sequence[str] = catalog.TOPICS) -> tuple[Exam, Variant]:
-    """Return a practice exam and its variant. Easy and hard tasks alternate. Raises ValueError for an unknown topic."""
+    """Return a practice exam and its variant. Easy and hard goals alternate. Raises ValueError for an unknown topic."""
     for name in topics or [""]:
         if name not in catalog.TOPICS:
             raise ValueError(f'there is no topic "{name}"; {suggest(name, catalog.TOPICS)}')
     levels = {name: ("hard", "easy")[(number + catalog.TOPICS.index(name)) % 2] for name in topics}
-    settings = {"title": f"Practice exam {number}", "minutes": MINUTES_PER_TASK * len(levels), "topics": levels}
+    settings = {"title": f"Practice exam {number}", "minutes": MINUTES_PER_GOAL * len(levels), "topics": levels}
     exam = create_exam("practice/exam", settings)
     return exam, exam.variant(str(number))
 

@@ -23,6 +23,7 @@ _FIELDS: Mapping[str, type] = {
     "best": int,
     "points": int,
     "solved": bool,
+    "answered": bool,
     "hints": int,
     "opened": str,
     "due": str,
@@ -57,7 +58,7 @@ class Progress:
     """For each task: the `best` score, its `points`, whether it is `solved`, the `hints` used and when it was `opened`.
 
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
-    so a solved task stays solved when the course is updated.
+    so a solved task stays solved when the course is updated. A handout is `answered` after the first action.
 
     Args:
         folder: The working folder. The default is the one that contains the current directory.

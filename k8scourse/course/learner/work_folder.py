@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,10 @@ OUTLINE_FILE = "course.json"
 HASH_RECORD_FILE = ".k8scourse.json"
 """The file in the working folder that records two hashes of each copied file: of its bytes and of its cells."""
 
+PREFERENCES_FILE = "preferences.json"
+"""The file in the working folder in which the Course menu keeps the path that the learner chose."""
+
+_KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
 _GENERATED_FOLDERS = frozenset({".ipynb_checkpoints", "my-work"})
 """What running the notebooks in the source tree leaves there."""
 
@@ -121,6 +126,27 @@ def _clear_cell(cell: dict[str, Any]) -> dict[str, Any]:
         return cell
     metadata = {name: value for name, value in cell.get("metadata", {}).items() if name != "execution"}
     return {**cell, "metadata": metadata, "outputs": [], "execution_count": None}
+
+
+def plain_notebook(notebook: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a notebook without outputs, and without metadata that could hide a cell or choose another kernel."""
+
+    def course_metadata(holder: Mapping[str, Any]) -> dict[str, Any]:
+        return {key: dict(value) for key, value in holder.get("metadata", {}).items() if key == "k8scourse"}
+
+    cells: list[dict[str, Any]] = []
+    for number, cell in enumerate(notebook["cells"], 1):
+        by_type = {"code": {"outputs": [], "execution_count": None}, "markdown": {}, "raw": {}}[cell["cell_type"]]
+        common = {"id": f"cell-{number}", "metadata": course_metadata(cell), "source": "".join(cell["source"])}
+        if cell["cell_type"] == "markdown" and cell.get("attachments"):
+            common["attachments"] = {name: _images(bundle) for name, bundle in cell["attachments"].items()}
+        cells.append({"cell_type": cell["cell_type"], **common, **by_type})
+    metadata = {**course_metadata(notebook), "kernelspec": _KERNEL}
+    return {"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}
+
+
+def _images(bundle: Mapping[str, Any]) -> dict[str, str]:
+    return {kind: "".join(data) for kind, data in bundle.items() if kind.startswith("image/")}
 
 
 def serialize_notebook(notebook: dict[str, Any]) -> str:

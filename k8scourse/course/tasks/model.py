@@ -92,6 +92,15 @@ class Cause:
 
 
 @dataclass(frozen=True, slots=True)
+class Repair:
+    """A test that shows some of the faults of an exam's goal to be repaired."""
+
+    faults: tuple[str, ...]
+    do: tuple[LocatedValue, ...]
+    expect: tuple[LocatedValue, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Goal:
     """A graded requirement that an answer must meet."""
 
@@ -109,6 +118,8 @@ class Goal:
     expect: tuple[LocatedValue, ...]
     question: str
     options: tuple[Option, ...]
+    repairs: tuple[Repair, ...] = ()
+    """The tests for partial credit, if the goal has several faults."""
     is_withheld: bool = False
     """Whether this is a handout's placeholder for a hidden goal."""
     text: str = ""
@@ -410,12 +421,18 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         expect=with_paths(item.get("expect", ()), (*path, "expect")),
         question=item.get("question", ""),
         options=tuple(_parse_option(name, body, (*path, "options", name)) for name, body in options.items()),
+        repairs=tuple(_parse_repair(body, path) for body in item.get("repairs", ())),
         is_withheld=item.get("withheld", False),
         text=item.get("goal") or item.get("question") or item.get("explanation", ""),
         is_hidden=item.get("hidden", False),
         title=item.get("title", ""),
         hints=tuple(item.get("hints", ())),
     )
+
+
+def _parse_repair(body: Mapping[str, Any], path: Path) -> Repair:
+    do = with_paths(body.get("do", ()), (*path, "do"))
+    return Repair(tuple(body["faults"]), do, with_paths(body["expect"], (*path, "expect")))
 
 
 def _parse_option(name: str, body: Mapping[str, Any], path: Path) -> Option:

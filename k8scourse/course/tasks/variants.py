@@ -57,6 +57,10 @@ class AssignedVariant:
     start: str = ""
     """Its `start_digest`."""
     build: str = ""
+    faults: str = ""
+    """An exam's faults, expected values and fixes, in Markdown."""
+    earlier: tuple[AssignedVariant, ...] = ()
+    """What the learner had received before each correction, oldest first. They may not have opened the new file."""
 
 
 def derive_seed(secret: str, learner: str, task: str) -> str:

@@ -6,7 +6,9 @@ import json
 from collections.abc import Mapping
 from dataclasses import asdict, replace
 from pathlib import Path
+from typing import Any
 
+from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.digests import requirements_digest, start_digest
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant, Variant
@@ -22,15 +24,21 @@ def write_record(task: Task, folder: Path, variants: Mapping[str, Variant]) -> N
     assigned = dict(task.assigned)
     for learner, variant in variants.items():
         content = task.definition(variant)
-        assigned[variant.seed] = AssignedVariant(
-            values=variant.values,
+        entry = AssignedVariant(
+            # A lesson takes its values from the learner's installation.
+            values=variant.values if task.has_notebook else {},
             learner=learner,
             text=statement(task, variant),
             version=task.version,
             requirements=requirements_digest(content),
             start=start_digest(content),
             build=build_id(),
+            faults=task.answer_key(variant) if isinstance(task, Exam) else "",
         )
+        earlier = [
+            old for old in received(task, variant.seed) if (old.version, old.text) != (entry.version, entry.text)
+        ]
+        assigned[variant.seed] = replace(entry, earlier=tuple(earlier))
     if assigned:
         path = _path(task, folder)
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -45,7 +53,7 @@ def with_record(task: Task, folder: Path) -> Task:
         return task
     try:
         entries = json.loads(path.read_text("utf-8"))
-        task = replace(task, assigned={seed: AssignedVariant(**entry) for seed, entry in entries.items()})
+        task = replace(task, assigned={seed: _parse_entry(entry) for seed, entry in entries.items()})
     except (ValueError, TypeError, AttributeError) as error:
         text = "is damaged; restore it from a backup, or delete it and run `k8scourse course assign` again"
         raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "", text)]) from error
@@ -56,10 +64,20 @@ def with_record(task: Task, folder: Path) -> Task:
         except (LookupError, ValueError, StopIteration) as error:
             text = (
                 f"the exercise no longer works with the values that {assigned.learner} received ({error}); undo that "
-                "edit, or delete this file and the handouts if nobody has them yet"
+                "edit, or delete this file if nobody has the assignment yet"
             )
             raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "values", text)]) from error
     return task
+
+
+def _parse_entry(entry: Mapping[str, Any]) -> AssignedVariant:
+    return replace(AssignedVariant(**entry), earlier=tuple(map(_parse_entry, entry.get("earlier", ()))))
+
+
+def received(task: Task, seed: str) -> list[AssignedVariant]:
+    """Return each version of a variant that was handed out, oldest first."""
+    latest = task.assigned.get(seed)
+    return [*latest.earlier, replace(latest, earlier=())] if latest else []
 
 
 def _path(task: Task, folder: Path) -> Path:
@@ -83,20 +101,18 @@ def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
     """Return whether a variant has the requirements that it had in *version* of the task."""
     if version == task.version:
         return True
-    assigned = task.assigned.get(variant.seed)
-    if assigned is None or assigned.version != version:
-        return False
-    return assigned.requirements == requirements_digest(task.definition(variant))
+    requirements = requirements_digest(task.definition(variant))
+    return any((entry.version, entry.requirements) == (version, requirements) for entry in received(task, variant.seed))
 
 
 def regrading_doubt(task: Task, variant: Variant, version: str) -> str:
     """Return why an answer to an earlier *version* may lose points through no fault of the learner, or ""."""
-    assigned = task.assigned.get(variant.seed)
-    if assigned is None or assigned.version != version:
+    assigned = next((entry for entry in received(task, variant.seed) if entry.version == version), None)
+    if assigned is None:
         has_drawn_values = task.has_notebook and variant.values
         return "there is no record of the values that the learner received" if has_drawn_values else ""
     if assigned.start != start_digest(task.definition(variant)):
         return "the starting state has changed since it was handed out"
-    if variant.values.keys() - assigned.values.keys():
+    if task.has_notebook and variant.values.keys() - assigned.values.keys():
         return "the exercise has variables that the learner did not receive"
     return ""

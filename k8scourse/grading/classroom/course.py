@@ -10,6 +10,7 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
+from k8scourse.course.exam.generator import Exam
 from k8scourse.course.loader import (
     TaskNotFoundError,
     exercise_ids,
@@ -29,7 +30,6 @@ from k8scourse.grading.classroom.policy import (
     check_extensions,
     parse_deadline,
     parse_policy,
-    rules_schema,
 )
 from k8scourse.grading.classroom.roster import Learner, read_roster, read_secret
 from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
@@ -37,6 +37,7 @@ from k8scourse.scenario.diagnostics import suggest
 from k8scourse.scenario.model import Path as KeyPath
 
 COURSE_FILE = "course.yaml"
+OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
 
 NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
@@ -56,6 +57,8 @@ class Assignment:
     questions: tuple[WrittenQuestion, ...]
     policy: GradingPolicy
     regrade: frozenset[str]
+    dropped_faults: frozenset[str]
+    has_separate_files: bool
     submissions: Path
     worksheet: Path | None
     canvas_assignment: str
@@ -74,10 +77,12 @@ class Course:
 
     folder: Path
     title: str
-    roster_file: Path
-    secret_file: Path
-    learners: Sequence[Learner]
-    secret: str
+    roster_file: Path | None
+    secret_file: Path | None
+    learners: Sequence[Learner] | None
+    """None in a course that accepts anyone."""
+    secret: str | None
+    """None if everyone has the self-study variant."""
     gradebook: str
     """A SQLAlchemy URL."""
     own_exercises: Mapping[str, Task]
@@ -92,17 +97,12 @@ class Course:
 def course_schema() -> dict[str, Any]:
     """Return the JSON Schema of course.yaml."""
     file = resources.files("k8scourse.grading.classroom").joinpath("schemas/course.schema.json")
-    schema, rules = json.loads(file.read_text("utf-8")), rules_schema()
-    schema["properties"] |= {key: rule for key, rule in rules["properties"].items() if key not in ("due", "exercises")}
-    schema["$defs"] |= rules["$defs"]
-    return schema
+    return json.loads(file.read_text("utf-8"))
 
 
 def gradebook_url(folder: Path) -> str:
     """Return the URL of the gradebook that grading in *folder* uses. Raises InvalidScenarioFileError or OSError."""
-    path = folder / COURSE_FILE
-    settings = read_config_file(path, course_schema()).value if path.is_file() else {}
-    return settings.get("gradebook", _default_gradebook(folder))
+    return read_config_file(folder / COURSE_FILE, course_schema()).value.get("gradebook", _default_gradebook(folder))
 
 
 def _default_gradebook(folder: Path) -> str:
@@ -125,21 +125,29 @@ def load_course(folder: Path) -> Course:
         OSError: If a file cannot be read.
     """
     file = read_config_file(folder / COURSE_FILE, course_schema())
-    roster, secret = (
-        _existing_file(file, (key,), file.value.get(key, default))
-        for key, default in (("roster", "roster.csv"), ("secret_file", "secret.txt"))
-    )
-    learners, own = read_roster(roster), _load_own_exercises(file)
-    check_extensions(parse_policy(file), learners)
+    roster = _optional_file(file, "roster", "roster.csv")
+    secret = _optional_file(file, "secret_file", "secret.txt") if roster else None
+    learners = read_roster(roster) if roster else None
+    own = _load_own_exercises(file)
     assignments: dict[str, Assignment] = {}
     for name in file.value["assignments"]:
         assignments[name] = _parse_assignment(file, name, own, assignments)
     _check_weights(file, assignments)
     ids = [name for assignment in assignments.values() for name in assignment.graded_ids]
-    check_extension_columns(learners, [*assignments, *ids, *(one.partition("/")[0] for one in ids)], roster)
+    if roster and learners:
+        check_extensions(parse_policy(file), learners)
+        check_extension_columns(learners, [*assignments, *ids, *(one.partition("/")[0] for one in ids)], roster)
     gradebook = file.value.get("gradebook", _default_gradebook(folder))
     return Course(
-        folder, file.value["title"], roster, secret, learners, read_secret(secret), gradebook, own, assignments
+        folder,
+        file.value["title"],
+        roster,
+        secret,
+        learners,
+        secret and read_secret(secret),
+        gradebook,
+        own,
+        assignments,
     )
 
 
@@ -156,6 +164,11 @@ def _check_weights(file: ConfigFile, assignments: Mapping[str, Assignment]) -> N
     if unweighted and any(assignment.weight for assignment in assignments.values()):
         text = "has no weight, but other assignments have one; add a weight, or 0 if it does not count"
         raise file.error(("assignments", unweighted[0]), text)
+
+
+def _optional_file(file: ConfigFile, key: str, default: str) -> Path | None:
+    name = file.value.get(key, True)
+    return _existing_file(file, (key,), default if name is True else name) if name else None
 
 
 def _existing_file(file: ConfigFile, key: KeyPath, name: str) -> Path:
@@ -199,17 +212,27 @@ def _parse_assignment(
     questions = tuple(_question(file, name, slug, known, ids) for slug in value.get("written", {}))
     graded_ids = [*ids, *(question.id for question in questions)]
     extra_credit = frozenset(_select(file, (*key, "extra_credit"), value.get("extra_credit", ()), graded_ids))
-    if len(extra_credit) == len(graded_ids):
-        raise file.error((*key, "extra_credit"), "includes every exercise, so the maximum is 0; leave at least one out")
-    policy = replace(policy, extra_credit=extra_credit)
     penalty = value.get("penalty", file.value.get("penalty"))
+    exercises = [with_record(own.get(one) or find_task(one), folder).with_penalty(penalty) for one in ids]
+    faults = [fault for exam in exercises if isinstance(exam, Exam) for fault in exam.fault_names]
+    dropped = value.get("drop", [])
+    for index, one in enumerate(dropped):
+        if one not in (*graded_ids, *faults):
+            text = f'the assignment has no task or fault "{one}"; {suggest(one, [*graded_ids, *faults])}'
+            raise file.error((*key, "drop", index), text)
+    if extra_credit.union(dropped).issuperset(graded_ids):
+        text = "includes every exercise, so the maximum is 0; leave at least one out"
+        raise file.error((*key, "drop" if dropped else "extra_credit"), text)
+    policy = replace(policy, extra_credit=extra_credit)
     return Assignment(
         name=name,
         chapters=tuple(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
-        exercises=tuple(with_record(own.get(one) or find_task(one), folder).with_penalty(penalty) for one in ids),
-        questions=questions,
+        exercises=tuple(task for task in exercises if task.id not in dropped),
+        questions=tuple(question for question in questions if question.id not in dropped),
+        dropped_faults=frozenset(faults).intersection(dropped),
+        has_separate_files=value.get("separate_files", bool(faults)),
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
         regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), ids)),
         submissions=folder / value.get("submissions", f"submissions/{name}"),

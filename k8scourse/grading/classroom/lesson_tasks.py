@@ -37,10 +37,5 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
     return list(dict.fromkeys(selected))
 
 
-def lesson_of(task: str) -> Page:
-    """Return the lesson that has a task that `select_tasks` returned."""
-    return next(page for page in _lessons() if task in page.tasks)
-
-
 def _lessons() -> list[Page]:
     return [page for chapter in course_outline().chapters for page in chapter.pages]

@@ -1,20 +1,18 @@
-"""A class's grading policy, read from a YAML file and validated against a schema."""
+"""A class's grading policy, as course.yaml states it."""
 
 from __future__ import annotations
 
-import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta, tzinfo
 from functools import reduce
-from importlib import resources
 from pathlib import Path
-from typing import Any, Literal
+from typing import Literal
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
+from k8scourse.grading.classroom.config_file import ConfigFile
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.scenario.diagnostics import suggest
 
@@ -55,27 +53,22 @@ class GradingPolicy:
     manual_release: bool = False
     """Whether grades must be released manually."""
     general: Deadline = field(default_factory=Deadline)
-    special: Mapping[str, Deadline] = field(default_factory=dict)
-    """Deadline overrides by chapter or exercise."""
     assignment: str = ""
     """The name of the assignment, which may have its own extension column in the roster."""
     extra_credit: frozenset[str] = frozenset()
     """The exercises whose points count toward the total but not toward its maximum."""
 
     def deadline(self, exercise: str, learner: Learner) -> Deadline:
-        """Return the most specific deadline for *exercise*, including the learner's extension.
+        """Return the deadline for *exercise*, including the learner's extension.
 
         Raises:
             InvalidExtensionError: If the extension cannot be parsed.
         """
         chapter = exercise.partition("/")[0]
-        own = self.special.get(exercise, Deadline())
-        next_ = self.special.get(chapter, Deadline())
-        due = own.due or next_.due or self.general.due
-        late = own.late or next_.late or self.general.late
+        due = self.general.due
         texts = (learner.more.get(f"{_EXTENSION} {name}".strip()) for name in (exercise, chapter, self.assignment, ""))
         text = next(filter(None, texts), "")
-        return Deadline(apply_extension(due, text, self.zone) if text and due else due, late, bool(text))
+        return Deadline(apply_extension(due, text, self.zone) if text and due else due, self.general.late, bool(text))
 
 
 class InvalidExtensionError(K8sCourseError, ValueError):
@@ -116,25 +109,6 @@ def check_extension_columns(learners: Sequence[Learner], targets: Sequence[str],
             )
 
 
-def rules_schema() -> dict[str, Any]:
-    """Return the JSON Schema of a rules file."""
-    file = resources.files("k8scourse.grading.classroom").joinpath("schemas/rules.schema.json")
-    return json.loads(file.read_text("utf-8"))
-
-
-def read_rules(path: Path) -> GradingPolicy:
-    """Read a grading policy from a YAML file. Raises InvalidScenarioFileError, listing all errors, or OSError."""
-    return parse_policy(read_config_file(path, rules_schema()))
-
-
-def check_names(rules: GradingPolicy, exercises: Sequence[str]) -> None:
-    """Raise ValueError if the policy refers to an unknown exercise or chapter."""
-    known = {*exercises, *(name.partition("/")[0] for name in exercises)}
-    for name in rules.special:
-        if name not in known:
-            raise ValueError(f'the rules refer to unknown exercise "{name}"; {suggest(name, sorted(known))}')
-
-
 def parse_policy(file: ConfigFile) -> GradingPolicy:
     """Return the policy at the top level of a file that matches the schema. Raises InvalidScenarioFileError."""
     value = file.value
@@ -142,11 +116,9 @@ def parse_policy(file: ConfigFile) -> GradingPolicy:
         zone = ZoneInfo(value["time_zone"]) if "time_zone" in value else UTC
     except (ValueError, OSError, ZoneInfoNotFoundError) as error:
         raise file.error(("time_zone",), "is not a time zone; expected a name such as Europe/Berlin") from error
-    special = {name: parse_deadline(file, ("exercises", name), zone) for name in value.get("exercises", {})}
-    manual_release, general = value.get("release") == "manual", parse_deadline(file, (), zone)
-    return GradingPolicy(
-        zone, value.get("attempts", "last"), value.get("drop_lowest", 0), manual_release, general, special
-    )
+    is_manual = value.get("release") == "manual"
+    general = parse_deadline(file, (), zone)
+    return GradingPolicy(zone, value.get("attempts", "last"), value.get("drop_lowest", 0), is_manual, general)
 
 
 def parse_deadline(file: ConfigFile, key: tuple[str, ...], zone: tzinfo) -> Deadline:

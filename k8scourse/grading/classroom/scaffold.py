@@ -41,6 +41,9 @@ def create_course(folder: Path, plan: str | None = None) -> None:
     shutil.copytree(template, folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
     if plan is not None:
         shutil.copyfile(template.with_name("plans") / f"{plan}.yaml", folder / COURSE_FILE)
+    if plan == "term":
+        example = str(resources.files("k8scourse.course.exam").joinpath("example"))
+        shutil.copytree(example, folder / "exercises/exams/final", copy_function=shutil.copyfile)
     (folder / ".gitignore").write_text(_GITIGNORE, "utf-8")
     (folder / "schemas").mkdir()
     for name, schema in _schemas():

@@ -49,12 +49,7 @@ class WrittenQuestion:
     @property
     def version(self) -> str:
         """A short digest of the question and the rubric."""
-        return digest([self.question, self.rubric])[:12]
-
-    @property
-    def handout(self) -> str:
-        """The Markdown file that learners complete. It omits the rubric, which may give the answer away."""
-        return f"# {self.title} (points: {self.points})\n\n{self.question.strip()}\n\n## Your answer\n\n"
+        return digest([self.title, self.question, self.rubric])[:12]
 
     def score(self, words: Sequence[str]) -> tuple[float, str]:
         """Add up the points for each criterion.

@@ -18,9 +18,11 @@ from typing import NamedTuple
 from k8scourse import __version__
 from k8scourse.course.checking.answers import MAX_ANSWER_LENGTH, is_empty
 from k8scourse.course.checking.result import ResultCache
+from k8scourse.course.exam.generator import Exam
+from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
-from k8scourse.grading.classroom.assigned import asks_the_same, regrading_doubt
+from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
@@ -49,7 +51,9 @@ from k8scourse.grading.scores.grades import (
     UNCHANGED_TEMPLATE,
     Grade,
     LearnerGrades,
+    Status,
     first_reason,
+    with_waived_goals,
 )
 from k8scourse.grading.submissions.discovery import RejectedFile, Submission, fingerprint
 from k8scourse.grading.submissions.unread import UnreadFile
@@ -91,6 +95,8 @@ class Grader:
     """The workers' shared simulation cache file. Answers that differ only in formatting share an entry."""
     questions: Sequence[WrittenQuestion] = ()
     """The written questions, whose answers are collected and left pending."""
+    dropped_faults: frozenset[str] = frozenset()
+    """Unfair faults of exams. The goal that had one earns its points."""
 
     @property
     def items(self) -> list[GradedItem]:
@@ -112,8 +118,9 @@ class Grader:
         for task in self.exercises:
             seed = self.variant(task, entry).seed
             graded.append([task.id, task.grading_digest, seed, repr(task.assigned.get(seed)), task.id in self.regrade])
-        graded += [[question.id, question.version, question.handout] for question in self.questions]
-        owner = [entry.learner.id, entry.on_roster, entry.unmatched]
+        graded += [[question.id, question.version] for question in self.questions]
+        graded += sorted(self.dropped_faults)
+        owner = [entry.learner.id, entry.on_roster, entry.unmatched, entry.learner.more.get("group")]
         return digest([build_id(), self.max_steps, self.known, owner, graded, files, rejected_files, times])
 
     def variant(self, task: Task, entry: GradingEntry) -> Variant:
@@ -186,11 +193,18 @@ class _Grading:
         notebooks = self.files.read(self.entry.submission, self.entry.unmatched)
         attempts = [self._grade_attempts(exercise, notebooks) for exercise in self.grader.exercises]
         attempts += [[self._collect_written(question)] for question in self.grader.questions]
-        last = tuple(self._with_time(grades[-1]) for grades in attempts)
+        last = tuple(self._with_other_id(self._with_time(grades[-1])) for grades in attempts)
         earlier = tuple(grade for grades in attempts for grade in grades[:-1])
         fields = self.entry.learner.id, last, tuple(self.files.rejected_files), self.final, earlier
         excerpts = self.files.excerpts if any(grade.status in ("unread", "ambiguous") for grade in last) else {}
         return LearnerGrades(*fields, self.answers, excerpts)
+
+    def _with_other_id(self, grade: Grade) -> Grade:
+        """Note an ID in the submission that is not the learner's. The members of a group hand in one file."""
+        learner = self.entry.learner
+        others = [name for name in self.files.learner_ids if normalized_id(name) != normalized_id(learner.id)]
+        is_foreign = others and self.grader.secret and "group" not in learner.more
+        return replace(grade, other_id=others[0]) if is_foreign else grade
 
     def _with_time(self, grade: Grade) -> Grade:
         """Give unread work the latest submission time, so that whoever grades it by hand sees if it is late."""
@@ -293,7 +307,7 @@ class _Grading:
     def _evaluate_best_state(
         self, task: Task, variant: Variant, chosen: Candidate, blank: Grade
     ) -> tuple[Grade, Candidate]:
-        """Evaluate an answer, and the later state of a lesson's request if that can be better."""
+        """Evaluate an answer, and the later state of a lesson's task if that can be better."""
         grade = self._evaluate(task, variant, chosen, blank)
         if chosen.later is None or grade.earned == grade.points:
             return grade, chosen
@@ -305,18 +319,23 @@ class _Grading:
 
     def _evaluate(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
         origin = origin_of(task, variant, chosen)
-        # A plain file names no version, so it answers the one that was handed out.
-        version = origin["version"] if origin else task.assigned.get(variant.seed, task).version
-        if asks_the_same(task, variant, version):
-            return self._check(task, variant, chosen, blank)
-        if task.id not in self.grader.regrade:
-            reason = f"made for version {version}; grading uses version {task.version}, and `regrade` does not list it"
-            return replace(blank, status="other version", reason=reason)
+        # A plain file names no version, so it may answer the first one that was handed out.
+        version = origin["version"] if origin else next(iter(received(task, variant.seed)), task).version
         grade = self._check(task, variant, chosen, blank)
-        if grade.earned not in (None, grade.points) and (doubt := regrading_doubt(task, variant, version)):
-            reason = f"earns {grade.earned} of {grade.points} points, but {doubt}"
-            return replace(grade, earned=None, status="other version", reason=reason)
-        return grade
+        if grade.earned in (None, grade.points):
+            return grade
+        status: Status = "other version"
+        if grade.own_variant is False:
+            status = "other variant"
+            doubt = "the learner worked with other values than the assigned ones"
+        elif asks_the_same(task, variant, version):
+            return grade
+        elif task.id not in self.grader.regrade:
+            doubt = f"it was made for version {version} and not {task.version}; list it under `regrade` to accept that"
+        elif not (doubt := regrading_doubt(task, variant, version)):
+            return grade
+        reason = f"earns {grade.earned} of {grade.points} points, but {doubt}"
+        return replace(grade, earned=None, status=status, reason=reason)
 
     def _check(self, task: Task, variant: Variant, chosen: Candidate, blank: Grade) -> Grade:
         if origin := origin_of(task, variant, chosen):
@@ -334,6 +353,9 @@ class _Grading:
         if "error" in reply:
             return replace(blank, reason=reply["error"])
         result = reply["result"]
+        if isinstance(task, Exam) and self.grader.dropped_faults:
+            dropped = [one.topic for one in task.faults(variant) if task.fault_name(one) in self.grader.dropped_faults]
+            result = with_waived_goals(result, dropped)
         is_oversized = any(len(text) > MAX_ANSWER_LENGTH for text in answers.values())
         is_pending = result["problem"] and (is_oversized or result["problem"]["kind"] in _PENDING_PROBLEMS)
         return replace(

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.progress import FILE as PROGRESS_FILE
 from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
@@ -29,9 +28,6 @@ from k8scourse.session.actions import Action, format_log
 
 MAX_EXCERPTS = 10
 MAX_EXCERPT_LENGTH = 10_000
-
-_MIN_DISTINCTIVE_LINES = 25
-"""Two learners can write the same shorter log independently."""
 
 _UNKNOWN_FILE = "is not a notebook, and its name and type match no exercise"
 
@@ -57,6 +53,7 @@ class SubmissionReader:
         rejected_files: The problems to show to the learner.
         unread: The files that may hold an answer that was not found.
         written: The answers to each written question.
+        learner_ids: The IDs with which the assignment was opened.
         excerpts: The start of the text of files that were not graded, by name.
     """
 
@@ -78,6 +75,8 @@ class SubmissionReader:
         self.rejected_files: list[RejectedFile] = []
         self.unread: list[UnreadFile] = []
         self.written: defaultdict[str, list[tuple[SubmissionTime, PlainFile]]] = defaultdict(list)
+        self.learner_ids: list[str] = []
+        self._other_assignments: set[Path] = set()
         self.excerpts: dict[str, str] = {}
 
     def read(self, submission: Submission | None, unmatched: Sequence[str]) -> list[Candidate]:
@@ -93,6 +92,8 @@ class SubmissionReader:
             self._reject(UnreadFile(rejected.file, rejected.reason, rejected.reason))
         work = WorkFolders(submission)
         self._downloads = sorted(map(submission.display_path, work.roots))
+        for path in filter(work.is_manifest, submission.other_files):
+            self._read_manifest(path)
         parsed = [self._read_notebook(path, submission, is_coursework=path in work) for path in submission.notebooks]
         parsed += [self._read_log(path, submission) for path in submission.other_files if path in work]
         parsed += self._read_plain_files(submission, work)
@@ -105,7 +106,7 @@ class SubmissionReader:
     def incomplete_downloads(self, item: GradedItem) -> list[UnreadFile]:
         """Return the working folders that have no trace of *item* although the learner may have done it.
 
-        A download omits the built-in requests that were never started, but it includes every file of a handout.
+        A download omits the built-in tasks that were never started, but it includes every file of a handout.
         """
         is_built_in = isinstance(item, Task) and item.folder.is_relative_to(content_dir("exercises"))
         if is_built_in and self._has_answers:
@@ -127,6 +128,13 @@ class SubmissionReader:
         if path is not None and len(self.excerpts) < MAX_EXCERPTS:
             with suppress(UnreadableNotebookError):
                 self.keep_excerpt(unread.file, read_text(path))
+
+    def _read_manifest(self, path: Path) -> None:
+        reply = self._call({**make_read_request(path), "manifest": True})
+        if not {*self._exercises, *(question.id for question in self._questions)}.isdisjoint(reply.get("items", ())):
+            self.learner_ids.append(reply["learner"])
+        elif "error" not in reply:
+            self._other_assignments.add(path.parent)
 
     # Notebooks
 
@@ -176,10 +184,6 @@ class SubmissionReader:
         if not reply["answers"]:
             return None
         first, *later = reply["answers"]
-        evidence = [fingerprint(path)]
-        if reply["lines"] < _MIN_DISTINCTIVE_LINES:
-            # This file has the time at which each task was opened.
-            evidence.append(fingerprint(path.parents[1] / PROGRESS_FILE))
         return Candidate(
             shown,
             {exercise.id: first},
@@ -189,7 +193,7 @@ class SubmissionReader:
             included_cells=reply["cells"],
             recorded=reply["recorded"],
             later=next(iter(later), None),
-            log_digest=digest(evidence)[:16],
+            log_digest=digest(reply["id"] or fingerprint(path))[:16],
         )
 
     # Plain files
@@ -199,14 +203,16 @@ class SubmissionReader:
         groups: defaultdict[tuple[Task, SubmissionTime], list[PlainFile]] = defaultdict(list)
         milestones = [exercise for exercise in self._variants if exercise.project]
         others = [exercise for exercise in self._variants if not exercise.project]
-        for path in (path for path in submission.other_files if not work.is_written_by_course(path)):
+        for path in submission.other_files:
+            if work.is_written_by_course(path) or path.parent in self._other_assignments:
+                continue
             shown, arrival = submission.display_path(path), submission.arrival(path)
             in_project = project_path(shown, milestones[0]) if milestones else None
             match = answered_part(shown, others)
             question = answered_question(shown, self._questions)
             if not (in_project or match or question):
                 if not (path in work and path.suffix == ".md"):  # These belong to other assignments.
-                    kind = "harmless" if path.name == "README.md" else "attachment"  # Handouts include a README.
+                    kind = "harmless" if path.name == "README.md" else "attachment"  # A repository has one.
                     self._reject(UnreadFile(shown, _UNKNOWN_FILE, fingerprint(path), kind), path)
             elif (text := self._read_text(path, shown)) is None:
                 continue
@@ -216,7 +222,7 @@ class SubmissionReader:
             elif match:
                 groups[match[0], arrival].append(PlainFile(shown, match[1], text))
             elif question:
-                answer = text.strip().removeprefix(question.handout.strip()).strip()
+                answer = text.strip()
                 self.written[question.id].append((arrival, PlainFile(shown, "", answer)))
                 if not answer:
                     self._note_misnamed_answers(question, {path.parent, *work.roots}, submission)

@@ -19,6 +19,7 @@ from k8scourse.course.authoring.misconceptions import misconceptions_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.loader import find_task, load_task
+from k8scourse.course.tasks.assignment_file import read_manifest
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import AssignedVariant
 from k8scourse.errors import K8sCourseError
@@ -37,6 +38,8 @@ class _OutdatedRequestError(K8sCourseError):
 def handle_request(request: WorkerRequest) -> Reply:
     """Run a request and return its reply. Errors are reported in the reply instead of being raised."""
     try:
+        if "manifest" in request:
+            return _read_manifest(request)
         if request["do"] == "read":
             return _read_log(request) if "exercise" in request else _read_notebook(request)
         return _replay(request) if request["do"] == "replay" else _check(request)
@@ -55,6 +58,12 @@ def handle_request(request: WorkerRequest) -> Reply:
 
 def _content(request: WorkerRequest) -> bytes:
     return read_file(Path(os.fsdecode(bytes.fromhex(request["path"]))))
+
+
+def _read_manifest(request: WorkerRequest) -> Reply:
+    if (assignment := read_manifest(_content(request))) is None:
+        return {"error": "is damaged"}
+    return {"learner": assignment.learner, "items": [item.id for item in assignment.items]}
 
 
 def _read_log(request: WorkerRequest) -> Reply:

@@ -151,6 +151,31 @@ class Gradebook:
 
         return self._decide(learner, exercise, author, update)
 
+    def settle(
+        self, learner: str, exercises: Sequence[str], author: Author, percent: float, comment: str | None
+    ) -> list[GradebookChange]:
+        """Give *percent* of the points for each of a learner's pending grades, except for written answers."""
+        if not 0 <= percent <= 100:
+            raise GradebookError(f"the percentage must be between 0 and 100, got {percent:g}")
+        with write_transaction(self._engine) as connection:
+            grades = {name: _require_grade(connection, learner, name) for name in exercises}
+        decisions = self.overrides()
+        changes = []
+        for mark in next(self.final_grades([learner])).marks:
+            grade = grades.get(mark.exercise)
+            if grade is None or grade["status"] == "written" or mark.earned is not None:
+                continue
+            decision = decisions.get((learner, mark.exercise), GradeOverride())
+            if decision.earned is None or decision.fingerprint != grade["fingerprint"]:
+                earned = round(mark.points * percent / 100, 2)
+                changes += self.override(learner, mark.exercise, author, earned=earned, comment=comment)
+        return changes
+
+    def learners(self) -> list[Learner]:
+        """Return everyone who has a grade, sorted by ID."""
+        with write_transaction(self._engine) as connection:
+            return [Learner(*row) for row in connection.execute(LEARNERS.select().order_by(LEARNERS.c.id))]
+
     def clear_override(self, learner: str, exercise: str, author: Author) -> list[GradebookChange]:
         """Remove the points and the comment that `override` set."""
         return self._decide(learner, exercise, author, lambda _, before: GradeOverride(withdrawn=before.withdrawn))

@@ -13,11 +13,8 @@ from typing import Any
 import yaml
 
 from k8scourse.grading.classroom.config_file import read_config_file
-from k8scourse.grading.classroom.course import COURSE_FILE
 from k8scourse.grading.scores.final_grades import GradeOverride
 from k8scourse.host.atomic import atomic_write
-
-FILE = "overrides.yaml"
 
 Overrides = dict[tuple[str, str], GradeOverride]
 """Overrides by learner and exercise."""
@@ -48,14 +45,6 @@ _SCHEMA = {
     "required": ["overrides"],
     "additionalProperties": False,
 }
-
-
-def overrides_path(folder: Path, gradebook_url: str) -> Path:
-    """Return the place of the file: beside course.yaml in *folder*, or else beside an SQLite gradebook."""
-    database = gradebook_url.removeprefix("sqlite:///")
-    if database == gradebook_url or (folder / COURSE_FILE).is_file():
-        return folder / FILE
-    return Path(database).parent / FILE
 
 
 def read_overrides(path: Path) -> Overrides:

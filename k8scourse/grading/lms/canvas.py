@@ -79,7 +79,7 @@ class CanvasGradebook:
         known = [_names(name)[-1] for name in titles.values()]
         if assignment:
             raise UnreadableTableError(f'has no assignment "{assignment}"; {suggest(assignment, known)}')
-        remedy = f"set canvas_assignment or --canvas-assignment to one of {', '.join(known)}"
+        remedy = f"set canvas_assignment to one of {', '.join(known)}"
         raise UnreadableTableError(f"has {len(titles)} assignments; {remedy}")
 
     @staticmethod

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
+from k8scourse.course.tasks.assignment_file import HAND_IN_NAME
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.sanitize import label
 
@@ -40,12 +41,14 @@ class Layout(Protocol):
 
 
 class PlainLayout:
-    """One folder or file per learner, named after the learner."""
+    """One folder or file per learner, named after the learner or by Hand in."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
 
     def owners(self, name: str) -> Sequence[Owner]:
+        if match := HAND_IN_NAME.fullmatch(name):
+            return (Owner(Account("", label(match["learner"]))),)
         path = self.folder / name
         return (Owner(Account("", label(name if path.is_dir() else path.stem))),)
 

@@ -15,7 +15,6 @@ from rich.text import Text
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reports.class_page import FILE as CLASS_PAGE
 from k8scourse.grading.reports.exports import CLASS_FILE, FINAL_GRADES_FILE, People
 from k8scourse.grading.reports.item_analysis import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.reports.sanity_checks import Attention
@@ -26,7 +25,7 @@ MAX_LEARNERS = 40
 """The row limit of the learner table, so that rows that need a decision do not scroll out of view."""
 
 MAX_LISTED = 20
-"""The maximum number of ATTENTION lines of one kind. The class report lists all of them."""
+"""The maximum number of ATTENTION lines of one kind. The review page lists all of them."""
 
 _WIDTH = 120
 """The table width in characters when the output is not a terminal."""
@@ -78,8 +77,8 @@ def print_class(
     console.print(_exercise_table(statistics))
 
 
-def print_attention(attention: Attention, out: TextIO, details: str = CLASS_PAGE) -> None:
-    """Print one line for each item that needs the instructor's attention. The file *details* has all of them."""
+def print_attention(attention: Attention, out: TextIO, details: str = "`k8scourse course review`") -> None:
+    """Print one line for each item that needs the instructor's attention. *details* has all of them."""
     for problem, items in attention.items():
         lines = [f"{problem}: {item}" for item in items[:MAX_LISTED]]
         if len(items) > MAX_LISTED:
@@ -129,7 +128,7 @@ def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
     table.add_column("Exercise", overflow="fold")
     for name in ("Mean", "Answered", "Missing", "Pending", "Late"):
         table.add_column(name, justify="right")
-    table.add_column("Most common misconception", overflow="fold")
+    table.add_column("Most common mistake", overflow="fold")
     for item in statistics:
         numbers = map(str, (item.answered, item.missing, item.pending, item.late))
         common = "".join(f"{found.count} x {found.text}" for found in item.misconceptions[:1])

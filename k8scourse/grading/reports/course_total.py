@@ -42,15 +42,16 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
     """
     assignments = [item for item in course.assignments.values() if item.weight != 0]
     graded = [item for item in assignments if gradebook.has_grades(item.graded_ids)]
-    marks = gradebook.final_grades([learner.id for learner in course.learners])
+    learners = course.learners or gradebook.learners()
+    marks = gradebook.final_grades([learner.id for learner in learners])
     results = [[_result(item, own) for item in graded] for own in marks]
     header = ["learner", "name", "email", *(f"{item.name} (percent)" for item in graded), "total (percent)"]
-    write_csv(path, header, (list(_row(*pair)) for pair in zip(course.learners, results, strict=True)))
+    write_csv(path, header, (list(_row(*pair)) for pair in zip(learners, results, strict=True)))
     attention = {
         "not graded yet, so not part of the total": [item.name for item in assignments if item not in graded],
         "no total until this grade is final (run `k8scourse course grade`)": [
             f"{learner.id}, {result.assignment}"
-            for learner, own in zip(course.learners, results, strict=True)
+            for learner, own in zip(learners, results, strict=True)
             for result in own
             if result.percent is None
         ],

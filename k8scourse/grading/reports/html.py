@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
-from hashlib import sha256
-
 from k8scourse.grading.sanitize import printable
 from k8scourse.views.drawing import markup
 from k8scourse.views.drawing.markup import Child, Html
@@ -32,14 +29,12 @@ def is_document(content: bytes) -> bool:
     return content.startswith(document("", "").partition("<title")[0].encode())
 
 
-def document(title: str, style: str, *body: Child, refresh: int = 0, script: str = "") -> str:
-    """Return a standalone page without external resources. Its policy allows only the trusted *script* to run.
+def document(title: str, style: str, *body: Child, refresh: int = 0) -> str:
+    """Return a standalone page without external resources. Its policy allows no script.
 
     *style* must be trusted CSS. A nonzero *refresh* is the reload interval in seconds.
     """
     policy = "default-src 'none'; style-src 'unsafe-inline'"
-    if script:
-        policy += f"; script-src 'sha256-{b64encode(sha256(script.encode()).digest()).decode()}'"
     head = (
         element("meta", charset="utf-8"),
         element("meta", name="viewport", content="width=device-width, initial-scale=1"),
@@ -48,7 +43,6 @@ def document(title: str, style: str, *body: Child, refresh: int = 0, script: str
         element("meta", http_equiv="refresh", content=str(refresh)) if refresh else None,
         element("title", title),
         element("style", Html(style)),
-        element("script", Html(script), type="module") if script else None,
     )
     page = element("html", element("head", *head), element("body", element("main", *body)), lang="en")
     return f"<!DOCTYPE html>\n{page}\n"

@@ -159,12 +159,27 @@ def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -
 
 def _count_misconceptions(tally: _Tally, grade: Grade, record: LearnerGrades, person: Learner) -> None:
     text = "\n".join(record.answers.get(grade.exercise, {}).values()).strip()
-    for name in dict.fromkeys(misconceptions([grade])):
+    for name in dict.fromkeys(misconceptions([grade]) or _first_mistake(grade)):
         tally.shown[name] += 1
         if text and len(text) <= MAX_EXAMPLE_LENGTH:
             # The shortest answer is the clearest example, and does not depend on the order of the records.
-            known = [anonymize(text, person), *filter(None, [tally.examples.get(name)])]
+            known = [
+                anonymize(f"{text}\n\n# {grade.reason}" if grade.reason else text, person),
+                *filter(None, [tally.examples.get(name)]),
+            ]
             tally.examples[name] = min(known, key=lambda example: (len(example), example))
+
+
+def _first_mistake(grade: Grade) -> list[str]:
+    """Describe a wrong answer that matches no known misconception, without the values that differ between learners."""
+    if not grade.result or grade.earned in (None, grade.points) or grade.reason == UNCHANGED:
+        return []
+    if problem := grade.result["problem"]:
+        return [f"The answer could not be checked ({problem['kind']})."]
+    failed = [goal["id"] for goal in _evaluated_goals(grade) if goal["verdict"] == "failed"]
+    if not failed:
+        return ["The answer breaks a rule of the task."] if grade.result.get("penalty") else []
+    return [f"The goal `{failed[0]}` is not met."]
 
 
 def anonymize(text: str, person: Learner) -> str:

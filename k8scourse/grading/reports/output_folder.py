@@ -1,4 +1,4 @@
-"""The files that `k8scourse course grade` owns in the folder given with `--out`.
+"""The files that `k8scourse course grade` owns in `grades/ASSIGNMENT`.
 
 The gradebook is not among them: it is opened and updated, never replaced.
 """
@@ -9,13 +9,12 @@ from pathlib import Path
 
 from k8scourse.grading.execution import cache, journal
 from k8scourse.grading.lms import canvas, moodle
-from k8scourse.grading.reports import class_page
 from k8scourse.grading.reports.exports import ANSWERS_FILE, CLASS_FILE, FINAL_GRADES_FILE, JSONL_FILE
 from k8scourse.host.output import OutputFolder
 
 STATE = (journal.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
 RUN_ATTENTION = "attention.json"
-SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, class_page.FILE, RUN_ATTENTION)
+SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION)
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
 FEEDBACK = "moodle-feedback.zip"
 

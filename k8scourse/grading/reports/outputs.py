@@ -17,7 +17,6 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.lms import moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.grade_sheet import GradeSheet
-from k8scourse.grading.reports.class_page import FILE, class_page
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
     CLASS_FILE,
@@ -79,7 +78,7 @@ class Outputs:
 
     @cached_property
     def statistics(self) -> list[ExerciseStatistics]:
-        """The class statistics that the terminal and the class report show. Read this after updating the gradebook."""
+        """The class statistics that the terminal shows. Read this after updating the gradebook."""
         return class_statistics(self.scores_and_grades(), self.people, self.exercises)
 
     @property
@@ -87,9 +86,12 @@ class Outputs:
         """Whether any submission belongs to a learner. If none does, the download is probably the wrong one."""
         return any(entry.submission and entry.on_roster for entry in self.entries)
 
-    def run_attention(self, sheet: GradeSheet | None) -> Attention:
+    def run_attention(self, sheet: GradeSheet | None, evaluate: Evaluator) -> Attention:
         """Return the problems of the download, the overrides and the export. Call this after updating the grades."""
         attention = unmatched_warnings(self.entries)
+        tasks = [item for item in self.exercises if isinstance(item, Task)]
+        findings = find_similarities(self.raw_scores, tasks, evaluate)
+        attention["has a classmate's values, which is no proof of copying"] = list(map(str, findings))
         attention[f"ignored in {self.gradebook.overrides_file.name}, because there is no such grade"] = [
             f"{learner}, {exercise}" for learner, exercise in self.gradebook.unused_overrides()
         ]
@@ -119,25 +121,17 @@ class Outputs:
             "not found in the worksheet, so not exported": [name for name in self.people if name not in exported],
         }
 
-    def write(self, evaluate: Evaluator, attention: Attention) -> str:
-        """Write tables and reports, and return the digest of the raw scores.
-
-        *evaluate* checks answers against other learners' variants. Raises OSError or GradebookError.
-        """
+    def write(self) -> str:
+        """Write tables and reports, and return the digest of the raw scores. Raises OSError or GradebookError."""
         write_answers(self.folder / ANSWERS_FILE, self.raw_scores(), self.people)
         write_class(self.folder / CLASS_FILE, self.raw_scores(), self.people, self.exercises)
         write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
         self._write_reports(self.folder / REPORTS)
-        checked = [item for item in self.exercises if isinstance(item, Task)]
-        findings = find_similarities(self.raw_scores, checked, evaluate)
-        _write_if_changed(
-            self.folder / FILE, class_page(self.statistics, findings, self.people, attention, self.marks())
-        )
         return write_jsonl(self.folder / JSONL_FILE, self.raw_scores())
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)
-        texts = [item.handout for item in self.exercises if isinstance(item, WrittenQuestion)]
+        texts = [item.version for item in self.exercises if isinstance(item, WrittenQuestion)]
         texts += [f"{item.grading_digest} {item.assigned}" for item in self.exercises if isinstance(item, Task)]
         tasks = digest(texts)
         for record, marks in self.scores_and_grades():

@@ -13,14 +13,20 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.html import Html, document, element, prose
-from k8scourse.grading.reports.task_and_answer import answer_text, task_text
+from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import RejectedFile
 
-_VERDICT_SYMBOLS = {"passed": "✔", "failed": "✘", "pending": "○", "unanswered": "○"}
-_VERDICT_LABELS = {"passed": "passed", "failed": "failed", "pending": "not checked yet", "unanswered": "no answer"}
-_ROWS = (("why", "Why"), ("misconception", "Misconception"))
+_VERDICT_SYMBOLS = {"passed": "✔", "partial": "◐", "failed": "✘", "pending": "○", "unanswered": "○"}
+_VERDICT_LABELS = {
+    "passed": "passed",
+    "partial": "partly met",
+    "failed": "failed",
+    "pending": "not checked yet",
+    "unanswered": "no answer",
+}
+_ROWS = (("repaired", "Repaired"), ("why", "Why"), ("misconception", "Misconception"))
 
 
 def report(
@@ -172,6 +178,7 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
         [element("h3", "Task"), task_text(item, grade.variant)] if item else None,
         [element("h3", "Submitted answer"), answer_text(item, answer)] if item and answer else None,
         list(result_details(grade.result)) if grade.result else None,
+        answer_key(item, grade.variant) if item else None,
         element("p", _format_metadata(grade), class_="facts"),
         aria_labelledby=anchor,
     )
@@ -212,7 +219,8 @@ def _format_location(item: Mapping[str, Any]) -> str:
 
 
 def _goal_row(goal: Mapping[str, Any]) -> Html:
-    verdict = goal["verdict"]
+    verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
+    message = goal["message"] if goal["verdict"] in ("passed", "failed") else ""
     word = element(
         "span",
         f"{_VERDICT_SYMBOLS[verdict]} {_VERDICT_LABELS[verdict]}",
@@ -223,19 +231,14 @@ def _goal_row(goal: Mapping[str, Any]) -> Html:
         element("th", element("code", goal["id"]), scope="row"),
         element("td", word, class_="short"),
         element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
-        element(
-            "td",
-            [element("div", prose(line)) for line in goal["message"].splitlines()]
-            if verdict in ("passed", "failed")
-            else "",
-        ),
+        element("td", [element("div", prose(line)) for line in message.splitlines()]),
     )
 
 
 def _failure_details(goal: Mapping[str, Any]) -> Html:
     labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
     shown = [("Location", _format_location(goal)), *zip(labels, (goal["expected"], goal["found"]), strict=True)]
-    shown += [(label, goal[key]) for key, label in _ROWS]
+    shown += [(label, goal.get(key)) for key, label in _ROWS]
     rows = [
         element("tr", element("th", label, scope="row", class_="label"), element("td", _render_text(text.rstrip())))
         for label, text in shown

@@ -23,8 +23,8 @@ _MISMATCH_THRESHOLD = 3
 """Two mismatches may only mean that two learners swapped notebooks."""
 
 _VARIANT_ADVICE = {
-    SELF_STUDY_VARIANT_SUBMITTED: "hand out variants with `k8scourse course assign`, or grade without --secret-file",
-    CLASS_VARIANT_SUBMITTED: "grade with --roster and the --secret-file they were assigned with",
+    SELF_STUDY_VARIANT_SUBMITTED: "ask for the work on the assignment file, or set the points",
+    CLASS_VARIANT_SUBMITTED: "grade with the roster and the secret that they were assigned with",
 }
 """Advice for the instructor about answers to a different variant. It is not shown to learners."""
 
@@ -71,7 +71,9 @@ def grading_warnings(
         logs.add(record)
         for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks, people, rules)):
             problems[problem][item] = None
-    problems["identical logs, which may be copies (no points were deducted)"] = dict.fromkeys(logs.describe())
+    problems["logs that are identical, or copied and continued (no points were deducted)"] = dict.fromkeys(
+        logs.describe()
+    )
     return {problem: list(items) for problem, items in problems.items() if items}
 
 
@@ -104,12 +106,14 @@ def _learner_warnings(
     record: LearnerGrades, marks: FinalGrades, people: People, rules: GradingPolicy
 ) -> Iterator[tuple[str, str]]:
     for grade in record.grades:
-        if grade.own_variant is False:
+        if grade.other_id:
+            yield "opened with another ID (no points were deducted)", f"{record.learner} used {grade.other_id}"
+        elif grade.own_variant is False:
             yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
         is_timeless = grade.fingerprint and grade.status != "unread" and not grade.at and grade.late is None
         if is_timeless and rules.deadline(grade.exercise, people[record.learner]).late:
             yield (
-                "no submission time, so the deadline can't be checked (use --worksheet or timestamp.txt)",
+                "no submission time, so the deadline can't be checked (use `worksheet` or timestamp.txt)",
                 record.learner,
             )
     for mark in marks.marks:

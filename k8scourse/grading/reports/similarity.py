@@ -49,9 +49,13 @@ class SimilarityFinding:
     chance: float
     """The probability that guessed values match the variant of at least one classmate."""
 
+    def __str__(self) -> str:
+        odds = f"1 in {round(1 / max(self.chance, 1e-9)):,} by chance"
+        return f"{self.learner}, {self.exercise}: solves the variant of {self.other} with {', '.join(self.values)} ({odds})"
+
 
 class IdenticalLogs:
-    """Finds the learners who handed in the same log file, including its pauses and its undone commands."""
+    """Finds the learners who handed in the same log, even if one of them has continued it."""
 
     def __init__(self) -> None:
         self._files: defaultdict[tuple[str, str], dict[str, str]] = defaultdict(dict)

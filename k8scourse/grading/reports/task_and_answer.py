@@ -7,8 +7,9 @@ from functools import lru_cache
 
 from markdown_it import MarkdownIt
 
+from k8scourse.course.exam.generator import Exam
 from k8scourse.course.tasks.model import Task
-from k8scourse.grading.classroom.assigned import statement
+from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.reports.html import Html, element
 from k8scourse.grading.sanitize import printable
@@ -23,7 +24,18 @@ def task_text(item: GradedItem, seed: str) -> Html:
     """Render a question, or the text and the goals of one variant of an exercise."""
     if isinstance(item, WrittenQuestion):
         return _render(item.question)
-    return _render(item.assigned[seed].text if seed in item.assigned else statement(item, item.variant(seed)))
+    texts = dict.fromkeys(entry.text for entry in reversed(received(item, seed))) or [
+        statement(item, item.variant(seed))
+    ]
+    return _render("\n\n**Before a correction, the task was:**\n\n".join(texts))
+
+
+def answer_key(item: GradedItem, seed: str) -> list[Html]:
+    """Render the faults that a learner had in an exam, with the expected values and the fixes."""
+    if not isinstance(item, Exam):
+        return []
+    text = item.assigned[seed].faults if seed in item.assigned else item.answer_key(item.variant(seed))
+    return [element("h3", "Faults and fixes"), _render(text)]
 
 
 @lru_cache(maxsize=1024)

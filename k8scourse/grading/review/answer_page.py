@@ -10,9 +10,9 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.written import WrittenQuestion
 from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
-from k8scourse.grading.reports.task_and_answer import answer_text, listing, task_text
+from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, listing, task_text
 from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place
-from k8scourse.grading.review.grade_form import Fields, grade_form, saved_fields
+from k8scourse.grading.review.grade_form import Fields, grade_form, saved_fields, settle_form
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import points_text
 from k8scourse.kube.machinery.text import pluralize
@@ -69,10 +69,12 @@ def answer_page(
     )
     attempts = _attempts(review, answer, site.answer_url(answer.place, in_queue=in_queue))
     problem = element("p", f"Not saved: {error}", role="alert", class_="warning") if error else None
+    unsettled = len(review.unsettled(answer.person.id))
+    settle = settle_form(answer, unsettled, site.answer_url(answer.place, in_queue=in_queue)) if unsettled > 1 else None
     panes = (
         element("section", element("h2", "Task"), task_text(answer.item, answer.grade.variant), tabindex="0"),
         _work(site, answer),
-        element("section", element("h2", "Grade"), list(_status(review, answer)), attempts, problem, form),
+        element("section", element("h2", "Grade"), list(_status(review, answer)), attempts, settle, problem, form),
     )
     return site.page(
         f"{answer.person.name or answer.person.id}: {answer.item.title}",
@@ -121,10 +123,14 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     reasons = [
         final.attention,
         grade.reason if grade.earned is None and grade.status != "written" else "",
+        grade.other_id and f"The assignment was opened with the ID {grade.other_id}.",
         grade.remark,
+        *review.observations(answer.place),
     ]
     if others := review.logs.others_with(grade):
-        reasons.append(f"The log is identical to that of {', '.join(others)}. No points were deducted for this.")
+        reasons.append(
+            f"This log and that of {', '.join(others)} are copies of one file. No points were deducted for this."
+        )
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
     facts = list(final.notes)
     due = review.settings.rules.deadline(answer.item.id, answer.person).due
@@ -171,6 +177,7 @@ def _work(site: Site, answer: Answer) -> Html:
             submission += [element("h3", f"Not graded: {name}"), listing(text)]
     if grade.result:
         submission += result_details(grade.result)
+    submission += answer_key(item, grade.variant)
     if isinstance(item, WrittenQuestion) or not _has_replay(item, texts):
         return element("section", element("h2", "Submission"), submission, tabindex="0")
     tabs = [

@@ -20,6 +20,7 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
+from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.output_folder import RUN_ATTENTION
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
@@ -221,6 +222,22 @@ class AssignmentReview:
         attention = {"added since the latest run, so not graded yet": new} if new else {}
         return attention | self._run_attention | grading_warnings(marked, self.people, self.settings.rules)
 
+    def observations(self, place: Place) -> list[str]:
+        """Return what the latest run noticed when it compared an answer with those of the class."""
+        prefix = f"{place.learner}, {place.task}: "
+        items = [item for items in self._run_attention.values() for item in items]
+        return [f"The answer {item.removeprefix(prefix)}." for item in items if item.startswith(prefix)]
+
+    def statistics(self) -> list[ExerciseStatistics]:
+        """Return the results of the class for each task."""
+        marked = ((self.record(name), final) for name, final in self.finals.items())
+        return class_statistics(marked, self.people, self.settings.items)
+
+    def unsettled(self, learner: str) -> list[str]:
+        """Return the IDs of a learner's pending grades, except for written answers."""
+        marks = zip(self.record(learner).grades, self.finals[learner].marks, strict=True)
+        return [mark.exercise for grade, mark in marks if mark.earned is None and grade.status != "written"]
+
     def read_grade_file(self, name: str) -> bytes:
         """Return an output file. Raises OutdatedFileError or OSError."""
         if self.unwritten:
@@ -247,6 +264,12 @@ class AssignmentReview:
                     extra_credit=entered.extra_credit,
                     fingerprint=entered.fingerprint,
                 )
+            self._note_entry(gradebook, place)
+
+    def settle(self, place: Place, author: Author, percent: float, comment: str | None) -> None:
+        """Decide all unsettled grades of the learner at *place*. Raises GradebookError."""
+        with closing(self._open_gradebook()) as gradebook:
+            gradebook.settle(place.learner, self.unsettled(place.learner), author, percent, comment)
             self._note_entry(gradebook, place)
 
     def withdraw(self, place: Place, author: Author, attempt_id: str | None) -> None:

@@ -48,6 +48,27 @@ def parse_form(answer: Answer, fields: Fields) -> GradeOverride:
     return GradeOverride(round(points, 2), comment, fingerprint, extra_credit=has_extra_credit)
 
 
+def parse_percent(answer: Answer, fields: Fields) -> float:
+    """Return the percentage in the form of `settle_form`. Raises InvalidPointsError."""
+    percent = parse_number(fields["percent"])
+    if percent is None or fields.get("fingerprint") != answer.grade.fingerprint:
+        raise InvalidPointsError("The submission has changed, or the percentage is not a number. Check both.")
+    return percent
+
+
+def settle_form(answer: Answer, count: int, action: str) -> Html:
+    """Render the form that decides all *count* pending answers of a learner."""
+    percent = element("input", type="number", name="percent", min="0", max="100", value="0", required="")
+    controls = (
+        element("input", type="hidden", name="fingerprint", value=answer.grade.fingerprint),
+        element("label", element("span", "Share of the points"), percent, element("small", "%"), class_="points"),
+        element("label", "Note for the learner", element("input", name="note"), class_="wide"),
+        element("button", f"Settle {count} answers"),
+    )
+    summary = element("summary", f"Settle all {count} pending answers of this learner")
+    return element("details", summary, element("form", controls, method="post", action=action), id="settle")
+
+
 def _needs_points(answer: Answer) -> bool:
     return answer.final.earned is None or answer.override.earned is not None
 

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reports.class_page import FILE as CLASS_PAGE
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.output_folder import FEEDBACK, SHEETS
@@ -17,10 +16,11 @@ from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import FinalGrade
 from k8scourse.kube.machinery.text import pluralize
 
-GRADE_FILES = (FINAL_GRADES_FILE, *SHEETS.values(), FEEDBACK, CLASS_PAGE)
+GRADE_FILES = (FINAL_GRADES_FILE, *SHEETS.values(), FEEDBACK)
 
 _KEYS = (
     ("q", "grade the pending answers"),
+    ("s", "statistics"),
     ("/", "find a learner"),
     ("← ↑ ↓ →", "move in the table"),
     ("Enter", "open"),
@@ -42,8 +42,15 @@ def overview_page(site: Site, review: AssignmentReview, *, saved: bool = False) 
         label = f"Grade {pluralize(len(queue), 'pending answer')}"
         start = element("a", label, href=site.answer_url(queue[0], in_queue=True), class_="primary", data_key="q")
     search = element("input", type="search", placeholder="Find a learner", aria_label="Find a learner", data_key="/")
+    statistics = element("a", "Statistics and mistakes", href=site.url("statistics"), class_="secondary", data_key="s")
     bar = element(
-        "div", element("h1", review.name), element("span", counts, class_="facts"), search, start, class_="bar"
+        "div",
+        element("h1", review.name),
+        element("span", counts, class_="facts"),
+        search,
+        statistics,
+        start,
+        class_="bar",
     )
     sections = _files(site, review), _attention(site, review), _release(site, review)
     side = element("aside", *sections, aria_label="Files and ATTENTION")

@@ -29,9 +29,10 @@ from k8scourse.grading.reports.html import element, prose
 from k8scourse.grading.reports.report import report, style
 from k8scourse.grading.review.answer_page import answer_page, neighbors, replay_step
 from k8scourse.grading.review.assignment import AssignmentReview, Place, UnknownAnswerError
-from k8scourse.grading.review.grade_form import parse_form
+from k8scourse.grading.review.grade_form import parse_form, parse_percent
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
+from k8scourse.grading.review.statistics import statistics_page
 
 T = TypeVar("T")
 
@@ -41,8 +42,6 @@ _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; "
     "form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 )
-_FILE_POLICY = "sandbox allow-scripts; frame-ancestors 'none'"
-"""A generated page has its own policy, and this gives it an origin of its own."""
 
 
 class ReviewServer:
@@ -81,7 +80,7 @@ class ReviewServer:
         self._worker = Worker()
         self._replay = lru_cache(maxsize=8)(self._run_replay)
         pages = {"": _Overview, "answer": _Answer, "replay": _Replay, "report": _Report, "file": _File, "grade": _Grade}
-        pages["release"] = _Release
+        pages |= {"release": _Release, "statistics": _Statistics}
         routes: list[Any] = [(r"/open/([^/]+)", _Launch), (r"/([^/]+)/review\.(css|js)", _Asset)]
         routes += [(rf"/([^/]+)/([^/]+)/{name}", handler) for name, handler in pages.items()]
         # The access log would contain the token.
@@ -198,6 +197,11 @@ class _Overview(_Page):
         await self.show(partial(overview_page, self.site, self.review, saved=bool(self.parameter("saved"))))
 
 
+class _Statistics(_Page):
+    async def get(self, *_: str) -> None:
+        await self.show(lambda: statistics_page(self.site, self.review.statistics()))
+
+
 class _Answer(_Page):
     def render_answer(self, **options: Any) -> str:
         answer = self.review.answer(self.place)
@@ -224,6 +228,8 @@ class _Answer(_Page):
         try:
             if "withdraw" in fields:
                 self.review.withdraw(self.place, author, fields["withdraw"] or None)
+            elif "percent" in fields:
+                self.review.settle(self.place, author, parse_percent(answer, fields), fields.get("note") or None)
             else:
                 self.review.save(self.place, author, None if "clear" in fields else parse_form(answer, fields))
         except K8sCourseError as error:
@@ -268,10 +274,8 @@ class _File(_Page):
             raise HTTPError(404)
         if (content := await self.attempt(partial(self.review.read_grade_file, name))) is None:
             return
-        self.set_header("Content-Security-Policy", _FILE_POLICY)
-        if not name.endswith(".html"):
-            self.set_header("Content-Type", "application/octet-stream")
-            self.set_header("Content-Disposition", f'attachment; filename="{self.review.name}-{name}"')
+        self.set_header("Content-Type", "application/octet-stream")
+        self.set_header("Content-Disposition", f'attachment; filename="{self.review.name}-{name}"')
         self.write(content)
 
 

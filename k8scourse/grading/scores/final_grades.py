@@ -133,6 +133,8 @@ def _final_grade(
     if decision.earned is None and not decision.comment:
         return mark
     if decision.fingerprint != attempts[-1].fingerprint:
+        if decision.earned == 0 and all(grade.fingerprint != decision.fingerprint for grade in attempts):
+            return replace(mark, attention="the 0 that you entered was about a missing answer, and no longer applies")
         remedy = "run `k8scourse gradebook points` again, with new values or --clear"
         if decision.earned is None:
             return replace(mark, attention=f"the comment was about another answer and is not shown; {remedy}")

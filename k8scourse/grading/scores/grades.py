@@ -13,14 +13,14 @@ Status = Literal["graded", "missing", "other version", "other variant", "not gra
 """The grading status of an answer.
 
 All statuses but the first two are pending. "other version": the notebook was created for another version of the
-exercise. "other variant": a self-study notebook was graded with a class secret, or vice versa. "not graded": the answer
+exercise. "other variant": the learner worked with other values than the assigned ones. "not graded": the answer
 exceeds a limit or uses something that is not simulated, or grading failed. "unread": the answer may be in a file that
 was not read. "ambiguous": there are several different answers. "written": an instructor grades the answer.
 """
 
-UNCHANGED = "answer cell unchanged; was the notebook saved?"
+UNCHANGED = "the exercise was handed in without an answer"
 """The reason recorded when an answer cell still contains the starter text."""
-UNCHANGED_TEMPLATE = "the file has only the question; was the written answer saved?"
+UNCHANGED_TEMPLATE = "the written answer is empty"
 
 SELF_STUDY_VARIANT_SUBMITTED = "the notebook is for the self-study variant, but a class variant was graded"
 CLASS_VARIANT_SUBMITTED = "the notebook is for a class variant, but the self-study variant was graded"
@@ -61,6 +61,8 @@ class Grade:
     """A short digest of the submitted answers and of the unread files that may hold one; "" if there are none."""
     log_digest: str = ""
     """Identifies the graded log, so that a copy of it is recognized; "" for other answers."""
+    other_id: str = ""
+    """The ID with which the assignment was opened, if that is not the learner's."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
 
@@ -131,6 +133,15 @@ class LearnerGrades:
 
 def _grade(data: Mapping[str, Any]) -> Grade:
     return Grade(**{**data, "misconceptions": tuple(data.get("misconceptions", ()))})
+
+
+def with_waived_goals(result: Mapping[str, Any], waived: Sequence[str]) -> dict[str, Any]:
+    """Return a result in which the goals with the IDs *waived* earn their points."""
+    goals = []
+    for goal in result["goals"]:
+        waiver = {"verdict": "passed", "earned": goal["points"], "message": "The instructor has dropped this fault."}
+        goals.append(goal | waiver if goal["id"] in waived else goal)
+    return {**result, "goals": goals, "earned": sum(goal["earned"] for goal in goals) - result["penalty"]}
 
 
 def first_reason(result: Mapping[str, Any]) -> str:

@@ -35,7 +35,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     Returns:
         `answers`, the text of each part for the states that can count, which is empty if the learner did nothing;
         the `version` of the task; the `recorded` score; the digests of the answer `cells` that the log includes;
-        and the number of all `lines` and of `damaged` ones.
+        its random `id`; and the number of `damaged` lines.
 
     Raises:
         UnreadableNotebookError: If nothing in the file is readable, or the log exceeds a limit.
@@ -56,7 +56,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
         "version": printable(str(settings.get("version", "")).partition(" ")[0][:20]),
         "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= task.points else 0,
         "cells": [cell for cell in cells[-100:] if isinstance(cell, str)] if isinstance(cells, list) else [],
-        "lines": content.count(b"\n"),
+        "id": str(settings.get("id", ""))[:100],
         "damaged": journal.damaged,
     }
 

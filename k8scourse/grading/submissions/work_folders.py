@@ -1,4 +1,4 @@
-"""The layout of the file from Download my work, which has the paths of the learner's working folder."""
+"""The layout of the files from Hand in and Download my work, which have the paths of the learner's working folder."""
 
 from __future__ import annotations
 
@@ -7,6 +7,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse.course.content import FILES_FOLDER
+from k8scourse.course.learner.work_folder import PREFERENCES_FILE
+from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
+from k8scourse.course.tasks.assignment_file import MANIFEST
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.submissions.discovery import Submission
 
@@ -44,7 +47,11 @@ class WorkFolders:
     def __contains__(self, path: Path) -> bool:
         return not self.roots.isdisjoint(path.parents)
 
+    def is_manifest(self, path: Path) -> bool:
+        """Return whether a file describes an assignment that the learner has opened."""
+        return path.match(f"{ASSIGNMENTS_FOLDER}/*/{MANIFEST}")
+
     def is_written_by_course(self, path: Path) -> bool:
         """Return whether a file belongs to an attempt or a lesson, so that its name says nothing about an answer."""
-        names = ATTEMPTS_FOLDER, f"notebooks/{FILES_FOLDER}"
-        return any(path.is_relative_to(root / name) for root in self.roots for name in names)
+        names = ATTEMPTS_FOLDER, PREFERENCES_FILE, f"notebooks/{FILES_FOLDER}"
+        return self.is_manifest(path) or any(path.is_relative_to(root / name) for root in self.roots for name in names)

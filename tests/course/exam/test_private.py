@@ -147,8 +147,8 @@ def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(ex
 def test_a_stated_value_that_nothing_tests_is_reported(tmp_path: Path) -> None:
     folder = copy_example(tmp_path / "final")
     manifest = folder / "catalog.yaml"
-    annotation = "metadata: {annotations: {size: x$(size.replicas)}, labels:"
-    manifest.write_text(manifest.read_text().replace("$(size.replicas)", "2").replace("metadata: {labels:", annotation))
+    annotation = "metadata: {annotations: {size: x$(replicas)}, labels:"
+    manifest.write_text(manifest.read_text().replace("$(replicas)", "2").replace("metadata: {labels:", annotation))
     exam = load_task(folder)
     assert isinstance(exam, PrivateExam)
     (error,) = stated_value_errors(with_faults(exam, {}, stated=["size"]))

@@ -15,10 +15,11 @@ from hypothesis import strategies as st
 
 from k8scourse.cli.main import main
 from k8scourse.course import Attempt
-from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, original_reply, pack_work, restore_work
+from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, pack_work, restore_work
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.progress import Progress
+from k8scourse.course.learner.replies import original_reply
 
 TASK = "concepts/fix-image-and-port"
 NOTEBOOK = f"exercises/{TASK}/fix-image-and-port.ipynb"

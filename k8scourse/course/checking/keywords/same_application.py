@@ -1,7 +1,8 @@
-"""The expectation `same_application`, which a private exam adds to each task: the objects match the healthy ones."""
+"""The expectation `same_application`, which a private exam adds to each goal: the objects match the healthy ones."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -9,9 +10,9 @@ from k8scourse.course.checking.objects import RBAC_KINDS, object_title, pod_spec
 from k8scourse.course.checking.rules.diff import PROBES
 from k8scourse.course.checking.rules.evidence import Comparison
 from k8scourse.course.checking.rules.table import RULES
+from k8scourse.course.exam.differences import differences
 from k8scourse.course.tasks.restrictions import Restrictions
-from k8scourse.course.wording.fields import field_name
-from k8scourse.kube.machinery.fieldpath import MISSING, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, parse_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
@@ -37,7 +38,7 @@ def same_application(context: ScenarioContext, argument: Mapping[str, Any]) -> U
             continue
         current = context.find({"kind": healthy["kind"], "apiVersion": healthy["apiVersion"], **healthy["metadata"]})
         if current is None:
-            return UnmetExpectation(f"{object_title(healthy)} is gone")
+            return UnmetExpectation(f"{object_title(healthy)} does not exist")
         if healthy["kind"] == "Service" and _selected_pods(context, healthy) != _selected_pods(context, current):
             return UnmetExpectation(f"{object_title(current)} does not select the application's Pods")
         for path in (*argument["free_fields"], *_probe_addresses(healthy, current)):
@@ -75,24 +76,37 @@ def _differences(healthy: Object, current: Object) -> Iterator[tuple[str, str]]:
     title = object_title(current)
     for rule in RULES:
         if rule.each is not None:
-            yield from ((rule.name, violation.text) for violation in rule.each(comparison))
+            yield from (
+                (rule.name, _describe(healthy, current, violation.path, rule.name))
+                for violation in rule.each(comparison)
+            )
     for path in _CONTENT.get(healthy["kind"], ()):
         content = get_path(healthy, path)
         if content is not MISSING and not matches_subset(get_path(current, path), content):
-            yield "settings", f"{title} has changed its {field_name(path)}"
+            yield "settings", _describe(healthy, current, parse_path(path), "settings")
     if pod_spec(healthy):
         for name, predicate in _pod_differences(pod_spec(healthy), pod_spec(current)):
             yield name, f"{title} {predicate}"
+
+
+def _describe(healthy: Object, current: Object, path: Path, rule: str) -> str:
+    """State a wrong value. The rules' own sentences blame the learner, but here the value may be the exam's fault."""
+    found = list(differences(get_path(healthy, path), get_path(current, path), path))
+    # The API server fills in what the manifest leaves out.
+    stated = [difference for difference in found if difference.expected is not MISSING]
+    if stated or (path and len(found) == 1):
+        return (stated or found)[0].sentence(current, "is")
+    return f"{object_title(current)} differs from the healthy application (rule `{rule}`)"
 
 
 def _pod_differences(healthy: Object, spec: Object) -> Iterator[tuple[str, str]]:
     for volume in healthy.get("volumes", ()):
         source = {key: value for key, value in volume.items() if key != "name"}
         if not any(matches_subset(item, source) for item in spec.get("volumes", ())):
-            yield "volumes", f"has another source for the volume `{volume['name']}`"
+            yield "volumes", f"does not have the volume `{volume['name']}` with the source `{json.dumps(source)}`"
     for original, container in zip(healthy["containers"], spec["containers"], strict=False):
         if any(source not in container.get("envFrom", ()) for source in original.get("envFrom", ())):
-            yield "environment", "has changed its `envFrom`"
+            yield "environment", "lacks a source in `envFrom`"
     keys = {toleration.get("key") or "" for toleration in healthy.get("tolerations", ())}
     for key in (toleration.get("key") or "" for toleration in spec.get("tolerations", ())):
         if key not in keys and not key.startswith("node.kubernetes.io/"):

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=schemas/course.schema.json
 # A one-day workshop: from the first Pod to a configured application behind a Service.
 # The lessons take about four hours, which leaves time for demonstrations, questions and breaks.
-# Learners hand in the file from Download my work at lunch and at the end, so that you see who needs help.
+# Learners hand in at lunch and at the end, so that you see who needs help.
 title: Kubernetes in one day
+roster: false   # anyone can open the assignments, with their name as their ID
 
 assignments:
   morning:   # chapter 1, lessons 1, 3 to 6 and 10: 105 minutes

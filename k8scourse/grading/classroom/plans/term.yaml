@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schemas/course.schema.json
 # A term of 14 weeks, with two to three hours of lessons a week. Change the dates and the time zone.
-# Lessons and the project have public solutions, so they count for 40 percent. The rest is your own content in
-# exercises/: extend the example exercise and the example exam before you use them for credit.
+# Homework and exams differ between learners, but the solutions of everything here are public. Supervise the exams,
+# and adapt exercises/exams/final to an application of your own if learners could look it up.
 title: Introduction to Kubernetes
 
 time_zone: UTC
@@ -19,8 +19,8 @@ assignments:
   storage: {chapters: [storage], tasks: [storage/*], weight: 2, due: 2030-03-10 23:59}
   network-policies: {chapters: [network-policies], tasks: [network-policies/*], weight: 2, due: 2030-03-17 23:59}
   rbac: {chapters: [rbac], tasks: [rbac/*], weight: 2, due: 2030-03-24 23:59}
-  homework:
-    exercises: [deployments/scale-out]
+  homework-1:
+    exercises: [concepts/zero-downtime-update, taints/dedicated-pool, storage/recover-released-volume, network-policies/three-tier-segmentation, rbac/least-privilege-pipeline]
     written:
       why-replicas:
         title: Why several replicas?
@@ -28,8 +28,9 @@ assignments:
         rubric:
           failure: {points: 2, description: Names the failure of a Pod or a node.}
           limit: {points: 1, description: Names a failure that affects every replica.}
-    weight: 20
+    weight: 10
     due: 2030-03-24 23:59
+  midterm: {exercises: [exams/midterm], weight: 15, due: 2030-03-25 12:00, late: {per_day: 100, grace: 5m}}
   # Weeks 8 to 13
   garbage-collection: {chapters: [garbage-collection], tasks: [garbage-collection/*], weight: 2, due: 2030-03-31 23:59}
   scaling: {chapters: [event-driven-scaling], tasks: [event-driven-scaling/*], weight: 2, due: 2030-04-07 23:59}
@@ -37,10 +38,10 @@ assignments:
   images: {chapters: [distroless-images], tasks: [distroless-images/*], weight: 2, due: 2030-04-21 23:59}
   releasing: {chapters: [releasing], tasks: [releasing/*], weight: 2, due: 2030-04-28 23:59}
   troubleshooting: {chapters: [troubleshooting], tasks: [troubleshooting/*], weight: 2, due: 2030-05-05 23:59}
+  homework-2:
+    exercises: [garbage-collection/stuck-namespace, event-driven-scaling/scale-to-zero, etcd/backup-and-restore, distroless-images/multi-stage-build, troubleshooting/fix-three-faults]
+    weight: 10
+    due: 2030-05-05 23:59
   # Week 14. Each milestone earns its own points.
   project: {tasks: [project], weight: 15, due: 2030-05-12 23:59}
-  exam:
-    exercises: [exams/midterm]
-    weight: 40
-    due: 2030-05-13 12:00
-    late: {per_day: 100, grace: 5m}
+  final: {exercises: [exams/final], weight: 25, due: 2030-05-13 12:00, late: {per_day: 100, grace: 5m}}

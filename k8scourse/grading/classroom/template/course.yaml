@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=schemas/course.schema.json
 title: Introduction to Kubernetes
 roster: roster.csv
-secret_file: secret.txt
 
 time_zone: UTC
 late:

@@ -2,7 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: $(catalog)}
 spec:
-  replicas: $(size.replicas)
+  replicas: $(replicas)
   selector: {matchLabels: {app: $(catalog)}}
   template:
     metadata: {labels: {app: $(catalog)}}

@@ -5,7 +5,7 @@ metadata: {name: reminders}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: read-settings}
-rules: [{apiGroups: [""], resources: [$(reads.resource)], verbs: [get, list]}]
+rules: [{apiGroups: [""], resources: [$(resource)], verbs: [get, list]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -19,7 +19,7 @@ spec:
       containers:
       - name: api
         image: registry.example/loans:2
-        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: $(loans)-database, key: $(account.key)}}}]
+        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: $(loans)-database, key: $(account)}}}]
         volumeMounts: [{name: data, mountPath: /data}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: $(loans)-data}}]
 ---
@@ -36,5 +36,5 @@ metadata: {name: $(loans)}
 spec:
   podSelector: {matchLabels: {app: $(loans)}}
   ingress:
-  - from: [{podSelector: {matchLabels: {app: $(client.app)}}}]
+  - from: [{podSelector: {matchLabels: {app: $(client)}}}]
     ports: [{protocol: TCP, port: $(port)}]

@@ -1,0 +1,74 @@
+"""The fields in which an exam's objects differ from the healthy ones, as sentences and as expectations."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path
+from k8scourse.kube.machinery.objects import Object
+
+
+class Difference(NamedTuple):
+    """A field with another value than in the healthy object. A value is MISSING where the field is not set."""
+
+    path: Path
+    expected: Any
+    actual: Any
+
+    def sentence(self, obj: Object, verb: str) -> str:
+        """State both values, without saying who set the wrong one. *verb* is "is" or "was"."""
+        title = f"{obj['kind']} `{obj['metadata']['name']}`"
+        if not self.path:
+            return f"{title} {verb} missing"
+        return (
+            f"In {title}, `{format_path(self.path)}` {verb} {_shown(self.actual)} (expected: {_shown(self.expected)})"
+        )
+
+
+def _shown(value: Any) -> str:
+    if value is MISSING:
+        return "not set"
+    return f"`{value if value and isinstance(value, str) else json.dumps(value)}`"
+
+
+def differences(expected: Any, actual: Any, path: Path = ()) -> Iterator[Difference]:
+    """Yield the innermost fields that differ. Lists of different lengths differ as a whole."""
+    if isinstance(expected, Mapping) and isinstance(actual, Mapping):
+        for key in {**expected, **actual}:
+            yield from differences(expected.get(key, MISSING), actual.get(key, MISSING), (*path, key))
+    elif isinstance(expected, list) and isinstance(actual, list) and len(expected) == len(actual):
+        for index, entry in enumerate(expected):
+            yield from differences(entry, actual[index], (*path, index))
+    elif expected != actual:
+        yield Difference(path, expected, actual)
+
+
+def describe_faults(healthy: Sequence[Object], broken: Iterable[Object]) -> str:
+    """Return a Markdown list of the wrong and the expected values."""
+    return "\n".join(f"- {difference.sentence(obj, 'was')}." for obj, difference in _by_object(healthy, broken))
+
+
+def restored(healthy: Sequence[Object], broken: Iterable[Object]) -> list[dict[str, Any]]:
+    """Return the expectations that every field that is wrong in *broken* has its healthy value."""
+    expect = []
+    for obj, difference in _by_object(healthy, broken):
+        rule = {"absent": True} if difference.expected is MISSING else {"equals": difference.expected}
+        field = {**_address(obj), "path": format_path(difference.path), **rule}
+        expect.append({"field": field} if difference.path else {"exists": _address(obj)})
+    return expect
+
+
+def _by_object(healthy: Sequence[Object], broken: Iterable[Object]) -> Iterator[tuple[Object, Difference]]:
+    by_address = {str(_address(obj)): obj for obj in broken}
+    for obj in healthy:
+        for difference in differences(obj, by_address.get(str(_address(obj)), MISSING)):
+            yield obj, difference
+
+
+def _address(obj: Object) -> dict[str, str]:
+    return {
+        "kind": obj["kind"],
+        **{key: obj["metadata"][key] for key in ("name", "namespace") if key in obj["metadata"]},
+    }

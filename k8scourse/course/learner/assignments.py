@@ -1,0 +1,187 @@
+"""The assignments in a working folder: their files, and what the learner has answered.
+
+An assignment's folder has its manifest, a notebook for each exercise, and a Markdown file for each written answer.
+The notebooks of exercises are generated here, so that an assignment file cannot put Python into them.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, Literal, NamedTuple
+
+from k8scourse.course.learner.answer_text import answers_digest
+from k8scourse.course.learner.attempt import attempt_path
+from k8scourse.course.learner.exercise_notebook import handout_notebook
+from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
+from k8scourse.course.learner.progress import progress_key
+from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
+from k8scourse.course.tasks.assignment_file import (
+    FOLDER,
+    MANIFEST,
+    AssignmentError,
+    Item,
+    LearnerAssignment,
+    read_manifest,
+)
+from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.session.actions import is_log
+from k8scourse.session.journal import Journal, has_work
+
+Reader = Callable[[str], bytes | None]
+"""Returns a file of the working folder, or None if it does not exist."""
+
+_MALFORMED = (ValueError, LookupError, TypeError, AttributeError, RecursionError, OverflowError)
+"""What using a handout or a notebook with the wrong structure raises."""
+
+
+class ItemStatus(NamedTuple):
+    """What a submission holds for one task or question."""
+
+    title: str
+    state: Literal["done", "started", "empty"]
+    detail: str
+
+
+def find_assignment(folder: Path, name: str) -> LearnerAssignment:
+    """Return an opened assignment by its name or by that of its folder. Raises AssignmentError or OSError."""
+    opened = {}
+    for path in sorted(folder.glob(f"{FOLDER}/*/{MANIFEST}")):
+        if assignment := read_manifest(path.read_bytes()):
+            opened[path.parent.name] = assignment
+    matches = [assignment for key, assignment in opened.items() if name in (key, assignment.name)]
+    if len(matches) != 1:
+        remedy = f"name one of {', '.join(opened)}" if opened else "open its file first"
+        raise AssignmentError(f'there is {"more than one" if matches else "no"} assignment "{name}"; {remedy}')
+    return matches[0]
+
+
+def attempt_key(item: Item) -> str:
+    """Return the key under which the work on a task or an exercise is saved."""
+    return progress_key(item.id, item.variant or SELF_STUDY)
+
+
+def log_name(item: Item) -> str:
+    """Return the path of an item's log in the working folder."""
+    return f"{ATTEMPTS_FOLDER}/{attempt_path(attempt_key(item)).as_posix()}.jsonl"
+
+
+def assignment_files(assignment: LearnerAssignment, read: Reader) -> dict[str, bytes]:
+    """Return the files to write for a new or corrected assignment. They keep what the learner has written.
+
+    Args:
+        assignment: The assignment.
+        read: Reads the present files.
+
+    Raises:
+        AssignmentError: If an exercise or a notebook in it is invalid.
+    """
+    manifest = f"{assignment.folder}/{MANIFEST}"
+    previous = read_manifest(read(manifest))
+    earlier = {item.id: item for item in (*previous.reading, *previous.items)} if previous else {}
+    files = {}
+    for item in (*assignment.reading, *assignment.items):
+        path = assignment.path(item)
+        present = read(path)
+        if item.kind == "question":
+            files[path] = present or b""
+        elif item.kind in ("exercise", "notebook"):
+            notebook = _notebook(item)
+            before = earlier.get(item.id, item)
+            own = _own_cells(present, before)
+            if present is not None and (own is None or (own and before.variant != item.variant)):
+                # The file is damaged, or the learner had entered somebody else's ID.
+                files[f"{path}.{before.variant or 'old'}.bak"] = present
+            elif own:
+                _add_cells(notebook, own)
+            files[path] = serialize_notebook(notebook).encode(errors="replace")
+    # This comes last, so that the Course menu never lists an assignment without its files.
+    return {**files, manifest: assignment.to_json()}
+
+
+def _notebook(item: Item) -> dict[str, Any]:
+    try:
+        if item.kind == "notebook":
+            return plain_notebook(json.loads(item.content))
+        handout = parse_handout(item.content)
+        if (handout.id, handout.raw["variant"]) != (item.id, item.variant):
+            raise ValueError(item.id)
+        return handout_notebook(handout)
+    except _MALFORMED:
+        raise AssignmentError(f"{item.id} in the assignment is invalid; ask your instructor for a new file") from None
+
+
+def _own_cells(content: bytes | None, item: Item) -> list[dict[str, Any]] | None:
+    """Return the cells of an item's notebook that were edited or added, or None if it cannot be read."""
+    try:
+        cells = plain_notebook(json.loads(content or b""))["cells"]
+        generated = {"".join(cell["source"]).strip() for cell in _notebook(item)["cells"]}
+    except _MALFORMED:
+        return None
+    if item.kind == "exercise":
+        # The introduction and the setup may be those of another version.
+        setup = [index for index, cell in enumerate(cells) if "\n%handout " in cell["source"]]
+        cells = [cell for index, cell in enumerate(cells) if index not in setup and index + 1 not in setup]
+    return [cell for cell in cells if cell["source"].strip() not in (*generated, "")]
+
+
+def _add_cells(notebook: dict[str, Any], cells: list[dict[str, Any]]) -> None:
+    """Put answers into their cells, and the learner's other cells at the end."""
+    empty = {}
+    for cell in notebook["cells"]:
+        header = "".join(cell["source"]).partition("\n")[0]
+        if header.startswith("%%answer "):
+            empty[header] = cell
+    for number, cell in enumerate(cells, 1):
+        if target := empty.pop(cell["source"].partition("\n")[0], None):
+            target["source"] = cell["source"]
+        else:
+            notebook["cells"].append({**cell, "id": f"own-{number}"})
+
+
+def has_own_cells(content: bytes, item: Item) -> bool:
+    """Return whether an item's notebook holds anything that neither the assignment nor a log has."""
+    cells = _own_cells(content, item)
+    return cells is None or not all(is_log(cell["source"].partition("\n")[2]) for cell in cells)
+
+
+def item_status(assignment: LearnerAssignment, item: Item, read: Reader) -> ItemStatus:
+    """Return what the files hold for a task or a question. The points are those of the learner's own checks."""
+    content = read(assignment.path(item)) or b""
+    if item.kind == "question":
+        words = len(content.split())
+        return ItemStatus(item.title, "done", pluralize(words, "word")) if words else _empty(item)
+    journal = Journal.from_bytes(read(log_name(item)) or b"")
+    if item.kind == "exercise" and _has_unchecked_answer(content, item, journal):
+        return ItemStatus(item.title, "started", "Typed in the notebook, not checked")
+    earned = journal.settings.get("earned" if item.kind == "exercise" else "best")
+    if not (has_work(journal.actions) or (item.kind == "task" and earned)):
+        return _empty(item)
+    visible_points = item.points - item.hidden_points
+    if not visible_points:
+        return ItemStatus(item.title, "done", "Your instructor checks this")
+    if not isinstance(earned, int):
+        return ItemStatus(item.title, "started", "Not checked yet")
+    detail = f"{earned} of {pluralize(visible_points, 'point')}"
+    if item.hidden_points:
+        detail += f"; your instructor checks {item.hidden_points} more"
+    return ItemStatus(item.title, "done" if earned >= visible_points else "started", detail)
+
+
+def _empty(item: Item) -> ItemStatus:
+    return ItemStatus(item.title, "empty", "No answer")
+
+
+def _has_unchecked_answer(notebook: bytes, item: Item, journal: Journal) -> bool:
+    answers = {}
+    for _, source in cell_sources(notebook) or ():
+        header, _, text = source.partition("\n")
+        if header.startswith("%%answer "):
+            answers["".join(header.split()[2:])] = text
+    is_edited = any(cell["source"].startswith("%%answer ") for cell in _own_cells(notebook, item) or ())
+    adopted = journal.settings.get("cells")
+    is_in_log = any(map(is_log, answers.values())) or (isinstance(adopted, list) and answers_digest(answers) in adopted)
+    return is_edited and not is_in_log

@@ -1,0 +1,57 @@
+"""What the JupyterLab extension asks a kernel to do in its working folder. Replies are JSON, with files in base64."""
+
+from __future__ import annotations
+
+import base64
+import json
+from dataclasses import asdict
+from typing import Any
+
+from k8scourse.course.content import content_dir
+from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.learner.progress import working_folder
+from k8scourse.course.learner.work_folder import content_without_outputs
+from k8scourse.course.outline import course_notebooks
+from k8scourse.course.tasks.assignment_file import AssignmentError
+
+
+def download_reply() -> dict[str, Any]:
+    """Return all work."""
+    archive, notes = pack_work(working_folder())
+    return {"archive": base64.b64encode(archive).decode(), "notes": notes}
+
+
+def restore_reply(encoded: str) -> dict[str, Any]:
+    """Restore an archive."""
+    try:
+        return asdict(restore_work(base64.b64decode(encoded), working_folder()))
+    except ArchiveError as error:
+        return {"error": f"Nothing was changed: {error}."}
+
+
+def open_reply(encoded: str, learner: str) -> dict[str, Any]:
+    """Open an assignment file."""
+    try:
+        assignment, result = open_assignment(base64.b64decode(encoded), learner, working_folder())
+    except (ArchiveError, AssignmentError) as error:
+        return {"error": f"Nothing was changed: {error}."}
+    return {**asdict(result), "folder": assignment.folder}
+
+
+def hand_in_reply(name: str) -> dict[str, Any]:
+    """Return the submission for an assignment, with what it holds."""
+    submission = hand_in(working_folder(), name)
+    return {
+        "archive": base64.b64encode(submission.archive).decode(),
+        "name": submission.file_name,
+        "items": [status._asdict() for status in submission.items],
+        "notes": submission.notes,
+    }
+
+
+def original_reply(name: str) -> dict[str, Any]:
+    """Return the cells of the course's notebook *name* as a learner first gets them."""
+    notebooks = content_dir("notebooks")
+    if notebooks / name not in course_notebooks(notebooks):
+        return {"error": f"The installed course has no lesson {name}."}
+    return {"cells": json.loads(content_without_outputs(notebooks / name))["cells"]}
