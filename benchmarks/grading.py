@@ -34,15 +34,13 @@ Personalizer = Callable[[AnswerPart, str, str], str]
 """A function that makes an answer unique to a learner (see benchmarks.answers)."""
 
 
-def notebook(
-    exercises: Sequence[Task], learner: int, secret: str | None, own: Personalizer, turn: int = 0
-) -> dict[str, Any]:
-    """Return a notebook with one answer per exercise. Each *turn* selects different answers."""
+def notebook(exercises: Sequence[Task], learner: int, secret: str | None, own: Personalizer) -> dict[str, Any]:
+    """Return a notebook with one answer per exercise."""
     cells = []
     for number, exercise in enumerate(exercises):
         known = answers_of(exercise)
         variant = variant_for(exercise, learner_id(learner), secret)
-        for part, text in as_answers(exercise, known[(learner * 5 + number + turn) % len(known)], variant).items():
+        for part, text in as_answers(exercise, known[(learner * 5 + number) % len(known)], variant).items():
             requested = exercise.part(part)
             source = (
                 f"%%answer {exercise.id} {part}\n{own(requested, text, learner_id(learner)) if requested else text}"
@@ -62,32 +60,32 @@ def write_class(
 
 
 CLASS_SIZE = 300
-CHANGED = 5
 MAX_MEMORY = 300
 """In MiB."""
 
 
+def grading_command(folder: Path, exercises: Sequence[Task], learners: int, submissions: str) -> list[str]:
+    """Write a course with the assignment `lab`, and return the command that grades it."""
+    (folder / "roster.csv").write_text("\n".join(["learner", *map(learner_id, range(learners))]), "utf-8")
+    (folder / "secret.txt").write_text(SECRET, "utf-8")
+    assignment = {"exercises": [exercise.id for exercise in exercises], "submissions": submissions}
+    (folder / "course.yaml").write_text(json.dumps({"title": "Lab", "assignments": {"lab": assignment}}), "utf-8")
+    return [sys.executable, "-m", "k8scourse", "course", "grade", "lab", "--jobs", "1"]
+
+
 def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, int]:
-    """Grade a class with the CLI, then again after changing some notebooks.
+    """Grade a class with the CLI, then again without a change.
 
     Returns the CPU seconds of each run, including the worker, and the peak memory in MiB.
     """
-    learners = [learner_id(learner) for learner in range(CLASS_SIZE)]
-    (folder / "class.csv").write_text("learner\n" + "\n".join(learners) + "\n", "utf-8")
-    (folder / "secret").write_text(SECRET, "utf-8")
     (folder / "s").mkdir()
     list(write_class(folder / "s", exercises, CLASS_SIZE, SECRET, with_unique_comment))
-    words = ["course", "grade", "--submissions", "s", "--roster", "class.csv", "--secret-file", "secret"]
-    words += ["--jobs", "1", "--exercises"]
-    command = [sys.executable, "-m", "k8scourse", *words, *(exercise.id for exercise in exercises)]
+    command = grading_command(folder, exercises, CLASS_SIZE, "s")
     seconds = []
     for _ in range(2):
         before = child_cpu_seconds()
         subprocess.run(command, cwd=folder, check=True, stdout=subprocess.DEVNULL, env=_environment())
         seconds.append(child_cpu_seconds() - before)
-        for learner in range(CHANGED):
-            path = folder / "s" / f"{learner_id(learner)}.ipynb"
-            path.write_text(json.dumps(notebook(exercises, learner, SECRET, with_unique_comment, turn=1)), "utf-8")
     unit = 1 if sys.platform == "darwin" else 1024
     return seconds[0], seconds[1], resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * unit // 1024**2
 
@@ -119,7 +117,7 @@ def main() -> int:
     missed = report(
         [
             Measurement(title, first, 1.15, f"commit {BASELINE}", before, limit=1.15),
-            Measurement(f"the same class again, {CHANGED} notebooks changed", second, None, "the first run", first),
+            Measurement("the same submissions again", second, 0.2, "the first run", first, limit=0.2),
         ]
     )
     print(f"{'ok  ' if memory < MAX_MEMORY else 'FAIL'} peak memory of a process: {memory} MiB, limit {MAX_MEMORY}")

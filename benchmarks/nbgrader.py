@@ -22,6 +22,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_request
+from benchmarks.grading import grading_command
 from benchmarks.measure import Measurement, child_cpu_seconds, report
 from k8scourse.course.loader import exercise_ids, find_task
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -106,7 +107,7 @@ def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
             " join submitted_notebook n on n.assignment_id = s.id join grade g on g.notebook_id = n.id group by 1"
         )
         theirs = dict(rows.fetchall())
-    with (folder / "grades" / "class.csv").open(newline="", encoding="utf-8") as file:
+    with (folder / "grades/lab" / "class.csv").open(newline="", encoding="utf-8") as file:
         ours = {row["learner"]: float(row["earned"]) for row in csv.DictReader(file)}
     return theirs, ours
 
@@ -119,12 +120,7 @@ def compare_graders(nbgrader: str, learners: int = LEARNERS) -> tuple[float, flo
         write_course(folder, exercises, learners)
         cpu_of(folder, nbgrader, "generate_assignment", ASSIGNMENT, "--create")
         theirs = cpu_of(folder, nbgrader, "autograde", ASSIGNMENT, "--create")
-        (folder / "class.csv").write_text("\n".join(["learner", *map(learner_id, range(learners))]), "utf-8")
-        (folder / "secret").write_text(SECRET, "utf-8")
-        words = ["course", "grade", "--submissions", "submitted", "--from", "nbgrader"]
-        words += ["--roster", "class.csv", "--secret-file", "secret"]
-        command = [sys.executable, "-m", "k8scourse", *words, "--jobs", "1", "--exercises"]
-        ours = cpu_of(folder, *command, *(exercise.id for exercise in exercises))
+        ours = cpu_of(folder, *grading_command(folder, exercises, learners, "submitted"), "--from", "nbgrader")
         points = points_of(folder)
         if points[0] != points[1]:
             raise SystemExit(f"the two disagree about points: {points}")

@@ -90,10 +90,6 @@ def _faults(args: argparse.Namespace, out: TextIO) -> int:
         print(f"{name}: {pluralize(counts.total(), 'fault')} ({kinds or 'write your own'})", file=out)
         if stated := ", ".join(f"$({variable})" for variable in goal["stated"]):
             print(f"  Only the requirement determines {stated}.", file=out)
-        else:
-            print(
-                "  A script can solve this goal without reading it. See docs/private-exams.md#stated-values.", file=out
-            )
     for reason, count in dropped.items():
         print(f"Dropped, because it {reason}: {pluralize(count, 'fault')}", file=out)
     print(f"Wrote {path}. Read it, and run `k8scourse task check {args.folder}`.", file=out)

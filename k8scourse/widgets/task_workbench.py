@@ -347,7 +347,7 @@ class TaskWorkbench(BaseWorkbench):
     def _review(self) -> str:
         attempt = self.attempt
         if not isinstance(attempt.task, Exam):
-            return "<p><strong>Finished.</strong> Your work is in the notebook's answer cell. Hand in the notebook.</p>"
+            return "<p><strong>Finished.</strong> Choose Hand in, and submit the file to your instructor.</p>"
         return review(attempt.task, attempt.variant, attempt.result or attempt.check())
 
     def _toggle_flag(self, message: Message) -> None:

@@ -14,11 +14,11 @@ from k8scourse.course.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.request_handlers import handle_request
-from k8scourse.grading.reports.class_page import class_page
 from k8scourse.grading.reports.item_analysis import class_statistics
 from k8scourse.grading.reports.live_view import LabProgress, write_live_page
 from k8scourse.grading.reports.report import report
-from k8scourse.grading.reports.similarity import SimilarityFinding
+from k8scourse.grading.review.layout import Site
+from k8scourse.grading.review.statistics import statistics_page
 from k8scourse.grading.submissions.discovery import find_submissions
 from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, make_exercises, notebook, pod, with_final_grades, write
 
@@ -76,22 +76,20 @@ def test_no_page_about_a_class_runs_what_a_learner_wrote(page: Page, tmp_path: P
         entry = GradingEntry(person, find_submissions(tmp_path / "s")[-1])
         graded = Grader([exercise], [PLACE_ID]).grade(entry, InProcess())
         records.append(replace(graded, grades=(replace(graded.grades[0], misconceptions=(EVIL,)),)))
-    alike = [SimilarityFinding(PLACE_ID, "ada", "bob", (EVIL,), 0.001)]
     lab = LabProgress()
     lab.update(records)
     write_live_page(tmp_path, lab, people, [exercise])
     live = tmp_path / "live.html"
     live.write_text(live.read_text("utf-8").replace('http-equiv="refresh"', 'name="refresh"'), "utf-8")  # stand still
-    (tmp_path / "class.html").write_text(
-        class_page(class_statistics(with_final_grades(records), people, [exercise]), alike, people, {}), "utf-8"
-    )
-    for name in ("class.html", "live.html"):
+    statistics = class_statistics(with_final_grades(records), people, [exercise])
+    (tmp_path / "statistics.html").write_text(statistics_page(Site("Test", "x", ["lab"], "lab"), statistics), "utf-8")
+    for name in ("statistics.html", "live.html"):
         page.goto((tmp_path / name).as_uri())
         for summary in page.locator("summary").all():
             summary.click()
-        assert page.evaluate("[document.scripts.length, document.images.length]") == [int(name == "class.html"), 0]
-        assert page.locator("[data-figure] svg").count() == int(name == "class.html")
-        page.evaluate("document.head.appendChild(document.createElement('script')).text = `document.title = 'broken'`")
+        assert page.evaluate("[document.scripts.length, document.images.length]") == [int(name == "statistics.html"), 0]
         assert page.title() != "broken"
         assert "onerror" in page.locator("main").inner_text(), "it is shown as the text that it is"
         assert axe_findings(page, page.locator("html")) == [], name
+    page.evaluate("document.head.appendChild(document.createElement('script')).text = `document.title = 'broken'`")
+    assert page.title() != "broken"

@@ -5,7 +5,6 @@ Set K8SCOURSE_SCREENSHOTS to a folder to get a picture of each step, and K8SCOUR
 
 from __future__ import annotations
 
-import csv
 import json
 import os
 import random
@@ -20,7 +19,6 @@ import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, memory_samples, notebook_of, running_as_installed, running_course
 from playwright.sync_api import Locator, Page, expect
 
-from k8scourse.cli.main import main
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
 from k8scourse.course.learner.work_folder import cell_sources
@@ -383,52 +381,6 @@ def test_a_careless_learner_gets_through_the_real_start_page_and_first_lesson(pa
     peak_mb = max(memory) / 1e6
     print(f"JupyterLab {config['appVersion']} and its kernels used at most {peak_mb:.0f} MB.")
     assert peak_mb < MAX_MEMORY_MB
-
-
-def test_a_handout_keeps_its_answers_from_the_assignment_to_the_grade(page: Page, tmp_path: Path) -> None:
-    course = tmp_path / "course"
-    assert main(["course", "init", str(course), "--plan", "term"]) == 0
-    assert main(["course", "assign", "homework", "-C", str(course)]) == 0
-    record = json.loads((course / "records/deployments/scale-out.json").read_text("utf-8"))
-    (replicas,) = (entry["values"]["replicas"] for entry in record.values() if entry["learner"] == "ada")
-    notebook = "ada/deployments/scale-out.ipynb"
-    archive = course / "submissions/homework/ada/work.zip"
-
-    def open_file(path: str) -> None:
-        page.evaluate("async (path) => { await jupyterapp.commands.execute('docmanager:open', {path}); }", path)
-
-    def download_work(learner: Learner) -> None:
-        with page.expect_download() as download:
-            learner.show_panel().get_by_role("button", name="Download my work").click()
-        download.value.save_as(archive)
-        page.goto("about:blank")
-
-    with running_course(tmp_path / "home") as lab:
-        shutil.copytree(course / "handouts/homework/ada", lab.work / "ada")
-        learner = Learner(page, lab, "Kubernetes without a cluster")
-        open_file(notebook)
-        learner.expect_terminal("UP-TO-DATE")
-        learner.type(f"kubectl scale deployment --all --replicas={replicas}")
-        expect(learner.notebook.locator(".jp-CodeCell", has_text="%%answer")).to_contain_text("--all")
-        open_file("ada/why-replicas.md")
-        page.locator(".jp-FileEditor .cm-content", has_text="Your answer").press("ControlOrMeta+End")
-        page.keyboard.insert_text("Because nodes fail.")
-        download_work(learner)
-    with running_course(tmp_path / "library") as lab:
-        # Even without its log, the notebook must not lose its answer.
-        with zipfile.ZipFile(archive) as files:
-            assert any(name.startswith("my-work/deployments/") for name in files.namelist())
-            files.extractall(lab.work, [notebook, "ada/why-replicas.md"])
-        learner = Learner(page, lab, "Kubernetes without a cluster")
-        open_file(notebook)
-        learner.expect_terminal("scaled")
-        learner.type("kubectl get pods")
-        learner.expect_terminal("Running")
-        download_work(learner)
-    assert main(["course", "grade", "homework", "--jobs", "1", "-C", str(course)]) == 0
-    grades = next(csv.DictReader((course / "grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines()))
-    assert grades["deployments/scale-out"] == "10"
-    assert "Because nodes fail." in (course / "grades/homework/reports/ada.html").read_text("utf-8")
 
 
 def predict_and_run(learner: Learner) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable
 
@@ -12,10 +11,11 @@ from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
 from k8scourse.course.checking.checker import check_answer
-from k8scourse.course.learner.exercise_notebook import handout_text
+from k8scourse.course.learner.exercise_notebook import handout_notebook, public_part
 from k8scourse.course.learner.practice_exam import practice_exam
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import SELF_STUDY
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: main, image: nginx}]}\n"
@@ -199,7 +199,7 @@ def test_a_prediction_is_answered_and_checked(run_notebook: Callable[..., Page])
 
 def test_an_exam_handout_fills_its_answer_cell_and_shows_no_verdict(run_notebook: Callable[..., Page]) -> None:
     exam, variant = practice_exam(1, ["taints"])
-    notebook = json.loads(handout_text(exam, variant))
+    notebook = handout_notebook(parse_handout(public_part(exam, variant)))
     notebook["cells"][1]["source"].insert(0, "get_ipython().k8scourse_docks = False\n")
     bench = WorkbenchPage(run_notebook(notebook)).reveal()
     bench.run(exam.faults(variant)[0].fix)
@@ -214,12 +214,12 @@ def test_a_practice_exam_has_flags_a_timer_and_a_confirmation(run_notebook: Call
     bench = open_task(run_notebook, "practice/exam-1+taints+rbac")
     bench.click("Start the exam (12 min)")
     expect(bench.root.get_by_role("timer", name="Time left")).to_contain_text("11:")
-    bench.root.get_by_role("button", name=re.compile("^Task 2")).click()
+    bench.root.get_by_role("button", name=re.compile("^Goal 2")).click()
     bench.click("Flag")
-    expect(bench.root.get_by_role("button", name=re.compile("^Task 2.*flagged"))).to_be_visible()
+    expect(bench.root.get_by_role("button", name=re.compile("^Goal 2.*flagged"))).to_be_visible()
     assert axe_findings(bench.page, bench.root) == []
     bench.click("Finish exam")
-    expect(bench.root.get_by_role("alert")).to_contain_text("1 task is flagged")
+    expect(bench.root.get_by_role("alert")).to_contain_text("1 goal is flagged")
     bench.click("Finish now")
     bench.root.get_by_text("Face search: 0 of").click()
     expect(bench.root.get_by_role("link", name="Review chapter 3")).to_be_visible()

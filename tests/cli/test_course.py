@@ -4,6 +4,7 @@ import csv
 import json
 import re
 import shutil
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from k8scourse.cli.main import main
 from k8scourse.course.authoring.notebook_runner import read_notebook, run_notebook
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.loader import find_task, load_solution
+from k8scourse.course.tasks.handout import variant_id
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.execution.dask_pool import _remote_request
@@ -21,6 +23,7 @@ from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from tests.grading.classes import PREDICT, fill_in
 from tests.grading.conftest import HereWorkers
+from tests.grading.downloads import handed_out, opened
 from tests.host.folders import snapshot
 
 pytestmark = pytest.mark.slow
@@ -117,7 +120,7 @@ def test_an_exam_that_exceeds_the_step_limit_is_pending() -> None:
         "{title: Exam, kind: exam, minutes: 5, topics: {rbac: easy}}"
     )
     assert main(["course", "assign", "midterm"]) == 0
-    shutil.copytree("handouts/midterm", "submissions/midterm")
+    handed_out("ada", "submissions/midterm/ada", "midterm")
     fill_in(
         Path("submissions/midterm/ada/exams/midterm.ipynb"),
         "kubectl run crash --image=busybox -- false; sleep 9999999",
@@ -133,18 +136,19 @@ def test_a_handout_contains_nothing_private(assignment, name) -> None:
     loaded = load_course(Path())
     exercise = loaded.own_exercises[name]
     variant, other = (variant_for(exercise, learner, loaded.secret) for learner in ("ada", "grace"))
-    private = [loaded.secret, variant.seed, other.seed, "variables", "Hopper"]
+    private = [loaded.secret, variant.seed, other.seed, "variables", "Hopper", "grace", "Lovelace", "example.org"]
     for goal in exercise.definition(variant)["goals"]:
         private += [goal["explanation"], goal["feedback"]] if goal.get("hidden") else []
     if isinstance(exercise, Exam):
         private += ['"expect', "fault_", *(text for one in exercise.faults(variant) for text in (one.id, one.cause))]
         private += [one.fix[:40] for one in exercise.faults(variant)]
     else:
-        private += ["kubectl scale deployment", "delete pods --all", str(other.values["release"])]
+        private += ["kubectl scale deployment", "delete pods --all"]
         private += ["kubectl patch", *(wrong.misconception for wrong in load_solution(exercise).wrong)]
-    files = [path for path in Path("handouts", assignment, "ada").rglob("*") if path.is_file()]
-    text = "".join(path.read_text() for path in files).replace("\\", "")
-    assert len(files) == 2
+    with zipfile.ZipFile(min(Path("handouts", assignment).glob("*.assignment"))) as file:
+        text = "".join(name + file.read(name).decode() for name in file.namelist()).replace("\\", "")
+    assert variant_id(variant.seed) in text
+    assert (variant_id(other.seed) in text) != isinstance(exercise, Exam)
     assert [item for item in private if item in text] == []
 
 
@@ -156,7 +160,7 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
     )
     edit("course.yaml", OWN, "quiz")
     assert main(["course", "assign", "homework"]) == 0
-    path = Path("handouts/homework/ada/quiz/node.ipynb")
+    path = opened("ada", "work") / "quiz/node.ipynb"
     assert "scheduled" not in path.read_text()
     feedback = set()
     for choice in ("n1", "n2"):
@@ -165,13 +169,13 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
     assert feedback == {"quiz/node: your instructor checks this answer for 1 point"}
 
 
-def test_terminal_page_and_export_agree_on_late_work(capsys) -> None:
+def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     edit("roster.csv", "extension", "extension homework")
     edit("roster.csv", "grace@example.org,", "grace@example.org,3d\nbob,,,")
     assert main(["course", "assign", "homework"]) == 0
-    assert "2030-03-04 23:59" in Path("handouts/homework/grace/README.md").read_text()
+    assert "2030-03-04T23:59" in (opened("grace", "work") / "assignment.json").read_text()
     for learner in ("ada", "grace"):
-        folder = shutil.copytree(f"handouts/homework/{learner}", Path("submissions/homework", learner))
+        folder = handed_out(learner, Path("submissions/homework", learner))
         fill_in(folder / f"{OWN}.ipynb", solution(learner))
         (folder / "timestamp.txt").write_text("2030-03-02 09:00:00 UTC")
     capsys.readouterr()
@@ -181,8 +185,6 @@ def test_terminal_page_and_export_agree_on_late_work(capsys) -> None:
     marks = csv.DictReader(Path("grades/homework/final-grades.csv").read_text().splitlines())
     assert {row["learner"]: row["earned"] for row in marks} == {"ada": "9", "bob": "0", "grace": "10"}
     assert re.search(r"6.3 of 10\W+2\W+1\W+0\W+1\W", printed)
-    page = re.sub("<[^>]+>", " ", Path("grades/homework/class.html").read_text().partition("<main")[2])
-    assert re.search(r"6.3 of 10 +2 +1 +0 +1.0 +1 ", page)
 
 
 def test_a_remote_worker_needs_no_access_to_the_course(course) -> None:
@@ -201,7 +203,7 @@ def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkey
     assert main(["course", "autograder", "homework"]) == 0
     home = course / "home"
     shutil.move("autograders/homework", home / "source")
-    fill_in(shutil.copytree("handouts/homework/ada", home / "submission") / f"{OWN}.ipynb", solution("ada"))
+    fill_in(handed_out("ada", home / "submission") / f"{OWN}.ipynb", solution("ada"))
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
     monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
     find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.
@@ -210,9 +212,9 @@ def test_the_autograder_runs_hidden_goals_and_hides_their_results(course, monkey
     assert {test["visibility"] for test in results["tests"]} == {"after_published"}
 
 
-def break_a_rule(handouts: str, target: Path) -> None:
+def break_a_rule(target: Path) -> None:
     answer = f"{solution('ada')}\nk set image deployment --all nginx=httpd"
-    fill_in(shutil.copytree(handouts, target) / f"{OWN}.ipynb", answer)
+    fill_in(handed_out("ada", target) / f"{OWN}.ipynb", answer)
 
 
 @pytest.mark.slow
@@ -223,8 +225,8 @@ def test_the_penalty_of_a_course_is_stated_and_can_change_after_handing_out() ->
 
     edit("course.yaml", "time_zone:", "penalty: 0.2\ntime_zone:")
     assert main(["course", "assign", "homework"]) == 0
-    assert "20% of the points" in Path(f"handouts/homework/ada/{OWN}.ipynb").read_text()
-    break_a_rule("handouts/homework/ada", Path("submissions/homework/ada"))
+    assert "20% of the points" in Path(f"handouts/homework/preview/{OWN}.ipynb").read_text()
+    break_a_rule(Path("submissions/homework/ada"))
     assert earned() == 8
     edit("course.yaml", "  homework:\n", "  homework:\n    penalty: 0\n")
     assert earned() == 10
@@ -237,7 +239,7 @@ def test_the_autograder_uses_the_penalty_of_the_course(course, monkeypatch) -> N
     assert main(["course", "autograder", "homework"]) == 0
     home = course / "home"
     shutil.move("autograders/homework", home / "source")
-    break_a_rule("handouts/homework/ada", home / "submission")
+    break_a_rule(home / "submission")
     (home / "submission_metadata.json").write_text(json.dumps({"users": [{"email": "ada@example.org"}]}))
     monkeypatch.setattr("k8scourse.course.loader.content_dir", lambda name: home / "source" / "lib" / name)
     find_task.cache_clear()  # Another test may have loaded this ID from its own autograder.

@@ -56,16 +56,6 @@ def test_exercises_are_listed(tmp_path: Path) -> None:
     assert call("list", str(tmp_path))[1].startswith("chapter/small  repair     5 points  ")
 
 
-def test_a_workshop_hands_out_variants(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    (tmp_path / "roster.csv").write_text("learner\nann\nbob\n")
-    (tmp_path / "secret").write_text("0123456789abcdef0123456789abcdef\n")
-    words = ["--roster", f"{tmp_path}/roster.csv", "--secret-file", f"{tmp_path}/secret", "--out", f"{tmp_path}/out"]
-    assert run_command_line(["course", "assign", "--exercises", "taints/match-tolerations", *words]) == 0
-    assert "2 files for 2 learners" in capsys.readouterr().out
-    texts = {path.read_text() for path in tmp_path.glob("out/*/taints/match-tolerations.ipynb")}
-    assert len(texts) == 2
-
-
 def test_a_folder_without_exercises_is_said_to_be_one(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_command_line(["task", "check", str(tmp_path)]) == 2
     assert "does not contain exercise.yaml" in capsys.readouterr().err

@@ -236,7 +236,7 @@ def hostile_class(folder: Path, root: Path) -> dict[str, int]:
     write(folder / "metadata" / "place.ipynb", {**notebook(*good[:1]), "metadata": [1]})
     write(folder / "damaged" / "place.ipynb", notebook(*good[:1], origin={"format": "x", "version": []}))
     old = made_for(exercise, "self-study", "0123456789ab")
-    write(folder / "outdated" / "place.ipynb", notebook(*good[:1], origin=old))
+    write(folder / "outdated" / "place.ipynb", notebook(answer(PLACE_ID, pod("other")), origin=old))
     write(
         folder / "cells" / "place.ipynb",
         notebook(code([1, 2]), {"cell_type": "code"}, code("%%answer"), code("%%answer ../x y z")),

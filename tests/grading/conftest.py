@@ -9,7 +9,7 @@ from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from tests.grading.classes import make_exercises
 from tests.grading.downloads import Course
-from tests.grading.workshop import run_grade
+from tests.grading.workshop import run_grade, write_workshop
 
 
 class InProcess:
@@ -59,12 +59,13 @@ Grade = Callable[..., str]
 
 
 @pytest.fixture
-def grade(root: Path, monkeypatch: pytest.MonkeyPatch) -> Grade:
+def grade(tmp_path: Path, root: Path, monkeypatch: pytest.MonkeyPatch) -> Grade:
     """Run `k8scourse course grade` in this process, and return its output."""
     monkeypatch.setattr(command, "WorkerPool", HereWorkers)
 
-    def run(submissions: object, *options: object, code: int = 0) -> str:
-        return run_grade(root, submissions, "--jobs", "1", "--author", "Tess", *options, code=code)
+    def run(submissions: object, *options: object, code: int = 0, folder: Path = tmp_path, **settings: object) -> str:
+        write_workshop(folder, root, submissions, **settings)
+        return run_grade(folder, "--jobs", "1", "--author", "Tess", *options, code=code)
 
     return run
 

@@ -6,16 +6,21 @@ import csv
 import io
 import json
 import shutil
+import tempfile
 import zipfile
 from collections.abc import Mapping
-from contextlib import redirect_stderr, redirect_stdout
+from contextlib import chdir, redirect_stderr, redirect_stdout
 from pathlib import Path
 
 import yaml
 
 from k8scourse.cli.main import main
+from k8scourse.course.learner.archive import open_assignment
+from k8scourse.course.learner.assignments import find_assignment
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.grading.classroom.course import load_course
-from k8scourse.grading.classroom.handouts import assignment_files, write_handouts
+from k8scourse.grading.classroom.handouts import hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from tests.grading.classes import PLACE_ID, answer, archive, make_exercises, notebook, place, pod, write
 
@@ -74,6 +79,31 @@ def nested_archives() -> bytes:
     return content
 
 
+def opened(learner: str, work: Path | str, name: str = "homework", course: Path = Path()) -> Path:
+    """Open an assignment that was handed out, and return its folder in the working folder *work*."""
+    own = course / f"handouts/{name}/{name}-{learner}.assignment"
+    file = own if own.exists() else own.with_stem(name)
+    return Path(work, open_assignment(file.read_bytes(), learner, Path(work))[0].folder)
+
+
+def handed_out(learner: str, target: Path | str, name: str = "homework", course: Path = Path()) -> Path:
+    """Put only a learner's notebooks into *target*."""
+    with tempfile.TemporaryDirectory() as work:
+        others = shutil.ignore_patterns("*.json", "*.md")
+        return Path(shutil.copytree(opened(learner, work, name, course), target, ignore=others))
+
+
+def open_attempt(work: Path, task: str, name: str = "homework") -> Attempt:
+    """Open an exercise of an assignment as its notebook does, in whose folder the kernel runs."""
+    assignment = find_assignment(work, name)
+    item = next(item for item in assignment.items if item.id == task)
+    handout = parse_handout(item.content)
+    (work / "notebooks").mkdir(exist_ok=True)
+    (work / "course.json").touch()
+    with chdir((work / assignment.path(item)).parent):
+        return Attempt(handout, handout.variant(item.variant))
+
+
 class Course:
     """A course in the current folder, operated through the command line. Its exercise is worth 3 points."""
 
@@ -125,7 +155,7 @@ class Course:
         """Write the handouts without validating the exercises, which have no solutions."""
         self.write_settings()
         course = load_course(Path())
-        write_handouts(assignment_files(course, course.assignments["homework"]), Path("handouts/homework"))
+        hand_out(course, course.assignments["homework"])
 
     def run(self, *words: str, code: int = 0) -> str:
         """Run a command and return what it prints."""

@@ -8,12 +8,14 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from k8scourse.grading.execution.journal import FILE
 from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, write
+from tests.grading.workshop import OUT, write_workshop
 
 
 @pytest.fixture
@@ -42,30 +44,23 @@ def small_disk(size: int) -> Iterator[None]:
 
 
 def test_a_full_disk_stops_the_run_and_costs_nothing_that_was_done(tmp_path, submissions, grade) -> None:
-    words = [submissions, "--exercises", PLACE_ID, "--gradebook", "sqlite://"]
-    expected = digest(grade(*words, "--out", tmp_path / "clean"))
+    grade = partial(grade, submissions, exercises=[PLACE_ID], gradebook="sqlite://")
+    expected = digest(grade(folder=tmp_path / "clean"))
     sizes = []
     for size in (3_000, 9_000):
         with small_disk(size), pytest.raises(OSError, match="File too large"):
-            grade(*words, "--out", tmp_path / "out")
-        sizes.append((tmp_path / "out" / FILE).stat().st_size)
+            grade()
+        sizes.append((tmp_path / OUT / FILE).stat().st_size)
     assert sizes[0] <= 3_000 < sizes[1], "the second run goes on where the first one ended"
-    assert digest(grade(*words, "--out", tmp_path / "out")) == expected
-    assert not list((tmp_path / "out").rglob("*.part"))
+    assert digest(grade()) == expected
+    assert not list((tmp_path / OUT).rglob("*.part"))
 
 
 @pytest.mark.slow
 def test_a_run_that_is_killed_goes_on_with_the_same_digest(tmp_path, submissions, root, grade) -> None:
-    code = (
-        "import argparse, pathlib, sys\n"
-        "from k8scourse.cli import grade as command; from tests.grading.conftest import HereWorkers\n"
-        "command.Workers = HereWorkers  # the process itself is to be killed in the middle\n"
-        "from k8scourse.cli import course; from tests.grading.workshop import parse\n"
-        "course.main(parse(pathlib.Path(sys.argv[1]), sys.argv[2:]))"
-    )
-    words = [str(submissions), "--exercises", PLACE_ID]
-    out = tmp_path / "out"
-    run = [sys.executable, "-c", code, str(root), "grade", "--submissions", *words, "--out", str(out), "--jobs", "1"]
+    write_workshop(tmp_path, root, submissions)
+    out = tmp_path / OUT
+    run = [sys.executable, "-m", "k8scourse", "course", "grade", "lab", "-C", str(tmp_path), "--jobs", "1"]
     root_of_tests = Path(__file__).parents[2]
     process = subprocess.Popen(run, stdout=subprocess.DEVNULL, start_new_session=True, cwd=root_of_tests)
     end = time.monotonic() + 100
@@ -76,16 +71,17 @@ def test_a_run_that_is_killed_goes_on_with_the_same_digest(tmp_path, submissions
     os.killpg(process.pid, signal.SIGKILL)
     process.wait()
     assert (out / FILE).stat().st_size
-    assert digest(grade(*words, "--out", out)) == digest(grade(*words, "--out", tmp_path / "clean"))
+    assert digest(grade(submissions)) == digest(grade(submissions, folder=tmp_path / "clean"))
 
 
 def test_nothing_is_written_beside_the_submissions(tmp_path, submissions, grade) -> None:
     before = {path: path.stat().st_mtime_ns for path in [submissions, *submissions.rglob("*")]}
-    grade(submissions, "--exercises", PLACE_ID, "--out", tmp_path / "out")
+    grade(submissions)
     assert {path: path.stat().st_mtime_ns for path in [submissions, *submissions.rglob("*")]} == before
 
 
-def test_a_read_only_folder_is_reported(submissions, grade) -> None:
+def test_a_read_only_folder_is_reported(tmp_path, submissions, grade) -> None:
+    (tmp_path / "grades").symlink_to("/proc")
     with pytest.raises(OSError) as caught:
-        grade(submissions, "--out", "/proc/grades")
-    assert caught.value.filename == "/proc/grades"
+        grade(submissions)
+    assert caught.value.filename == str(tmp_path / OUT)

@@ -134,7 +134,7 @@ def test_an_export_that_lowers_a_grade_says_so(course) -> None:
     course.use_worksheet(CANVAS)
     course.grade()
     assert "cyd from 27 to 0" in course.attention
-    assert "cyd from 27 to 0" in Path("grades/homework/class.html").read_text()
+    assert "cyd from 27 to 0" in Path("grades/homework/attention.json").read_text()
 
 
 def test_no_lms_file_remains_if_no_submission_matches_anybody(course) -> None:

@@ -1,26 +1,27 @@
 """What happens between handing out and the final grade: edits, updates, other computers and repeated submissions."""
 
-import json
+import re
 import shutil
-from contextlib import chdir
 from pathlib import Path
 
 import pytest
 import yaml
 
 from k8scourse.course.exam.generator import fault_variable
+from k8scourse.course.learner import archive
 from k8scourse.course.learner.archive import pack_work, restore_work
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.loader import load_solution, load_task
 from k8scourse.course.tasks.answer_cells import as_answers
-from k8scourse.course.tasks.handout import Handout, parse_handout
+from k8scourse.course.tasks.model import Task
 from k8scourse.grading.classroom.assigned import asks_the_same, with_record, write_record
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
 from k8scourse.session.actions import Action
-from tests.grading.downloads import NAMES, Course
+from tests.grading.classes import right_pod
+from tests.grading.downloads import NAMES, Course, open_attempt, opened
 
 pytestmark = pytest.mark.slow
 
@@ -44,9 +45,9 @@ def edit(old: str, new: str) -> None:
     path.write_text(path.read_text().replace(old, new))
 
 
-def handout(learner: str) -> Handout:
-    notebook = json.loads(Path(f"handouts/homework/{learner}/{EXERCISE}.ipynb").read_text("utf-8"))
-    return parse_handout(notebook["cells"][1]["source"][-1].removeprefix("%handout "))
+def handout(learner: str) -> Task:
+    opened(learner, Path("first-look", learner))
+    return open_attempt(Path("first-look", learner), EXERCISE).task
 
 
 def solution(learner: str) -> str:
@@ -55,8 +56,8 @@ def solution(learner: str) -> str:
 
 
 def workbench(learner: str) -> Attempt:
-    task = handout(learner)
-    return Attempt(task, task.variant(task.raw["variant"]), Path("work", learner))
+    opened(learner, Path("work", learner))
+    return open_attempt(Path("work", learner), EXERCISE)
 
 
 def solve_in_lesson(name: str, learner: str) -> None:
@@ -75,16 +76,12 @@ def hand_in(term: Course, day: int = 1) -> dict[str, str]:
 
 
 def test_work_on_a_handout_survives_a_move_to_another_computer(term: Course) -> None:
-    task, command = handout("ada"), solution("ada")
-    first, second = Path("laptop"), Path("work/ada")
-    for folder in (first, second):
-        sync_work_folder(folder)
-    shutil.copytree("handouts/homework/ada", first / "ada")
-    with chdir(first / "ada/deployments"):
-        Attempt(task, task.variant(task.raw["variant"])).run(command)
-    restore_work(pack_work(first)[0], second)
-    with chdir(second / "ada/deployments"):
-        Attempt(task, task.variant(task.raw["variant"])).run("kubectl get pods")
+    laptop = Path("laptop")
+    sync_work_folder(laptop)
+    opened("ada", laptop)
+    open_attempt(laptop, EXERCISE).run(solution("ada"))
+    restore_work(pack_work(laptop)[0], Path("work/ada"))
+    open_attempt(Path("work/ada"), EXERCISE).run("kubectl get pods")
     assert hand_in(term)["ada"] == "10"
 
 
@@ -93,11 +90,12 @@ def test_work_on_a_handout_survives_a_move_to_another_computer(term: Course) -> 
     [
         ("[web, api, search]", "[cart, search, web, shop]", "10", "10"),
         ("The number of running Pods is not", "Count the Pods. There must be", "10", "10"),
-        ("points: 4", "points: 5", "", "11"),
+        ("points: 4", "points: 5", "11", "11"),
+        ("selector: app=", "selector: other=", "", "6"),
         ("$(app)-$(release)", "$(app)-v$(release)", "", ""),
     ],
 )
-def test_an_edit_never_takes_points_from_a_correct_answer(
+def test_an_edit_takes_points_from_a_correct_answer_only_on_request(
     term: Course, old, new, without_regrade, with_regrade
 ) -> None:
     for learner in NAMES:
@@ -112,7 +110,7 @@ def test_an_edit_never_takes_points_from_a_correct_answer(
 def test_assigning_again_keeps_the_record_and_a_lost_record_costs_no_points(term: Course) -> None:
     workbench("ada").run(solution("ada"))
     edit("[100000, 999999]", "[10, 99]")
-    term.run("course", "assign", "homework", code=1)
+    term.run("course", "assign", "homework")
     assert hand_in(term)["ada"] == "10"
     record = Path(f"records/{EXERCISE}.json")
     record.write_text("[")
@@ -148,10 +146,9 @@ def test_an_empty_written_answer_is_listed_and_one_under_another_name_is_pending
     term.assignment["written"] = {"why": QUESTION}
     term.hand_out()
     for learner in ("ada", "bob", "cyd"):
-        shutil.copytree(f"handouts/homework/{learner}", f"work/{learner}/homework")
         workbench(learner).run(solution(learner))
-    Path("work/bob/homework/answer.md").write_text("Because nodes fail.")
-    Path("work/cyd/homework/why.restored.md").write_text("Because nodes fail.")
+    (opened("bob", "work/bob") / "answer.md").write_text("Because nodes fail.")
+    (opened("cyd", "work/cyd") / "why.restored.md").write_text("Because nodes fail.")
     assert hand_in(term) == {"ada": "10", "bob": "", "cyd": "", "eve": "0"}
     assert "ada, homework/why" in term.attention and "answer.md" in term.attention
 
@@ -176,19 +173,19 @@ def test_only_an_answer_that_changed_after_the_deadline_is_late(term: Course) ->
     assert hand_in(term, day=3) == {"ada": "10", "bob": "8", "cyd": "0", "eve": "0"}
 
 
-def test_a_copied_download_is_listed_and_keeps_its_points(term: Course) -> None:
+def test_a_copied_log_that_was_continued_is_listed_and_keeps_its_points(term: Course) -> None:
     term.assignment = {"tasks": ["taints/drain-a-node"]}
     for learner in ("ada", "cyd"):
         solve_in_lesson("taints/drain-a-node", learner)
-    Attempt.open("taints/write-a-budget", "work/cyd")
     shutil.copytree("work/ada", "work/bob")
+    Attempt.open("taints/drain-a-node", "work/bob").run("kubectl get nodes")
     totals = hand_in(term)
     assert totals["ada"] == totals["bob"] == totals["cyd"] != "0"
     assert "ada and bob" in term.attention and "cyd" not in term.attention
 
 
 def test_deleting_a_fault_changes_only_the_exams_that_had_it(tmp_path: Path) -> None:
-    folder = shutil.copytree(Path(__file__).parents[2] / "docs/examples/library", tmp_path / "exams/library")
+    folder = shutil.copytree(Path(__file__).parents[2] / "k8scourse/course/exam/example", tmp_path / "exams/library")
     faults = []
     for name in ("unfair", "second", "third"):
         faults.append({"id": name, "object": "Service/$(catalog)", "set": {"spec.selector.app": name}})
@@ -212,3 +209,45 @@ def test_the_late_flag_of_canvas_spares_an_answer_that_was_on_time(course: Cours
     course.submit({name: course.notebook(learner) for name, learner in late.items()})
     totals = course.grade()
     assert (totals["ada"], totals["bob"]) == ("3", "1.5")
+
+
+def test_work_under_a_classmates_id_is_flagged_and_never_a_final_zero(term: Course) -> None:
+    workbench("ada").run(solution("ada"))
+    term.submit({"bob/upload.zip": archive.hand_in(Path("work/ada"), "homework").archive})
+    assert term.grade()["bob"] == ""
+    assert "bob used ada" in term.attention
+    term.run("gradebook", "settle", "bob", "homework", "50", "--reason", "mistyped ID")
+    assert term.grade()["bob"] == "5"
+
+
+def test_a_dropped_fault_earns_its_points_and_a_dropped_task_counts_for_nobody(term: Course) -> None:
+    Path("exercises/exams/short").mkdir(parents=True)
+    Path("exercises/exams/short/exercise.yaml").write_text(
+        "{title: E, kind: exam, minutes: 5, topics: {concepts: easy}}"
+    )
+    term.assignment["exercises"] = [EXERCISE, "exams/short"]
+    term.hand_out()
+    term.submit({f"{learner}/short.sh": b"kubectl get pods" for learner in NAMES})
+    assert set(term.grade().values()) == {"0"}
+    faults = {}
+    for learner in NAMES:
+        report = Path(f"grades/homework/reports/{learner}.html").read_text("utf-8")
+        (faults[learner],) = re.findall(r"exams/short/concepts/[\w-]+", report)
+    term.assignment["drop"] = [faults["ada"], EXERCISE]
+    term.grade()
+    percent = term.column("final-grades.csv", "learner", "percent")
+    assert percent == {learner: "100" if faults[learner] == faults["ada"] else "0" for learner in NAMES}
+    assert "0" in percent.values()
+
+
+def test_a_workshop_needs_no_roster(course: Course) -> None:
+    course.settings["roster"] = False
+    course.hand_out()
+    opened("Zoë Müller", "work")
+    attempt = open_attempt(Path("work"), course.exercise.id)
+    attempt.adopt({"": right_pod(course.exercise, "self-study")})
+    submission = archive.hand_in(Path("work"), "homework")
+    course.submit({submission.file_name: submission.archive})
+    assert course.grade() == {"Zoë Müller": "3"} and not course.attention
+    course.run("course", "total")
+    assert "Zoë Müller,,,100" in Path("grades/course-total.csv").read_text("utf-8")

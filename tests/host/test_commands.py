@@ -11,30 +11,33 @@ import yaml
 
 from k8scourse.cli.main import main
 from k8scourse.course.learner.work_folder import copy_course
+from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputConflictError
 from k8scourse.kube.http_server.kubeconfig import KubeconfigFile, kubeconfig
 from tests.course.conftest import write_exercise
 from tests.host.folders import snapshot, user_file
 
 NAME = "taints/dedicated-pool"
-AUTOGRADER = f"course autograder --exercises {NAME} --out out"
-ASSIGN = f"course assign --exercises {NAME} --roster roster.csv --secret-file secret --out out"
+AUTOGRADER = "course autograder out"
+ASSIGN = "course assign out"
+SETTINGS = f"title: Test\nassignments: {{out: {{exercises: [{NAME}]}}}}\n"
 
 
 @pytest.fixture(autouse=True)
 def inputs(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    user_file(tmp_path / "secret", "s" * 20)
+    user_file(tmp_path / "course.yaml", SETTINGS)
+    user_file(tmp_path / "secret.txt", "s" * 20)
     user_file(tmp_path / "roster.csv", "learner\nada\n")
 
 
 @pytest.mark.parametrize(
     ("command", "existing", "named"),
     [
-        (AUTOGRADER, "out/gradebook.db", "out: "),
-        (AUTOGRADER, "out", "out: "),
-        (AUTOGRADER, "out.zip", "out.zip: "),
-        (ASSIGN, f"out/ada/{NAME}.ipynb", "out/ada"),
+        (AUTOGRADER, "autograders/out/gradebook.db", "out: "),
+        (AUTOGRADER, "autograders/out", "out: "),
+        (AUTOGRADER, "autograders/out.zip", "out.zip: "),
+        (ASSIGN, "handouts/out/out.assignment", "out: "),
     ],
 )
 def test_rejection_names_the_path_and_changes_nothing(tmp_path, capsys, command, existing, named):
@@ -47,23 +50,31 @@ def test_rejection_names_the_path_and_changes_nothing(tmp_path, capsys, command,
 
 @pytest.mark.slow
 def test_autograder_rerun_keeps_added_files_and_drops_the_old_secret(tmp_path):
-    assert main(f"{AUTOGRADER} --roster roster.csv --secret-file secret".split()) == 0
-    assert (tmp_path / "out" / "secret.txt").exists()
-    notes = user_file(tmp_path / "out" / "lib" / "notes")
+    assert main(AUTOGRADER.split()) == 0
+    assert (tmp_path / "autograders/out" / "secret.txt").exists()
+    notes = user_file(tmp_path / "autograders/out" / "lib" / "notes")
+    user_file(tmp_path / "course.yaml", SETTINGS + "roster: false")
     assert main(AUTOGRADER.split()) == 0
     assert notes.read_text() == "mine"
-    assert not (tmp_path / "out" / "secret.txt").exists()
-    with zipfile.ZipFile(tmp_path / "out.zip") as archive:
+    assert not (tmp_path / "autograders/out" / "secret.txt").exists()
+    with zipfile.ZipFile(tmp_path / "autograders/out.zip") as archive:
         assert not {"lib/notes", "secret.txt"} & set(archive.namelist())
         assert archive.getinfo("run_autograder").external_attr >> 16 & 0o111
 
 
-@pytest.mark.parametrize("learner", ["D:x", "C:..", "../x", "/x", "a\\b", "nul", "COM1.x", "ada.", "Ada"])
+@pytest.mark.parametrize("learner", ["../x", "/x", "a\\b", "Ada"])
 def test_assign_rejects_unsafe_learner_ids(tmp_path, learner):
     user_file(tmp_path / "roster.csv", f"learner\nada\n{learner}\n")
     before = snapshot(tmp_path)
     assert main(ASSIGN.split()) == 2
     assert snapshot(tmp_path) == before
+
+
+def test_separate_assignment_files_have_portable_names(tmp_path):
+    user_file(tmp_path / "roster.csv", "learner\nD:x\nC:..\nnul\nCOM1.x\nada.\n")
+    user_file(tmp_path / "course.yaml", SETTINGS.replace("exercises:", "separate_files: true, exercises:"))
+    assert main(ASSIGN.split()) == 0
+    assert [is_portable(path.name) for path in tmp_path.glob("handouts/out/*.assignment")] == [True] * 5
 
 
 def test_exercise_build_replaces_only_generated_notebooks(tmp_path):

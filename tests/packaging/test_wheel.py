@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import csv
 import json
-import shutil
 import subprocess
 import sys
 import sysconfig
@@ -17,6 +16,7 @@ from k8scourse.course.outline import course_notebooks
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from tests.grading.classes import archive, fill_in
+from tests.grading.downloads import handed_out
 from tests.grading.lms.test_moodle import HEADER
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]  # a wheel is built and installed
@@ -117,7 +117,7 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
     assert isinstance(exam, Exam)
     replicas = variant_for(exercise, "ada", loaded.secret).values["replicas"]
     fixes = [fault.fix for fault in exam.faults(variant_for(exam, "ada", loaded.secret))]
-    shutil.copytree(course / "handouts" / "final" / "ada", home)
+    handed_out("ada", home, "final", course)
     away = course.rename(tmp_path / "away")
     for name, text, feedback in (
         (exercise.id, f"kubectl scale deploy --all --replicas={replicas}", "6 of 6 points; your instructor checks 4"),

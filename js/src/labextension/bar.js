@@ -1,4 +1,5 @@
 import { Widget } from "@lumino/widgets";
+import { handInButton, scoreText } from "./assignment-views.js";
 import { commandButton, h, redraw } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
@@ -39,6 +40,15 @@ export class CourseBar extends Widget {
     if (this.#saved.textContent !== saved) this.#saved.textContent = saved;
     this.#saved.toggleAttribute("data-failed", hasFailed);
     this.#viewButton.textContent = this.#commands.label(COMMANDS.view);
+    const assignment = this.#course.assignmentAt(lesson?.path);
+    if (assignment) {
+      redraw(this.#place, [
+        h("span", { class: "k8s-bar-title" }, `${assignment.name} › `, h("b", {}, lesson.title)),
+        h("span", { class: "k8s-bar-position" }, scoreText(assignment.score)),
+        handInButton(this.#commands, assignment, "k8s-bar-action"),
+      ]);
+      return;
+    }
     const step = this.#course.stepAt(lesson?.path);
     const chapter = this.#course.chapterOf(step);
     const chapterTitle = chapter && step !== chapter.pages[0] && `${chapter.title} › `;

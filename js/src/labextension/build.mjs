@@ -16,6 +16,7 @@ const SHARED = [
   "@jupyterlab/mainmenu",
   "@jupyterlab/notebook",
   "@jupyterlab/outputarea",
+  "@jupyterlab/rendermime",
   "@jupyterlab/ui-components",
   "@lezer/common",
   "@lezer/highlight",

@@ -1,10 +1,15 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
+import { Assignment } from "./assignment.js";
 import { Glossary } from "./glossary.js";
 import { recall, remember } from "./memory.js";
 
 const OUTLINE = "course.json";
 const PROGRESS = "my-work/progress.json";
+const PREFERENCES = "preferences.json";
+const ASSIGNMENTS = "assignments";
+/** @type {{type: "file", format: "text"}} */
+const TEXT_FILE = { type: "file", format: "text" };
 /** Where the working folder may be, relative to the server's root. */
 const ROOTS = ["", "work"];
 export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
@@ -12,7 +17,7 @@ export const PATH_NAMES = { core: "Core path", complete: "Complete course" };
 /** The course outline and the learner's progress. A step is a page or an exercise. */
 export class Course {
   changed = new Signal(this);
-  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, opened?: string, due?: string}>} */
+  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, answered?: boolean, opened?: string, due?: string}>} */
   progress = {};
   outline = null;
   /** @type {Glossary | undefined} */
@@ -20,6 +25,9 @@ export class Course {
   root = "";
   /** All steps in reading order, with server paths. An exercise is its own only task. */
   steps = [];
+  /** @type {Assignment[]} */
+  assignments = [];
+  #takesEverything = false;
   #contents;
 
   /** @param {import("@jupyterlab/services").Contents.IManager} contents */
@@ -41,8 +49,45 @@ export class Course {
       this.root = root;
       this.outline = outline;
       this.glossary ??= new Glossary(outline.glossary ?? {});
-      return this.refresh();
+      return this.reload();
     }
+  }
+
+  /** Reads the assignments, the chosen path and the progress. */
+  async reload() {
+    const preferences = await this.#readJson(PathExt.join(this.root, PREFERENCES));
+    this.#takesEverything = preferences?.path === "complete";
+    const listing = await this.#get(PathExt.join(this.root, ASSIGNMENTS)).catch(() => null);
+    const folders = Array.isArray(listing) ? listing.filter(({ type }) => type === "directory") : [];
+    const assignments = await Promise.all(folders.map(({ path }) => this.#readAssignment(path)));
+    this.assignments = assignments.filter(Boolean).sort((first, second) => second.due.localeCompare(first.due));
+    await this.refresh();
+  }
+
+  async #readAssignment(folder) {
+    try {
+      const assignment = new Assignment(this, folder, await this.#readJson(PathExt.join(folder, "assignment.json")));
+      for (const item of assignment.items) if (item.kind === "question") await this.readAnswer(assignment, item);
+      return assignment;
+    } catch (error) {
+      console.warn(`k8scourse: ${folder} is not an assignment`, error);
+      return null;
+    }
+  }
+
+  async readAnswer(assignment, { path }) {
+    assignment.answers.set(path, (await this.#get(path, TEXT_FILE)) ?? "");
+  }
+
+  async saveAnswer(assignment, { path }, content) {
+    await this.#contents.save(path, { ...TEXT_FILE, content });
+    assignment.answers.set(path, content);
+    this.changed.emit(undefined);
+  }
+
+  /** Returns the assignment in whose folder `path` is. */
+  assignmentAt(path) {
+    return this.assignments.find(({ folder }) => `${path}/`.startsWith(`${folder}/`));
   }
 
   async refresh() {
@@ -68,16 +113,20 @@ export class Course {
   }
 
   stepAt(path) {
-    return this.steps.find((step) => step.path === path);
+    const assignment = this.assignmentAt(path);
+    const steps = assignment ? [...assignment.reading, ...assignment.items] : this.steps;
+    return steps.find((step) => step.path === path && step.kind !== "question");
   }
 
   /** Whether the learner has chosen all lessons, the project and the exercises instead of the core path. */
   get takesEverything() {
-    return recall("complete path") === true;
+    return this.#takesEverything;
   }
 
   set takesEverything(value) {
-    remember("complete path", value);
+    this.#takesEverything = value;
+    const content = JSON.stringify({ path: value ? "complete" : "core" });
+    this.#contents.save(PathExt.join(this.root, PREFERENCES), { ...TEXT_FILE, content }).catch(console.warn);
     this.changed.emit(undefined);
   }
 
@@ -117,7 +166,7 @@ export class Course {
   /** The next step on the path. A learner who is doing a chapter's exercises gets the next of those. */
   stepAfter(path) {
     const step = this.stepAt(path);
-    if (!step) return undefined;
+    if (!this.steps.includes(step)) return undefined;
     const later = this.steps.slice(this.steps.indexOf(step) + 1);
     return this.chapterOf(step)?.exercises.includes(step) ? later[0] : later.find(this.isOnPath);
   }
@@ -152,15 +201,19 @@ export class Course {
   }
 
   /** Lists the folders first, because a request for a missing file is logged as an error. */
+  async #get(path, options = {}) {
+    let folder = "";
+    for (const name of path.split("/")) {
+      const { content } = await this.#contents.get(folder, { content: true });
+      if (!content.some((entry) => entry.name === name)) return null;
+      folder = PathExt.join(folder, name);
+    }
+    return (await this.#contents.get(path, { content: true, ...options })).content;
+  }
+
   async #readJson(path) {
     try {
-      let folder = "";
-      for (const name of path.split("/")) {
-        const { content } = await this.#contents.get(folder, { content: true });
-        if (!content.some((entry) => entry.name === name)) return null;
-        folder = PathExt.join(folder, name);
-      }
-      const { content } = await this.#contents.get(path, { content: true, type: "file", format: "text" });
+      const content = await this.#get(path, TEXT_FILE);
       return typeof content === "string" ? JSON.parse(content) : content; // JupyterLite may parse it
     } catch (error) {
       console.warn(`k8scourse: cannot read ${path}`, error);

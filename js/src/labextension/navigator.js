@@ -1,4 +1,5 @@
 import { PathExt } from "@jupyterlab/coreutils";
+import { assignmentEnding } from "./assignment-views.js";
 import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
@@ -101,7 +102,10 @@ export class Navigator {
         this.#showDocks();
       },
       revealTask: (task) => this.open(lesson.path, { task }),
-      ending: (step) => ending(this.#course, step, this),
+      ending: (step) => {
+        const assignment = this.#course.assignmentAt(step.path);
+        return assignment ? assignmentEnding(this.#app.commands, assignment) : ending(this.#course, step, this);
+      },
     });
     this.#lessons.set(panel, lesson);
     panel.disposed.connect(() => {

@@ -1,4 +1,5 @@
 import { Widget } from "@lumino/widgets";
+import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
 import { commandButton, h, progressBar, redraw } from "./elements.js";
 
@@ -9,6 +10,7 @@ import { commandButton, h, progressBar, redraw } from "./elements.js";
 export const PANEL_ID = "k8scourse-panel";
 export const COMMANDS = {
   resume: "k8scourse:continue",
+  assignment: "k8scourse:open-assignment",
   download: "k8scourse:download-work",
   restore: "k8scourse:restore-work",
   reset: "k8scourse:reset-lesson",
@@ -23,7 +25,7 @@ export class CoursePanel extends Widget {
   #course;
   #navigator;
   #commands;
-  /** The numbers of the expanded chapters. */
+  /** The numbers of the expanded chapters, and the folders of the expanded assignments. */
   #expanded = new Set();
   #shownStep;
 
@@ -72,7 +74,7 @@ export class CoursePanel extends Widget {
     this.#shownStep = step;
     if (hasMoved) {
       const chapter = this.#course.chapterOf(step) ?? outline.chapters[0];
-      this.#expanded = new Set([chapter?.number]);
+      this.#expanded = new Set([chapter?.number, this.#mainAssignment?.folder]);
     }
     const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
@@ -80,6 +82,7 @@ export class CoursePanel extends Widget {
     const list = h(
       "div",
       { class: "k8s-course-list" },
+      this.#course.assignments.map((assignment) => this.#assignment(assignment)),
       outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
@@ -121,9 +124,34 @@ export class CoursePanel extends Widget {
   }
 
   #footer() {
-    const ids = [COMMANDS.download, COMMANDS.restore, COMMANDS.reset, COMMANDS.theme];
+    const ids = [COMMANDS.assignment, COMMANDS.download, COMMANDS.restore, COMMANDS.reset, COMMANDS.theme];
     const buttons = ids.map((id) => commandButton(this.#commands, id));
     return h("div", { class: "k8s-course-footer" }, buttons);
+  }
+
+  /** Opens the menu at an assignment. */
+  reveal(folder) {
+    this.node.showPopover();
+    this.#expanded = new Set([folder]);
+    this.#draw();
+    requestAnimationFrame(() => {
+      /** @type {HTMLElement} */ (this.node.querySelector(`[data-key="${CSS.escape(folder)}"]`))?.focus();
+    });
+  }
+
+  /** The assignment of the open page, or else the one that is due next. */
+  get #mainAssignment() {
+    const { assignments } = this.#course;
+    const current = assignments.find(({ items }) => items.some(({ path }) => path === this.#navigator.currentPath));
+    return current ?? assignments.findLast(({ due }) => Date.parse(due) > Date.now()) ?? assignments[0];
+  }
+
+  #assignment(assignment) {
+    const { folder } = assignment;
+    const ontoggle = () => this.#expanded[details.open ? "add" : "delete"](folder);
+    const attributes = { class: "k8s-assignment", open: this.#expanded.has(folder) && "", ontoggle };
+    const details = h("details", attributes, menuEntry(this.#commands, assignment, this.#navigator.currentPath));
+    return details;
   }
 
   #chapter(chapter) {

@@ -3,7 +3,11 @@ import { ICommandPalette, Notification } from "@jupyterlab/apputils";
 import { CodeCell } from "@jupyterlab/cells";
 import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
+import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
+import assignmentStyles from "./assignment.css";
+import { editAnswer } from "./assignment-dialogs.js";
+import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
 import { CourseBar } from "./bar.js";
 import { Course } from "./course.js";
 import { CourseView } from "./course-view.js";
@@ -25,20 +29,21 @@ export const shellPlugin = {
   id: "k8scourse:shell",
   description: "Shows the course bar, and workbenches beside their notebooks.",
   autoStart: true,
-  requires: [INotebookTracker],
+  requires: [INotebookTracker, IRenderMimeRegistry],
   optional: [ILabShell, ICommandPalette, IMainMenu],
-  activate(app, notebooks, shell, palette, menu) {
-    if (shell) void start(app, notebooks, shell, palette, menu);
+  activate(app, notebooks, rendermime, shell, palette, menu) {
+    if (shell) void start(app, notebooks, rendermime, shell, palette, menu);
   },
 };
 
 /**
  * @param {JupyterFrontEnd} app
  * @param {INotebookTracker} notebooks
+ * @param {IRenderMimeRegistry} rendermime
  * @param {ILabShell} shell
  */
-async function start(app, notebooks, shell, palette, menu) {
-  document.head.append(h("style", {}, styles, lessonStyles));
+async function start(app, notebooks, rendermime, shell, palette, menu) {
+  document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
   // JupyterLite removes this from the address, and opens it in a race with the restored workspace.
   const linkedPath = new URLSearchParams(location.search).get("path");
   const course = new Course(app.serviceManager.contents);
@@ -67,6 +72,13 @@ async function start(app, notebooks, shell, palette, menu) {
     const transfer = new Transfer(app, course, navigator);
     addCommands(app, course, navigator, transfer);
     addCourseBar(app, shell, course, navigator);
+    const panel = new CoursePanel(course, navigator, app.commands);
+    Widget.attach(panel, document.body);
+    app.commands.addCommand(COMMANDS.assignment, {
+      label: "Open assignment",
+      execute: () => transfer.openAssignment((folder) => panel.reveal(folder)),
+    });
+    addItemCommand(app.commands, course, navigator, rendermime);
     for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
     menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
     promoteDownload(app.commands);
@@ -98,7 +110,6 @@ function addCourseBar({ commands }, shell, course, navigator) {
   const bar = new CourseBar(course, navigator, commands);
   view.changed.connect(() => bar.update());
   shell.add(bar, "header");
-  Widget.attach(new CoursePanel(course, navigator, commands), document.body);
 }
 
 /**
@@ -111,16 +122,40 @@ function addCommands({ commands }, course, navigator, transfer) {
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
   commands.addCommand(COMMANDS.restore, { label: "Restore my work", execute: () => transfer.restore() });
+  commands.addCommand(HAND_IN, { execute: ({ folder }) => transfer.handIn(course.assignmentAt(folder)) });
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
     // An exercise's notebook holds the answer.
-    isEnabled: () => Boolean(course.pageAt(navigator.currentLesson?.path)) && !navigator.currentLesson.isExercise,
+    isEnabled: () =>
+      Boolean(course.pageAt(navigator.currentLesson?.path)) &&
+      !course.assignmentAt(navigator.currentPath) &&
+      !navigator.currentLesson.isExercise,
     execute: () => transfer.reset(navigator.currentLesson),
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
   commands.addCommand(COMMANDS.theme, {
     label: () => `${otherTheme()} theme`,
     execute: () => commands.execute("apputils:change-theme", { theme: `JupyterLab ${otherTheme()}` }),
+  });
+}
+
+/**
+ * @param {CommandRegistry} commands
+ * @param {Course} course
+ * @param {Navigator} navigator
+ * @param {IRenderMimeRegistry} rendermime
+ */
+function addItemCommand(commands, course, navigator, rendermime) {
+  commands.addCommand(OPEN_ITEM, {
+    execute: async ({ folder, id }) => {
+      const assignment = course.assignmentAt(folder);
+      const item = [...assignment.items, ...assignment.reading].find((entry) => entry.id === id);
+      if (item.kind !== "question") return navigator.moveOn(item.path, item.kind === "task" ? item.id : undefined);
+      await course.readAnswer(assignment, item); // Another window may have changed it.
+      const renderer = rendermime.createRenderer("text/markdown");
+      await renderer.renderModel(rendermime.createModel({ data: { "text/markdown": item.content }, trusted: false }));
+      editAnswer(assignment, item, renderer.node, (text) => course.saveAnswer(assignment, item, text));
+    },
   });
 }
 

@@ -1,6 +1,7 @@
 import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
+import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { h } from "./elements.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -11,7 +12,7 @@ import { h } from "./elements.js";
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
 
-/** Moves the learner's work between the working folder and one file. The kernel does the packing and merging. */
+/** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
   #app;
   #course;
@@ -31,36 +32,55 @@ export class Transfer {
   async download() {
     const reply = await this.#call("Collecting your work…", "Your work was not downloaded", "download_reply()");
     if (!reply) return;
-    const bytes = Uint8Array.from(atob(reply.archive), (character) => character.charCodeAt(0));
-    const href = URL.createObjectURL(new Blob([bytes], { type: "application/zip" }));
-    h("a", { href, download: `k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip` }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 60000);
+    saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
     if (reply.notes.length) await report("Your work is downloaded", reply.notes);
   }
 
   restore() {
-    const input = h("input", { type: "file", accept: ".zip", onchange: () => this.#restore(input.files[0]) });
-    input.click();
+    chooseFile(".zip", "restore", async (_, encoded) => {
+      const reply = await this.#call(
+        "Restoring your work…",
+        "Your work was not restored",
+        `restore_reply("${encoded}")`,
+      );
+      if (!reply) return;
+      await this.#showChanges(reply);
+      await report("Your work is restored", reply.notes);
+    });
   }
 
-  async #restore(file) {
-    const failure = "Your work was not restored";
-    if (file.size > MAX_UPLOAD_BYTES) {
-      await showErrorMessage(failure, "This file is too large for the browser. Use `k8scourse work restore FILE`.");
-      return;
-    }
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-    const reply = await this.#call("Restoring your work…", failure, `restore_reply("${encoded}")`);
-    if (!reply) return;
-    await this.#course.refresh();
+  /** Asks for an assignment file and the learner's ID, and calls `reveal` with the assignment's folder. */
+  openAssignment(reveal) {
+    // Any name is accepted, because an LMS or a browser may have changed the extension.
+    chooseFile("", "open", async (name, encoded) => {
+      const known = this.#course.assignments;
+      const reply = await askForId(name, known[0]?.learner, async (id) => {
+        const opened = await this.#request(`open_reply("${encoded}", ${JSON.stringify(id)})`);
+        await this.#showChanges(opened);
+        return opened;
+      });
+      if (!reply) return;
+      const folder = PathExt.join(this.#course.root, reply.folder);
+      if (known.some((assignment) => assignment.folder === folder)) await report("The assignment is open", reply.notes);
+      reveal(folder);
+    });
+  }
+
+  async handIn(assignment) {
+    const call = `hand_in_reply(${JSON.stringify(PathExt.basename(assignment.folder))})`;
+    const reply = await this.#call("Collecting your answers…", "Your answers were not collected", call);
+    if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
+  }
+
+  /** Shows the files that the kernel has written. */
+  async #showChanges(reply) {
+    await this.#course.reload();
     for (const lesson of this.#navigator.lessons) {
       if (reply.written.some((path) => PathExt.join(this.#course.root, path) === lesson.path)) {
         await lesson.reload();
       }
       void lesson.reconnect();
     }
-    await report("Your work is restored", reply.notes);
   }
 
   /**
@@ -81,20 +101,24 @@ export class Transfer {
     if (reply) await lesson.reset(reply.cells);
   }
 
-  /** Calls a function of the archive module. Returns its result, or null after showing why it failed. */
+  /** Calls a function of replies.py. Returns its result, or null after showing why it failed. */
   async #call(progress, failure, call) {
     const notification = Notification.emit(progress, "in-progress", { autoClose: false });
     try {
-      await this.#saveDocuments();
-      const reply = await this.#withKernel((kernel) => evaluate(kernel, call));
-      if (reply.error) throw new Error(reply.error);
-      return reply;
+      return await this.#request(call);
     } catch (error) {
       void showErrorMessage(failure, error.message);
       return null;
     } finally {
       Notification.dismiss(notification);
     }
+  }
+
+  async #request(call) {
+    await this.#saveDocuments();
+    const reply = await this.#withKernel((kernel) => evaluate(kernel, call));
+    if (reply.error) throw new Error(reply.error);
+    return reply;
   }
 
   /** The kernel reads the disk, where a written answer is missing until its editor has saved it. */
@@ -129,8 +153,30 @@ export class Transfer {
   }
 }
 
+/** Lets the learner choose a file, and calls `use` with its name and its content in base64. */
+function chooseFile(accept, verb, use) {
+  const onchange = async () => {
+    const [file] = input.files;
+    if (file.size > MAX_UPLOAD_BYTES) {
+      await showErrorMessage("This file is too large for the browser", `Use the command: k8scourse work ${verb} FILE`);
+      return;
+    }
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    await use(file.name, btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")));
+  };
+  const input = h("input", { type: "file", accept, onchange });
+  input.click();
+}
+
+function saveFile(name, encoded) {
+  const bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
+  const href = URL.createObjectURL(new Blob([bytes], { type: "application/zip" }));
+  h("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60000);
+}
+
 async function evaluate(kernel, call) {
-  const module = '__import__("importlib").import_module("k8scourse.course.learner.archive")';
+  const module = '__import__("importlib").import_module("k8scourse.course.learner.replies")';
   const code = `__import__("IPython").display.display({"application/json": ${module}.${call}}, raw=True)`;
   const request = kernel.requestExecute({ code, store_history: false, stop_on_error: false });
   let result;

@@ -13,7 +13,7 @@ from k8scourse.kube.machinery.yaml_writer import dump_yaml
 
 _HEADER = """\
 # The faults from which each learner gets one for each goal. Keep this file private.
-# `k8scourse task faults` wrote it. Delete the faults that you do not want, but only before you hand out the exam.
+# `k8scourse task faults` wrote it. Delete the faults that you do not want. After the exam, use `drop` in course.yaml.
 """
 
 

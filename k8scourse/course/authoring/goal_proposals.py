@@ -110,7 +110,7 @@ def _behavior_goals(obj: Object, settings: Settings, after: Cluster) -> Iterator
             yield goal, _matching(settings, r"spec\.(rules|ingressClassName)")
     for path, rule in _matching(settings, r".*readinessProbe\.\w+\.port"):
         text = f"{_title(obj)} has a readiness probe of the type `{path[-2]}`, which succeeds."
-        has_probe = {"field": {**_address(obj), "path": format_path(path), "absent": False}}
+        has_probe = {"field": {**_address(obj), "path": format_path(path), "matches": ".+"}}
         yield GoalProposal(f"{_name(obj)}-probe", text, [has_probe, *readiness([obj])]), [(path, rule)]
     for path, rule in _matching(settings, r".*\.containers\[0\]\.env"):
         variable = rule.get("includes", {})

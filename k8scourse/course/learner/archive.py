@@ -33,9 +33,9 @@ from k8scourse.course.learner.assignments import (
     assignment_files,
     attempt_key,
     find_assignment,
-    has_own_cells,
     item_status,
     log_name,
+    typed_cells,
 )
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
 from k8scourse.course.learner.progress import Progress
@@ -419,9 +419,9 @@ class _Merge:
     def _add_handout(self, name: str, restored: Item, present: Item) -> None:
         local = self.local(name)
         other = self._files[name]
-        if local is not None and (cell_sources(local) == cell_sources(other) or not has_own_cells(other, restored)):
+        if local is not None and typed_cells(other, restored) <= typed_cells(local, present):
             return
-        if local is None or (present.variant == restored.variant and not has_own_cells(local, present)):
+        if local is None or (present.variant == restored.variant and not typed_cells(local, present)):
             self.writes[name] = other
         else:
             self._keep_both(name, other, f"{name.removesuffix('.ipynb')}.restored", ".ipynb", "you changed it here too")

@@ -142,10 +142,10 @@ def _add_cells(notebook: dict[str, Any], cells: list[dict[str, Any]]) -> None:
             notebook["cells"].append({**cell, "id": f"own-{number}"})
 
 
-def has_own_cells(content: bytes, item: Item) -> bool:
-    """Return whether an item's notebook holds anything that neither the assignment nor a log has."""
-    cells = _own_cells(content, item)
-    return cells is None or not all(is_log(cell["source"].partition("\n")[2]) for cell in cells)
+def typed_cells(content: bytes | None, item: Item) -> set[str]:
+    """Return what an item's notebook holds that neither the assignment nor a log has."""
+    sources = (cell["source"] for cell in _own_cells(content, item) or ())
+    return {source for source in sources if not is_log(source.partition("\n")[2])}
 
 
 def item_status(assignment: LearnerAssignment, item: Item, read: Reader) -> ItemStatus:

@@ -1,6 +1,6 @@
 """The class roster (a CSV file) and the secret from which variants are derived.
 
-The `learner` column (the ID with which a learner opens an assignment) is required; `name` and `email` are optional. Other columns, such as
+The `learner` column (the learner's ID) is required; `name` and `email` are optional. Other columns, such as
 extensions, groups and LMS IDs, are preserved.
 """
 

@@ -50,8 +50,9 @@ class SimilarityFinding:
     """The probability that guessed values match the variant of at least one classmate."""
 
     def __str__(self) -> str:
+        values = ", ".join(self.values)
         odds = f"1 in {round(1 / max(self.chance, 1e-9)):,} by chance"
-        return f"{self.learner}, {self.exercise}: solves the variant of {self.other} with {', '.join(self.values)} ({odds})"
+        return f"{self.learner}, {self.exercise}: solves the variant of {self.other} with {values} ({odds})"
 
 
 class IdenticalLogs:

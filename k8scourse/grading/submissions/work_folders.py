@@ -43,6 +43,7 @@ class WorkFolders:
             for folder in path.parents[:2]
             if folder.name == ATTEMPTS_FOLDER and f"/{ATTEMPTS_FOLDER}/" in submission.display_path(path)
         }
+        self.roots.update(path.parents[2] for path in submission.other_files if self.is_manifest(path))
 
     def __contains__(self, path: Path) -> bool:
         return not self.roots.isdisjoint(path.parents)

@@ -93,3 +93,22 @@ def test_all_schema_errors_are_reported_at_once(capsys: pytest.CaptureFixture[st
     assert run(CHECK) == 2
     places = re.findall(r"(\w+\.yaml):\d+", capsys.readouterr().err)
     assert places == ["exercise.yaml", "exercise.yaml", "exercise.yaml"]
+
+
+@pytest.mark.slow
+def test_drafted_goals_accept_other_settings_with_the_same_effect() -> None:
+    Path("start.yaml").write_text(
+        MANIFEST.replace("        env:", "        ports: [{name: http, containerPort: 80}]\n        env:")
+    )
+    probe = '{"op":"add","path":"/spec/template/spec/containers/0/readinessProbe","value":{"httpGet":{"port":80}}}'
+    solution = (
+        f"kubectl patch deployment web --type=json -p '[{probe}]'\n"
+        "kubectl set env deployment/web MODE=live\n"
+        "kubectl create pdb web --selector=app=web --min-available=1\n"
+    )
+    Path("solution.sh").write_text(solution)
+    assert run(DRAFT) == 0
+    task = load_task(FOLDER)
+    assert grade(task, solution.replace(":80", ':"http"').replace("min-available=1", "max-unavailable=0")).complete
+    for old, new in (("app=web", "app=nothing"), (":80", ":81"), ("live", "test")):
+        assert not grade(task, solution.replace(old, new)).complete

@@ -24,12 +24,12 @@ from k8scourse.course.tasks.variants import Variant, substitute_variables
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.effort import long_except
 
-EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "library"
+EXAMPLE = Path(__file__).parents[3] / "k8scourse/course/exam/example"
 
 
 @pytest.fixture(scope="module")
-def exam() -> PrivateExam:
-    loaded = load_task(EXAMPLE, strict=True)
+def exam(tmp_path_factory: pytest.TempPathFactory) -> PrivateExam:
+    loaded = load_task(copy_example(tmp_path_factory.mktemp("course") / "examples/library"), strict=True)
     assert isinstance(loaded, PrivateExam)
     return loaded
 
@@ -140,8 +140,34 @@ def test_undoing_the_operator_does_not_solve_a_task_with_a_wrong_stated_value(ex
     broken = with_faults(exam, {goal: [fault]}, stated=["client", "account"])
     variant = broken.variant("1")
     repair = substitute_variables(patch("service/$(loans)", "/spec/selector/app", "$(loans)"), variant.values)
-    assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if not goal.earned] == [goal]
+    assert [goal.id for goal in check_answer(broken, variant, {"": repair}).goals if goal.verdict != "passed"] == [goal]
     assert check_answer(broken, variant, {"": broken.faults(variant)[0].fix}).complete
+
+
+@pytest.mark.parametrize(
+    ("script", "earned"),
+    [
+        ("kubectl get pods", 0),
+        (patch("deploy/$(catalog)", f"{PROBE}/httpGet/path", "/"), 2),
+        (patch("deploy/$(catalog)", f"{PROBE}/httpGet/path", "/index.html"), 2),
+        (patch("deploy/$(catalog)", PROBE), 0),
+        ("kubectl scale deploy/$(catalog) --replicas=$(replicas)", 2),
+    ],
+)
+def test_each_repaired_fault_earns_its_share_of_a_goal(exam: PrivateExam, script: str, earned: int) -> None:
+    goal, fault = generated(exam, "catalog/probe-3")
+    broken = with_faults(exam, {goal: [fault]}, stated=["replicas"])
+    variant = broken.variant("1")
+    result = check_answer(broken, variant, {"": substitute_variables(script, variant.values)})
+    assert (result.goals[0].earned, result.penalty) == (earned, 0)
+
+
+def test_an_overlooked_value_is_reported_with_both_values_and_not_as_a_change(exam: PrivateExam) -> None:
+    broken = with_faults(exam, {}, stated=["account"])
+    variant = broken.variant("1")
+    loans = check_answer(broken, variant, {"": "kubectl get pods"}).goals[1]
+    for text in (loans.found, broken.answer_key(variant).partition("```")[0]):
+        assert sum(key in text for key in ("reader", "writer", "owner")) == 2 and "changed" not in text
 
 
 def test_a_stated_value_that_nothing_tests_is_reported(tmp_path: Path) -> None:
@@ -151,12 +177,12 @@ def test_a_stated_value_that_nothing_tests_is_reported(tmp_path: Path) -> None:
     manifest.write_text(manifest.read_text().replace("$(replicas)", "2").replace("metadata: {labels:", annotation))
     exam = load_task(folder)
     assert isinstance(exam, PrivateExam)
-    (error,) = stated_value_errors(with_faults(exam, {}, stated=["size"]))
-    assert error.startswith("catalog: a wrong value of $(size) is not noticed")
+    (error,) = stated_value_errors(with_faults(exam, {}, stated=["replicas"]))
+    assert error.startswith("catalog: a wrong value of $(replicas) is not noticed")
 
 
 def copy_example(folder: Path, old: str = "", new: str = "") -> Path:
-    shutil.copytree(EXAMPLE, folder, copy_function=shutil.copyfile)
+    shutil.copytree(EXAMPLE, folder, ignore=shutil.ignore_patterns("faults.yaml"), copy_function=shutil.copyfile)
     (folder / "exercise.yaml").write_text((EXAMPLE / "exercise.yaml").read_text().replace(old, new))
     return folder
 
@@ -187,13 +213,13 @@ def test_a_private_exam_goes_from_its_manifests_to_a_grade(tmp_path: Path, monke
     assert main(["task", "faults", str(folder)]) == 2
     assert main(["course", "assign", "midterm"]) == 0
 
-    notebook = json.loads(Path("handouts/midterm/ada/exams/midterm.ipynb").read_text())
+    notebook = json.loads(Path("handouts/midterm/preview/exams/midterm.ipynb").read_text())
     handout = parse_handout(notebook["cells"][1]["source"][-1].removeprefix("%handout "))
     attempt = Attempt(handout, handout.variant(handout.raw["variant"]), tmp_path / "work")
     assert "not available" in attempt.run("course explain deployment/reminders").stdout
     variables, requirement = content["variables"], handout.raw["goals"][2]["goal"]
-    pool = next(pool["name"] for pool in variables["pool"] if pool["purpose"] in requirement)
-    resource = next(kind["resource"] for kind in variables["reads"] if kind["meaning"] in requirement)
+    pool = next(pool["name"] for pool in variables["pool"] if pool["name"] in requirement)
+    resource = next(kind for kind in variables["resource"] if kind in requirement)
     attempt.run(patch("deploy/reminders", "/spec/template/spec/nodeSelector/pool", pool))
     attempt.run(patch("deploy/reminders", "/spec/template/spec/tolerations/0/value", pool))
     attempt.run(patch("role/read-settings", "/rules/0/resources", [resource]))

@@ -1,17 +1,12 @@
 """Rosters, secrets and what is handed out."""
 
-import json
 from pathlib import Path
 
 import pytest
 
-from k8scourse.cli import course
-from k8scourse.course.loader import TaskNotFoundError, exercise_ids, find_task, select_exercises
-from k8scourse.course.tasks.handout import variant_id
-from k8scourse.grading.classroom.handouts import PRACTICE_NOTICE, exercise_files, write_handouts
-from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret, variant_for
+from k8scourse.course.loader import TaskNotFoundError, exercise_ids, select_exercises
+from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, read_roster, read_secret
 from tests.grading.classes import PLACE_ID, PREDICT_ID, make_exercises
-from tests.grading.workshop import parse
 
 SECRET = "0123456789abcdef"
 
@@ -73,53 +68,9 @@ def test_a_secret_that_can_be_guessed_is_rejected(tmp_path) -> None:
     assert read_secret(path) == SECRET
 
 
-def test_each_learner_gets_the_variant_that_the_grader_derives(tmp_path, root) -> None:
-    exercise = find_task(PLACE_ID, root)
-    learners = [Learner(f"l{number}") for number in range(6)]
-    done = write_handouts(exercise_files([exercise], learners, SECRET), tmp_path / "out")
-    assert done.written == tuple(f"l{number}/demo/place.ipynb" for number in range(6))
-    apps = set()
-    for learner in learners:
-        text = (tmp_path / "out" / learner.id / "demo/place.ipynb").read_text("utf-8")
-        data = json.loads(text)
-        variant = variant_for(exercise, learner.id, SECRET)
-        assert data["metadata"]["k8scourse"]["variant"] == variant_id(variant.seed)
-        assert SECRET not in text
-        apps.add(variant.values["app"])
-    assert len(apps) > 1
-
-
-def test_an_edited_notebook_is_not_overwritten(tmp_path, root) -> None:
-    exercise, out = find_task(PREDICT_ID, root), tmp_path / "out"
-    write_handouts(exercise_files([exercise], [Learner("ada"), Learner("bob")], SECRET), out)
-    (out / "ada/demo/predict.ipynb").write_text("mine", "utf-8")
-    again = write_handouts(exercise_files([exercise], [Learner("ada"), Learner("bob")], SECRET), out)
-    assert (again.written, again.kept) == ((), ("ada/demo/predict.ipynb",))
-    assert (out / "ada/demo/predict.ipynb").read_text("utf-8") == "mine"
-
-
 def test_exercises_are_chosen_by_chapter_or_by_id(root) -> None:
     assert select_exercises(None, exercise_ids(root)) == [PLACE_ID, PREDICT_ID]
     assert select_exercises(["demo"], exercise_ids(root)) == [PLACE_ID, PREDICT_ID]
     assert select_exercises([PREDICT_ID], exercise_ids(root)) == [PREDICT_ID]
     with pytest.raises(TaskNotFoundError, match="did you mean demo/place"):
         select_exercises(["demo/plac"], exercise_ids(root))
-
-
-def test_assign_writes_handouts_and_rejects_a_short_secret(tmp_path, root, capsys) -> None:
-    roster(tmp_path, "learner\nada\nbob\n")
-    (tmp_path / "secret").write_text(SECRET, "utf-8")
-    words = [
-        "assign",
-        "--roster",
-        f"{tmp_path}/roster.csv",
-        "--secret-file",
-        f"{tmp_path}/secret",
-        "--out",
-        f"{tmp_path}/o",
-    ]
-    assert course.main(parse(root, words)) == 0
-    assert capsys.readouterr().out == f"{PRACTICE_NOTICE}\nWrote 4 files for 2 learners to {tmp_path}/o\n"
-    (tmp_path / "secret").write_text("x", "utf-8")
-    assert course.main(parse(root, words)) == 2
-    assert "fewer than 16" in capsys.readouterr().err

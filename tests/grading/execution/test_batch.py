@@ -23,26 +23,25 @@ from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.host.output import MANIFEST
 from tests.grading.classes import BROKEN, HOSTILE_ANSWERS, OVER_A_LIMIT, PLACE_ID, hostile_class, write
 from tests.grading.execution.test_grader import grader
-from tests.grading.workshop import run_grade
+from tests.grading.workshop import OUT, run_grade, write_workshop
 
 pytestmark = pytest.mark.slow
 
-SIGNS = dict.fromkeys(
-    ("gradebook.db", "class.html", "class.csv", "final-grades.csv", "answers.csv", "grades.jsonl", "journal.jsonl")
-)
+SIGNS = dict.fromkeys(("class.csv", "final-grades.csv", "answers.csv", "grades.jsonl", "journal.jsonl"))
 
 
-def run(submissions: Path, out: Path, root: Path, *words: str) -> str:
-    return run_grade(root, submissions, "--out", out, *words)
+def run(submissions: Path, folder: Path, root: Path, jobs: int = 1, **settings: object) -> str:
+    write_workshop(folder, root, submissions, **settings)
+    return run_grade(folder, "--jobs", jobs)
 
 
 class Graded:
     """A hostile class that was graded once."""
 
     def __init__(self, folder: Path, root: Path) -> None:
-        self.root, self.submissions, self.out = root, folder / "submissions", folder / "grades"
+        self.root, self.submissions, self.out = root, folder / "submissions", folder / OUT
         self.earned = hostile_class(self.submissions, root)
-        self.printed = run(self.submissions, self.out, root, "--jobs", "1")
+        self.printed = run(self.submissions, folder, root)
 
     @property
     def records(self) -> dict[str, LearnerGrades]:
@@ -109,14 +108,14 @@ def test_an_outdated_answer_is_open(graded) -> None:
 
 
 def test_one_worker_or_two_resumed_or_not_give_the_same_bytes(graded, tmp_path) -> None:
-    two = run(graded.submissions, tmp_path / "two", graded.root, "--jobs", "2")
-    assert two.replace(str(tmp_path / "two"), "") == graded.printed.replace(str(graded.out), "")
-    journal = tmp_path / "two" / "journal.jsonl"
+    two = run(graded.submissions, tmp_path, graded.root, jobs=2)
+    assert two.replace(str(tmp_path / OUT), "") == graded.printed.replace(str(graded.out), "")
+    journal = tmp_path / OUT / "journal.jsonl"
     journal.write_bytes(journal.read_bytes()[: journal.stat().st_size // 2])
-    run(graded.submissions, tmp_path / "two", graded.root, "--jobs", "2")
+    run(graded.submissions, tmp_path, graded.root, jobs=2)
     for path in sorted(graded.out.rglob("*")):
         if path.suffix in (".csv", ".json", ".html") or path.name == "grades.jsonl":
-            assert (tmp_path / "two" / path.relative_to(graded.out)).read_bytes() == path.read_bytes(), path
+            assert (tmp_path / OUT / path.relative_to(graded.out)).read_bytes() == path.read_bytes(), path
 
 
 class Counting:
@@ -179,13 +178,12 @@ def test_the_roster_says_who_belongs_to_the_class(tmp_path) -> None:
 def test_a_roster_brings_names_missing_learners_and_variants(tmp_path, graded) -> None:
     (tmp_path / "roster.csv").write_text('learner,name\nada,"=HYPERLINK(""evil"")"\nbob,<script>x</script>\n', "utf-8")
     (tmp_path / "secret").write_text("a secret that is long enough", "utf-8")
-    words = ["--roster", str(tmp_path / "roster.csv"), "--secret-file", str(tmp_path / "secret"), "--jobs", "1"]
-    run(graded.submissions, tmp_path / "out", graded.root, *words)
-    found = {row["learner"]: row for row in rows(tmp_path / "out" / "class.csv")}
+    run(graded.submissions, tmp_path, graded.root, roster="roster.csv", secret_file="secret")
+    found = {row["learner"]: row for row in rows(tmp_path / OUT / "class.csv")}
     assert found["ada"]["name"] == '\'=HYPERLINK("evil")'
     assert found["bob"]["pending"] == "2", "an unmatched submission may be Bob's"
     assert set(found) == {"ada", "bob"}
-    page = (tmp_path / "out" / "reports" / "bob.html").read_text("utf-8")
+    page = (tmp_path / OUT / "reports" / "bob.html").read_text("utf-8")
     assert "<script" not in page
     assert "&lt;script&gt;x&lt;/script&gt;" in page
 
@@ -206,7 +204,7 @@ def test_no_cell_of_a_csv_file_is_a_formula_and_every_row_is_whole(graded) -> No
 
 
 def test_the_gradebook_has_a_row_per_learner_and_exercise(graded) -> None:
-    database = sqlite3.connect(graded.out / "gradebook.db")
+    database = sqlite3.connect(graded.out.parent / "gradebook.db")
     count = database.execute("select count(*), sum(earned), sum(earned is null) from grades").fetchone()
     expected = [grade for record in graded.records.values() for grade in record.grades]
     open_grades = sum(grade.earned is None for grade in expected)
@@ -223,7 +221,7 @@ def test_grading_again_replaces_and_doubles_nothing(graded, tmp_path) -> None:
     for name in ("ada", "foreign", "hostile-html"):
         shutil.copytree(graded.submissions / name, tmp_path / "s" / name)
     for number in range(2):
-        run(tmp_path / "s", tmp_path / str(number), graded.root, "--gradebook", url, "--jobs", "1")
+        run(tmp_path / "s", tmp_path / str(number), graded.root, gradebook=url)
         database = sqlite3.connect(tmp_path / "book.db")
         counts.append(
             [database.execute(f"select count(*) from {t}").fetchone() for t in ("learners", "grades", "goals")]
@@ -316,14 +314,9 @@ def test_the_order_of_work_changes_no_grade(graded, tmp_path) -> None:
 
 @pytest.mark.long
 def test_the_hash_seed_of_python_changes_no_byte(graded, tmp_path) -> None:
-    code = (
-        "import pathlib, sys; from k8scourse.cli import course; from tests.grading.workshop import parse\n"
-        "sys.exit(course.main(parse(pathlib.Path(sys.argv[1]), sys.argv[2:])))"
-    )
-    words = ["grade", "--submissions", str(graded.submissions), "--out", str(tmp_path), "--jobs", "1"]
+    write_workshop(tmp_path, graded.root, graded.submissions)
+    words = ["course", "grade", "lab", "-C", str(tmp_path), "--jobs", "1"]
     seed = "2" if os.environ.get("PYTHONHASHSEED") == "1" else "1"  # another one than that of the class above
     environment = {**os.environ, "PYTHONHASHSEED": seed}
-    subprocess.run(
-        [sys.executable, "-c", code, str(graded.root), *words], env=environment, check=True, stdout=subprocess.DEVNULL
-    )
-    assert (tmp_path / "grades.jsonl").read_bytes() == (graded.out / "grades.jsonl").read_bytes()
+    subprocess.run([sys.executable, "-m", "k8scourse", *words], env=environment, check=True, stdout=subprocess.DEVNULL)
+    assert (tmp_path / OUT / "grades.jsonl").read_bytes() == (graded.out / "grades.jsonl").read_bytes()

@@ -24,6 +24,7 @@ from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.tables import METADATA
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from tests.grading.classes import PLACE_ID
+from tests.grading.workshop import write_workshop
 
 TESS = Author("Tess", "graded", now=lambda: "2026-11-03T08:00:00Z")
 OVERRIDES = Path("overrides.yaml")
@@ -202,11 +203,13 @@ def test_the_command_line_returns_points_and_reports_the_history(tmp_path, root,
     own.grade(graded("ada", 1))
     own.book.close()
 
+    write_workshop(tmp_path, root, "submissions", gradebook=place)
+
     def run(*words: str) -> tuple[int, str]:
         parser = argparse.ArgumentParser()
         gradebook.add_parser(parser.add_subparsers())
         out = io.StringIO()
-        return gradebook.main(parser.parse_args(["gradebook", *words, "--gradebook", place]), out=out), out.getvalue()
+        return gradebook.main(parser.parse_args(["gradebook", *words, "-C", str(tmp_path)]), out=out), out.getvalue()
 
     code, said = run(
         "points", "ada", PLACE_ID, "2", "--comment", "Fine.", "--reason", "unclear question", "--author", "Ben"

@@ -10,6 +10,7 @@ from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.submissions.collection import collect
 from tests.grading.classes import archive, notebook, place, solved
+from tests.grading.workshop import OUT
 
 GRADEBOOK = (
     "Student,ID,SIS Login ID,Section,Pods (9001),Essay (9002),Assignments Current Score,Final Score\r\n"
@@ -31,10 +32,9 @@ def test_a_class_goes_from_canvas_to_canvas_by_its_own_numbers(tmp_path, root, g
         },
     )
     (tmp_path / "grades.csv").write_text(GRADEBOOK, "utf-8", newline="")
-    (tmp_path / "rules.yaml").write_text("late: {per_day: 10, at_most: 30}\n", "utf-8")
-    words = ["--worksheet", tmp_path / "grades.csv", "--canvas-assignment", "Pods", "--rules", tmp_path / "rules.yaml"]
-    grade(submissions, "--out", tmp_path / "out", "--exercises", "demo/place", *words)
-    rows = list(csv.reader(io.StringIO((tmp_path / "out" / "canvas-grades.csv").read_text("utf-8"), newline="")))
+    late = {"per_day": 10, "at_most": 30}
+    grade(submissions, exercises=["demo/place"], worksheet="grades.csv", canvas_assignment="Pods", late=late)
+    rows = list(csv.reader(io.StringIO((tmp_path / OUT / "canvas-grades.csv").read_text("utf-8"), newline="")))
     assert rows == [
         ["Student", "ID", "SIS Login ID", "Section", "Pods (9001)"],
         ["", "", "", "", "Manual Posting"],

@@ -13,6 +13,7 @@ from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.moodle import write_feedback
 from k8scourse.grading.submissions.collection import collect
 from tests.grading.classes import archive, notebook, place, solved, write
+from tests.grading.workshop import OUT
 
 HEADER = (
     '"Identifier","Full name","ID number","Email address","Status","Grade","Maximum grade","Grade can be changed",'
@@ -29,7 +30,7 @@ WORKSHEET = (
         '"Participant 103","Bob Late",,bob@example.org,"No submission",,100.00,Yes,-,-,\n'
     )
 )
-RULES = "due: 2026-11-01 23:59\nlate: {per_day: 20}\ntime_zone: UTC\n"
+RULES = {"due": "2026-11-01 23:59", "late": {"per_day": 20}, "time_zone": "UTC"}
 
 
 @pytest.fixture
@@ -53,15 +54,11 @@ def table(path: Path) -> list[dict[str, str]]:
 
 def test_a_class_goes_from_moodle_to_moodle(tmp_path, downloaded, grade) -> None:
     (tmp_path / "sheet.csv").write_text(WORKSHEET, "utf-8")
-    (tmp_path / "rules.yaml").write_text(RULES, "utf-8")
     (tmp_path / "class.csv").write_text(
         "learner;name;email\nada;;ADA@example.org\nzoe;Zoë Müller;\nbob;Late Bob;\n", "utf-8"
     )
-    out = tmp_path / "out"
-    printed = grade(
-        downloaded, "--out", out, "--worksheet", tmp_path / "sheet.csv", "--rules", tmp_path / "rules.yaml",
-        "--roster", tmp_path / "class.csv", "--exercises", "demo/place",
-    )  # fmt: skip
+    out = tmp_path / OUT
+    printed = grade(downloaded, worksheet="sheet.csv", roster="class.csv", exercises=["demo/place"], **RULES)
     assert "onlinetext.html is not a notebook" in printed
     before, after = table(tmp_path / "sheet.csv"), table(out / "moodle-grades.csv")
     # Ada is half a day late: 20% of 3 points less make 2.4 of 3, of which Moodle wants hundredths.

@@ -7,6 +7,7 @@ import pytest
 
 from k8scourse.grading.submissions.collection import collect
 from tests.grading.classes import notebook, place, solved, write
+from tests.grading.workshop import OUT
 
 MONDAY, TUESDAY = "2026-11-02 08:30:00.123456 UTC", "2026-11-03 08:30:00.000000 UTC"
 
@@ -25,11 +26,9 @@ def exchange(tmp_path, root):
 
 @pytest.mark.parametrize(("attempts", "earned"), [("last", 1.0), ("best", 3.0)])
 def test_the_policy_selects_which_attempt_counts(tmp_path, exchange, grade, attempts: str, earned: float) -> None:
-    (tmp_path / "rules.yaml").write_text(f"attempts: {attempts}\n", "utf-8")
-    words = ["--exercises", "demo/place", "--rules", tmp_path / "rules.yaml"]
     for _ in range(2):
-        grade(exchange, "--out", tmp_path / "out", "--exchange", exchange, *words)
-    (row,) = csv.DictReader((tmp_path / "out" / "final-grades.csv").read_text("utf-8-sig").splitlines())
+        grade(exchange, "--exchange", exchange, exercises=["demo/place"], attempts=attempts)
+    (row,) = csv.DictReader((tmp_path / OUT / "final-grades.csv").read_text("utf-8-sig").splitlines())
     assert float(row["earned"]) == earned
     for time in (MONDAY, TUESDAY):
         name = hashlib.md5(f"secret of {time}place".encode()).hexdigest()

@@ -1,11 +1,11 @@
 """Check statistics, misconceptions and the class report."""
 
 import itertools
-from pathlib import Path
 
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.reports.class_page import ClassPage, class_page
 from k8scourse.grading.reports.item_analysis import anonymize, class_statistics
+from k8scourse.grading.review.layout import Site
+from k8scourse.grading.review.statistics import statistics_page
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from tests.grading.classes import PLACE_ID, place, with_final_grades
 
@@ -51,12 +51,10 @@ def test_names_go_as_whole_words_only() -> None:
     assert anonymize("ada adapts, ADA@x.org", Learner("ada", "Ada", "ada@x.org")) == "… adapts, …"
 
 
-def test_the_page_escapes_whatever_learners_write(tmp_path, root) -> None:
+def test_the_page_escapes_whatever_learners_write(root) -> None:
     evil = "</pre><script>alert(1)</script>"
     records = [record(1, True, False, False, misconception="m", text=evil)]
     people = {"l1": Learner("l1", "Bob")}
-    page = class_page(class_statistics(with_final_grades(records), people, [place(root)]), [], people, {evil: [evil]})
-    assert "<script" not in page.replace('<script type="module">', "", 1) and "&lt;script&gt;" in page
-    (tmp_path / "class.html").write_text(page, "utf-8")
-    shown = ClassPage(Path(tmp_path))._repr_html_()
-    assert shown.count("<") == 2 and 'sandbox="allow-scripts"' in shown
+    statistics = class_statistics(with_final_grades(records), people, [place(root)])
+    page = statistics_page(Site("Test", "token", ["lab"], "lab"), statistics)
+    assert "<script" not in page.partition("<body")[2] and "&lt;script&gt;" in page

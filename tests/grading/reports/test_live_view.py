@@ -3,13 +3,14 @@
 import io
 
 from k8scourse.cli import grade as command
+from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.live_view import LabProgress, lines
 from k8scourse.grading.scores.grades import LearnerGrades
 from tests.grading.classes import PLACE_ID, answer, notebook, place, pod, solved, write
 from tests.grading.conftest import HereWorkers
 from tests.grading.execution.test_grader import grader, submit
-from tests.grading.workshop import parse
+from tests.grading.workshop import OUT, parse, write_workshop
 
 
 def test_attempts_and_minutes_count_from_the_first_failure(tmp_path, root, here) -> None:
@@ -37,15 +38,14 @@ def test_the_page_and_the_terminal_follow_the_folder(tmp_path, root, monkeypatch
     monkeypatch.setattr(command, "WorkerPool", HereWorkers)
     write(tmp_path / "lab" / "ada.ipynb", solved(place(root), place=False))
     write(tmp_path / "lab" / "bob.ipynb", notebook())
-    args = parse(
-        root,
-        ["grade", "--watch", "--submissions", str(tmp_path / "lab"), "--out", str(tmp_path), "--exercises", PLACE_ID],
-    )
+    write_workshop(tmp_path, root, "lab", exercises=[PLACE_ID])
+    course = load_course(tmp_path)
+    args = parse("grade", "lab", "--watch")
     out = io.StringIO()
-    command._watch(args, command.GradingJob.for_workshop(args), out, rounds=2)
+    command._watch(args, command.GradingJob.of(course, course.assignments["lab"]), out, rounds=2)
     assert out.getvalue().count("ada: demo/place, place, 1 attempt in 0 min") == 1, (
         "what has not changed is not repeated"
     )
-    page = (tmp_path / "live.html").read_text("utf-8")
+    page = (tmp_path / OUT / "live.html").read_text("utf-8")
     assert '<meta http-equiv="refresh"' in page and "Put the pod on its node: 0 of 2 done" in page
-    assert not (tmp_path / "gradebook.db").exists()
+    assert not (tmp_path / "grades/gradebook.db").exists()

@@ -6,6 +6,7 @@ import pytest
 
 from k8scourse.cli.main import main
 from tests.grading.classes import PLACE_ID, archive, place, solved, write
+from tests.grading.workshop import OUT, write_workshop
 from tests.host.folders import snapshot, user_file
 
 
@@ -17,30 +18,31 @@ def submissions(tmp_path, root) -> Path:
 @pytest.mark.parametrize(
     "name", ["class.csv", "final-grades.csv", "results.db", "journal.jsonl", "reports", "reports/ada.html", "live.html"]
 )
-def test_conflict_names_the_folder_and_changes_nothing(tmp_path, submissions, grade, capsys, name):
-    user_file(tmp_path / "out" / name)
+def test_conflict_names_the_folder_and_changes_nothing(tmp_path, submissions, grade, capsys, root, name):
+    write_workshop(tmp_path, root, submissions)
+    user_file(tmp_path / OUT / name)
     before = snapshot(tmp_path)
-    grade(submissions, "--out", tmp_path / "out", *(["--watch"] if name == "live.html" else []), code=2)
-    assert f"{tmp_path / 'out'}: contains {name}" in capsys.readouterr().err
+    grade(submissions, *(["--watch"] if name == "live.html" else []), code=2)
+    assert f"{tmp_path / OUT}: contains {name}" in capsys.readouterr().err
     assert snapshot(tmp_path) == before
 
 
 def test_rerun_keeps_gradebook_and_added_files(tmp_path, submissions, grade):
-    out = tmp_path / "out"
-    grade(submissions, "--out", out)
-    options = ["--reason", "appeal", "--gradebook", f"sqlite:///{out}/gradebook.db"]
+    out = tmp_path / OUT
+    grade(submissions)
+    options = ["--reason", "appeal", "-C", str(tmp_path)]
     assert main(["gradebook", "points", "ada", PLACE_ID, "1.25", *options]) == 0
     added = [user_file(out / name) for name in ("notes", "reports/notes.html", "unpacked/notes")]
-    grade(submissions, "--out", out)
+    grade(submissions)
     assert "1.25" in (out / "final-grades.csv").read_text()
     assert {path.read_text() for path in added} == {"mine"}
     assert not list(out.rglob("*.ipynb"))
 
 
 def test_preview_does_not_claim_files_it_never_wrote(tmp_path, submissions, grade):
-    grade(submissions, "--out", tmp_path / "out", "--dry-run")
-    roster = user_file(tmp_path / "out" / "class.csv")
-    grade(submissions, "--out", tmp_path / "out", code=2)
+    grade(submissions, "--dry-run")
+    roster = user_file(tmp_path / OUT / "class.csv")
+    grade(submissions, code=2)
     assert roster.read_text() == "mine"
 
 
@@ -48,7 +50,7 @@ def test_only_own_feedback_is_replaced_in_the_exchange(tmp_path, root, grade):
     folder = tmp_path / "submitted" / "ada" / "ps1"
     write(folder / "a.ipynb", solved(place(root)))
     user_file(folder / "submission_secret.txt")
-    words = [tmp_path / "submitted", "--out", tmp_path / "out", "--exchange", tmp_path]
+    words = [tmp_path / "submitted", "--exchange", tmp_path]
     grade(*words)
     grade(*words)
     (page,) = (tmp_path / "feedback").iterdir()

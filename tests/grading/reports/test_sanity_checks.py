@@ -10,38 +10,37 @@ from k8scourse.grading.classroom.roster import variant_for
 from tests.grading.classes import PLACE_ID, PREDICT_ID, answer, code, made_for, notebook, place, solved, write
 
 LATE = b"2026-11-02 09:30:00 UTC"
-RULED = ("s", "--exercises", PLACE_ID, "--rules", "rules.yaml")
+RULED = {"exercises": [PLACE_ID], "due": "2026-11-01", "late": {"per_day": 50}, "attempts": "best"}
 
 
 @pytest.fixture(autouse=True)
 def desk(tmp_path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("rules.yaml").write_text("due: 2026-11-01\nlate: {per_day: 50}\nattempts: best\n", "utf-8")
 
 
 def total() -> tuple[float, int]:
     """What the only learner has, and of how many points."""
-    (row,) = csv.DictReader(Path("grades/final-grades.csv").read_text("utf-8-sig").splitlines())
+    (row,) = csv.DictReader(Path("grades/lab/final-grades.csv").read_text("utf-8-sig").splitlines())
     return float(row["earned"]), int(row["points"])
 
 
 def test_last_weeks_exercise_is_neither_added_nor_evaluated_by_this_weeks_rules(root, grade) -> None:
     write(Path("s/ada/a.ipynb"), solved(place(root)))
     write(Path("s/ada/timestamp.txt"), LATE)
-    grade(*RULED)
+    grade("s", **RULED)
     write(Path("s/ada/a.ipynb"), notebook(answer(PREDICT_ID, "n1")))
-    assert "Grades that change" not in grade("s", "--exercises", PREDICT_ID)
+    assert "Grades that change" not in grade("s", exercises=[PREDICT_ID])
     assert total() == (0, 1)
 
 
 def test_an_answer_seen_with_and_without_its_time_is_one_late_try(root, grade) -> None:
     write(Path("s/ada/a.ipynb"), solved(place(root)))
-    assert "the deadline can't be checked" in grade(*RULED)
+    assert "the deadline can't be checked" in grade("s", **RULED)
     note = write(Path("s/ada/timestamp.txt"), LATE)
-    assert "0 increased, 1 decreased" in grade(*RULED)
-    assert "<strong>1.5 of 3 points" in Path("grades/reports/ada.html").read_text("utf-8")
+    assert "0 increased, 1 decreased" in grade("s", **RULED)
+    assert "<strong>1.5 of 3 points" in Path("grades/lab/reports/ada.html").read_text("utf-8")
     note.unlink()
-    grade(*RULED)
+    grade("s", **RULED)
     assert total() == (1.5, 3)
 
 
@@ -49,7 +48,7 @@ def test_a_time_that_a_learner_has_uploaded_is_not_believed(root, grade) -> None
     folder = Path("s/Ada Lovelace_17_assignsubmission_file")
     write(folder / "a.ipynb", solved(place(root)))
     write(folder / "timestamp.txt", b"2020-01-01 00:00:00 UTC")
-    assert "no submission time" in grade(*RULED)
+    assert "no submission time" in grade("s", **RULED)
 
 
 def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_other_is_named(root, grade) -> None:
@@ -57,10 +56,10 @@ def test_an_untouched_notebook_hides_no_answer_and_of_two_answers_the_other_is_n
     starter = answer_cell(exercise, exercise.instance(exercise.variant("self-study")), exercise.parts[0])
     write(Path("s/ada/place.ipynb"), notebook(code(starter), origin=made_for(exercise, "self-study")))
     write(Path("s/ada/place (1).ipynb"), solved(exercise))
-    assert "ATTENTION" not in grade("s", "--exercises", PLACE_ID)
+    assert "ATTENTION" not in grade("s", exercises=[PLACE_ID])
     assert total() == (3, 3)
     write(Path("s/ada/draft.ipynb"), solved(exercise, place=False))
-    assert "ada/draft.ipynb has a different answer" in grade("s", "--exercises", PLACE_ID)
+    assert "ada/draft.ipynb has a different answer" in grade("s", exercises=[PLACE_ID])
 
 
 def test_another_secret_writes_no_grade(root, grade, capsys) -> None:
@@ -70,7 +69,7 @@ def test_another_secret_writes_no_grade(root, grade, capsys) -> None:
         origin = made_for(exercise, variant_for(exercise, name, "r" * 20).seed)
         write(Path("s", name, "a.ipynb"), notebook(answer(PLACE_ID, "x"), origin=origin))
     for letter, exit_code in (("w", 2), ("r", 0)):
-        assert not Path("grades/final-grades.csv").exists()
+        assert not Path("grades/lab/final-grades.csv").exists()
         Path("secret").write_text(letter * 20, "utf-8")
-        grade("s", "--roster", "class.csv", "--secret-file", "secret", code=exit_code)
+        grade("s", roster="class.csv", secret_file="secret", code=exit_code)
     assert "no notebook matches the variants" in capsys.readouterr().err

@@ -122,7 +122,7 @@ def test_no_page_contains_markup_from_a_submission(graded) -> None:
         site = client.site
         urls = [site.url("replay", learner="ada", task=PLACE_ID), site.url("report", learner="ada"), site.url()]
         urls += [site.answer_url(Place(learner, task)) for learner in ("ada", "bob") for task in (PLACE_ID, WHY)]
-        urls += [site.url("file", name="class.html"), site.answer_url(Place("<img src=x>", ""))]
+        urls += [site.url("statistics"), site.answer_url(Place("<img src=x>", ""))]
         for url in urls:
             text = client.request(url).text
             assert "&lt;img src=x" in text and "<img src=x" not in text, url
@@ -144,3 +144,13 @@ def test_requests_need_the_token_the_host_and_the_origin(graded) -> None:
         launch = urlsplit(client.server.launch_url).path
         assert [client.request(launch).status for _ in range(2)] == [302, 403]
     assert not Path("overrides.yaml").exists()
+
+
+def test_one_decision_settles_a_wrong_upload_until_the_right_file_arrives(graded) -> None:
+    with reviewing(graded) as client:
+        url = client.site.answer_url(Place("bob", PLACE_ID))
+        assert client.request(url, form_for(client, url, percent="101")).status == 400
+        assert client.request(url, form_for(client, url, percent="0", note="Wrong file.")).status == 303
+    assert graded.column("canvas-grades.csv", "ID", "Homework (9)")["202"] == "0"
+    graded.submit(download("canvas", {"bob": {"place.yaml": graded.manifest("bob").encode()}}))
+    assert graded.grade()["bob"] == "3"

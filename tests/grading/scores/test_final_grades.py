@@ -1,17 +1,17 @@
 """Final grades are computed from check results and the grading policy."""
 
 from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.policy import (
     GradingPolicy,
     InvalidExtensionError,
     check_extensions,
-    check_names,
-    read_rules,
 )
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.scores.final_grades import GradeOverride, compute_final_grades
@@ -19,21 +19,22 @@ from k8scourse.grading.scores.grades import Grade
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 
 TEXT = """\
-due: 2026-11-01
 time_zone: Europe/Berlin
 late: {per_day: 10, at_most: 50, grace: 15m, refused_after: 1w}
 drop_lowest: 1
-exercises:
-  rbac: {due: 2026-11-08 12:00}
-  rbac/x: {late: {per_day: 0}}
 """
+
+
+def read_rules(folder: Path, text: str) -> GradingPolicy:
+    assignments = "assignments: {lab: {tasks: [taints/drain-a-node], due: 2026-11-01}}"
+    rest = "" if text.startswith("[") else f"title: Test\nroster: false\n{'' if 'assignments' in text else assignments}"
+    (folder / "course.yaml").write_text(f"{text}\n{rest}", "utf-8")
+    return load_course(folder).assignments["lab"].policy
 
 
 @pytest.fixture
 def rules(tmp_path) -> GradingPolicy:
-    path = tmp_path / "rules.yaml"
-    path.write_text(TEXT, "utf-8")
-    return read_rules(path)
+    return read_rules(tmp_path, TEXT)
 
 
 def grade(
@@ -83,13 +84,6 @@ def test_extensions_stand_in_the_roster_for_everything_a_chapter_or_an_exercise(
         InvalidExtensionError, match="roster, learner ada, column extension: 'soon' is not a valid extension"
     ):
         check_extensions(rules, [Learner("ada", more={"extension": "soon"})])
-
-
-def test_the_nearest_rule_counts(rules) -> None:
-    assert mark(grade(8, "2026-11-08T11:30:00Z", name="rbac/y"), rules).earned == 7
-    assert mark(grade(8, "2026-11-08T11:30:00Z", name="rbac/x"), rules).earned == 8
-    with pytest.raises(ValueError, match='the rules refer to unknown exercise "rbac"'):
-        check_names(rules, ["taints/a"])
 
 
 def test_an_open_try_keeps_the_question_open_unless_nothing_could_be_better() -> None:
@@ -146,20 +140,18 @@ def test_a_later_submission_never_earns_more(earned: int, seconds: int) -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("due: tomorrow", "rules.yaml:1: due"),
+        ("assignments: {lab: {due: tomorrow}}", "course.yaml:1: assignments.lab.due"),
         ("drop_lowst: 1", "did you mean drop_lowest?"),
-        ("late: {per_day: 200}", "rules.yaml:1: late.per_day"),
+        ("late: {per_day: 200}", "course.yaml:1: late.per_day"),
         ("time_zone: Europe/Berlon", "time_zone: is not a time zone"),
-        ("due: 2026-13-45", "month must be in 1..12"),
+        ("assignments: {lab: {tasks: [taints], due: 2026-13-45}}", "month must be in 1..12"),
         ("[1]", "must contain a single mapping"),
         ("a: [", "is not YAML"),
     ],
 )
 def test_what_is_wrong_with_rules_is_reported_with_its_place(tmp_path, text: str, expected: str) -> None:
-    path = tmp_path / "rules.yaml"
-    path.write_text(text, "utf-8")
     with pytest.raises(InvalidScenarioFileError) as caught:
-        read_rules(path)
+        read_rules(tmp_path, text)
     assert expected in str(caught.value)
 
 

@@ -1,7 +1,6 @@
 """The file from Download my work, from a learner's workbench to the final grade."""
 
 import json
-import shutil
 from pathlib import Path
 
 import pytest
@@ -15,7 +14,7 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.session.actions import Action
 from tests.grading.classes import PLACE_ID, PREDICT_ID, fill_in
-from tests.grading.downloads import SECRET, download
+from tests.grading.downloads import NAMES, SECRET, download, opened
 
 TASK, OTHER_TASK = "concepts/start-a-deployment", "concepts/remove-an-application"
 POINTS = str(find_task(TASK).points)
@@ -23,8 +22,12 @@ POINTS = str(find_task(TASK).points)
 
 def receive_handouts(course) -> None:
     course.hand_out()
-    for folder in Path("handouts/homework").iterdir():
-        shutil.copytree(folder, Path("work", folder.name, "homework"))
+    for learner in NAMES:
+        opened(learner, Path("work", learner))
+
+
+def file_of(learner: str, name: str) -> Path:
+    return next(Path("work", learner).glob(f"assignments/*/{name}"))
 
 
 def open_handout(learner: str, name: str = PLACE_ID) -> Attempt:
@@ -71,11 +74,11 @@ def test_the_log_is_graded_although_the_notebook_was_not_saved(course, layout) -
 def test_a_log_replaces_its_older_copy_but_not_an_answer_that_was_typed_later(course) -> None:
     receive_handouts(course)
     attempt = apply(open_handout("ada"), course.manifest("ada", 0))
-    fill_in(Path("work/ada/homework/demo/place.ipynb"), attempt.answers()[""])
+    fill_in(file_of("ada", "demo/place.ipynb"), attempt.answers()[""])
     apply(attempt, course.manifest("ada", 1))
     for learner, points in (("bob", 3), ("cyd", 1)):
         apply(open_handout(learner), course.manifest(learner, 0))
-        fill_in(Path(f"work/{learner}/homework/demo/place.ipynb"), course.manifest(learner, points))
+        fill_in(file_of(learner, "demo/place.ipynb"), course.manifest(learner, points))
     assert hand_in(course) == {"ada": "1", "bob": "3", "cyd": "", "eve": "0"}
 
 
@@ -99,7 +102,7 @@ def test_self_study_work_is_never_graded_against_other_values(course) -> None:
 def test_a_recorded_score_earns_nothing_and_another_version_is_pending(course) -> None:
     receive_handouts(course)
     apply(open_handout("ada"), course.manifest("ada", 1)).remember("earned", 3)
-    apply(open_handout("bob"), course.manifest("bob")).remember("version", "0123456789ab 0.0.1")
+    apply(open_handout("bob"), course.manifest("bob", 1)).remember("version", "0123456789ab 0.0.1")
     damaged = apply(open_handout("cyd"), course.manifest("cyd")).journal.path
     damaged.write_bytes(damaged.read_bytes().replace(b'"line"', b'"lime"'))
     assert hand_in(course) == {"ada": "", "bob": "", "cyd": "", "eve": "0"}
@@ -114,8 +117,8 @@ def test_choices_and_written_answers_are_in_the_download(course) -> None:
     receive_handouts(course)
     for learner in ("ada", "bob", "cyd"):
         open_handout(learner, PREDICT_ID).choose("node", "n2")
-    Path("work/bob/homework/why.md").write_text("Because.")
-    Path("work/cyd/homework/why.md").unlink()
+    file_of("bob", "why.md").write_text("Because.")
+    file_of("cyd", "why.md").unlink()
     totals = hand_in(course)
     assert [totals[learner] for learner in ("ada", "bob", "cyd")] == ["1", "", ""]
 

@@ -12,7 +12,7 @@ import yaml
 from k8scourse.course.authoring.detours import Rehearsal
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.learner.exercise_notebook import handout_text
+from k8scourse.course.learner.exercise_notebook import public_part
 from k8scourse.course.loader import find_task, load_solution
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout
@@ -187,9 +187,9 @@ def test_grader_workbench_and_handout_allow_what_a_correct_answer_does(
     variant = task.variant("1")
     rehearsal = Rehearsal(task, variant)
     rehearsal.enter({"": answer})
-    cell = json.loads(handout_text(task, variant))["cells"][1]["source"][-1]
+    cell = public_part(task, variant)
     assert "nodeport" not in cell.lower()
-    handout = parse_handout(cell.removeprefix("%handout "))
+    handout = parse_handout(cell)
     results = grade(task, answer), rehearsal.check(), check_answer(handout, variant, {"": answer})
     assert [result.earned for result in results] == [earned] * 3
 

@@ -1,0 +1,136 @@
+// The dialogs in which a learner enters their ID, writes an answer and hands in.
+import { dueText } from "./assignment.js";
+import { mark, pointsText } from "./assignment-views.js";
+import { h } from "./elements.js";
+
+/** JupyterLab's own dialog takes Enter from a text area, and cannot stay open after a button was pressed. */
+function showModal(title, subtitle, ...content) {
+  const attributes = { class: "k8s-dialog", "aria-label": title, "data-lm-suppress-shortcuts": "true" };
+  const dialog = h("dialog", attributes, h("h2", {}, title), h("small", {}, subtitle), content);
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  return dialog;
+}
+
+const button = (label, onclick) => h("button", { type: "button", class: "k8s-shell-button", onclick }, label);
+
+const mainButton = (label, attributes = {}) =>
+  h("button", { class: "k8s-shell-button k8s-shell-primary", ...attributes }, label);
+
+const actions = (...controls) => h("div", { class: "k8s-dialog-actions" }, controls);
+
+/**
+ * Asks for the learner's ID until `open` accepts it.
+ * @param {(id: string) => Promise<any>} open
+ * @returns {Promise<any>} The result of `open`, or undefined if the learner cancels.
+ */
+export function askForId(fileName, suggestion, open) {
+  const input = h("input", { value: suggestion, required: "", autocapitalize: "none", spellcheck: "false" });
+  const problem = h("p", { role: "alert" });
+  const submit = mainButton("Open");
+  const form = h(
+    "form",
+    {},
+    h("label", {}, "Your ID", input),
+    h("small", {}, "Use the ID that your instructor gave you. It selects your own version of the exercises."),
+    problem,
+    actions(
+      button("Cancel", () => dialog.close()),
+      submit,
+    ),
+  );
+  const dialog = showModal("Open an assignment", fileName, form);
+  let result;
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    submit.disabled = true;
+    submit.textContent = "Opening…";
+    try {
+      result = await open(input.value);
+      dialog.close();
+    } catch (error) {
+      problem.textContent = error.message;
+      submit.disabled = false;
+      submit.textContent = "Open";
+      input.select();
+    }
+  });
+  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(result)));
+}
+
+/**
+ * Shows a written question. The answer is saved as the learner types.
+ * @param {HTMLElement} question
+ * @param {(text: string) => Promise<void>} save
+ */
+export function editAnswer(assignment, item, question, save) {
+  let saved = assignment.answers.get(item.path) ?? "";
+  let saving = Promise.resolve();
+  let hasFailed = false;
+  const editor = h("textarea", { rows: "10", autofocus: "" }, saved);
+  const status = h("small", { role: "status" }, "Your answer is saved as you type.");
+  const saveLatest = async () => {
+    const text = editor.value;
+    if (text !== saved) await save(text);
+    saved = text;
+    hasFailed = false;
+    if (text === editor.value) status.textContent = "Saved";
+  };
+  const reportFailure = () => {
+    hasFailed = true;
+    status.textContent = "Not saved. Copy your text before you close this, and check your connection.";
+  };
+  const flush = async () => {
+    saving = saving.then(saveLatest).catch(reportFailure);
+    await saving;
+    status.toggleAttribute("data-failed", hasFailed);
+  };
+  const close = async (event) => {
+    event.preventDefault();
+    await flush();
+    if (!hasFailed || confirm("Your latest changes are not saved. Discard them?")) dialog.close();
+  };
+  const warn = (event) => editor.value !== saved && event.preventDefault();
+  const dialog = showModal(
+    item.title,
+    `${assignment.name} · ${pointsText(item.points)} · ${dueText(item.due)}`,
+    question,
+    h("label", {}, "Your answer", editor),
+    actions(status, mainButton("Done", { onclick: close })),
+  );
+  editor.addEventListener("input", () => {
+    if (!hasFailed) status.textContent = "Saving…";
+    void flush();
+  });
+  dialog.addEventListener("cancel", close);
+  addEventListener("beforeunload", warn);
+  dialog.addEventListener("close", () => removeEventListener("beforeunload", warn));
+}
+
+/** Shows what a submission holds, and offers to download it. */
+export function confirmHandIn(assignment, { name, items, notes }, download) {
+  const order = ["empty", "started", "done"];
+  const rows = items
+    .toSorted((first, second) => order.indexOf(first.state) - order.indexOf(second.state))
+    .map(({ title, state, detail }) =>
+      h("li", { "data-state": state }, mark(state), h("span", {}, title), h("small", {}, detail)),
+    );
+  const empty = items.filter(({ state }) => state === "empty").length;
+  const warnings = empty ? [`${empty} of ${items.length} ${empty === 1 ? "has" : "have"} no answer.`, ...notes] : notes;
+  const nextStep = h("p", { role: "status" }, "Download the file, and submit it where your instructor asks for it.");
+  const back = button("Keep working", () => dialog.close());
+  const onclick = () => {
+    download();
+    nextStep.replaceChildren(h("b", {}, "One step is left: "), "submit ", h("code", {}, name), " to your instructor.");
+    back.textContent = "Close";
+  };
+  const dialog = showModal(
+    `Hand in ${assignment.name}`,
+    `Your ID: ${assignment.learner} · ${dueText(assignment.due)}`,
+    h("ul", { tabindex: "0", "aria-label": "Answers" }, rows),
+    ...warnings.map((text) => h("p", { role: "alert" }, text)),
+    nextStep,
+    actions(back, mainButton("Download the file", { onclick, autofocus: "" })),
+  );
+}

@@ -1,0 +1,83 @@
+// How an assignment is shown in the Course menu, and at the end of its exercises.
+import { dueText } from "./assignment.js";
+import { h, progressBar } from "./elements.js";
+
+/** @import {CommandRegistry} from "@lumino/commands" */
+/** @import {Assignment} from "./assignment.js" */
+
+export const OPEN_ITEM = "k8scourse:open-assignment-item";
+export const HAND_IN = "k8scourse:hand-in";
+const STATES = { done: "done", started: "started", new: "not started", empty: "empty", page: "reading" };
+
+export const mark = (state) =>
+  h("span", { class: "k8s-course-mark", "data-state": state, role: "img", "aria-label": STATES[state] });
+
+export const pointsText = (points) => (points === 1 ? "1 point" : `${points} points`);
+
+export const scoreText = ({ solved, total }) => `${solved} of ${total} done`;
+
+export function handInButton(commands, { folder }, className) {
+  const onclick = () => commands.execute(HAND_IN, { folder });
+  return h("button", { type: "button", class: className, "data-key": `hand in ${folder}`, onclick }, "Hand in");
+}
+
+function itemButton(commands, { folder }, item, attributes, ...content) {
+  const onclick = () => commands.execute(OPEN_ITEM, { folder, id: item.id });
+  const common = { type: "button", "data-key": `${folder} ${item.id}`, disabled: !item.path, onclick };
+  return h("button", { ...common, ...attributes }, content);
+}
+
+/**
+ * Returns the content of an assignment's `details` element in the Course menu.
+ * @param {CommandRegistry} commands
+ * @param {Assignment} assignment
+ */
+export function menuEntry(commands, assignment, currentPath) {
+  const row = (item, state, note) => {
+    const isCurrent = item.kind === "exercise" && item.path === currentPath;
+    const ownDeadline = item.due && item.due !== assignment.due && h("small", {}, dueText(item.due));
+    const title = h("span", { class: "k8s-course-title" }, item.title, ownDeadline);
+    const attributes = { class: "k8s-course-row", "aria-current": isCurrent && "page" };
+    const detail = h("small", {}, item.path ? note : "update the course");
+    return h("li", {}, itemButton(commands, assignment, item, attributes, mark(state), title, detail));
+  };
+  const rows = assignment.reading.map((item) => row(item, "page", "reading"));
+  for (const item of assignment.items) {
+    const kind = item.kind === "question" ? "written, " : "";
+    rows.push(row(item, assignment.stateOf(item), kind + pointsText(item.points)));
+  }
+  return [
+    h(
+      "summary",
+      { "data-key": assignment.folder },
+      h("span", { class: "k8s-course-title" }, assignment.name, h("small", {}, dueText(assignment.due))),
+      h("small", {}, scoreText(assignment.score), progressBar(assignment.score)),
+    ),
+    h("ul", {}, rows),
+    h(
+      "div",
+      { class: "k8s-assignment-actions" },
+      h("small", {}, `Your ID: ${assignment.learner}`),
+      handInButton(commands, assignment, "k8s-shell-button k8s-shell-primary"),
+    ),
+  ];
+}
+
+/**
+ * Returns the content of the card at the end of an assignment's exercise.
+ * @param {CommandRegistry} commands
+ * @param {Assignment} assignment
+ */
+export function assignmentEnding(commands, assignment) {
+  const remaining = assignment.items.filter((item) => assignment.stateOf(item) !== "done");
+  const rows = remaining.map((item) =>
+    h("li", {}, mark(assignment.stateOf(item)), itemButton(commands, assignment, item, {}, item.title)),
+  );
+  return [
+    h("h2", { "data-done": rows.length === 0 }, `${assignment.name}: ${scoreText(assignment.score)}`),
+    h("ul", {}, rows),
+    progressBar(assignment.score),
+    h("p", {}, dueText(assignment.due)),
+    handInButton(commands, assignment, "k8s-shell-button k8s-shell-primary"),
+  ];
+}

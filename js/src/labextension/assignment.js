@@ -1,0 +1,67 @@
+import { PathExt } from "@jupyterlab/coreutils";
+
+const DEADLINE = new Intl.DateTimeFormat("en-US", {
+  month: "short",
+  day: "numeric",
+  year: "numeric",
+  hour: "numeric",
+  minute: "2-digit",
+  timeZoneName: "short",
+});
+
+/** Formats a deadline in the learner's time zone. */
+export function dueText(due) {
+  const time = Date.parse(due);
+  if (Number.isNaN(time)) return "No deadline";
+  return `${time < Date.now() ? "Was due" : "Due"} ${DEADLINE.format(time)}`;
+}
+
+/** An assignment that the learner has opened. The kernel has validated its manifest. */
+export class Assignment {
+  /** The written answers by path. @type {Map<string, string>} */
+  answers = new Map();
+  #course;
+
+  /** @param {import("./course.js").Course} course */
+  constructor(course, folder, manifest) {
+    this.#course = course;
+    this.folder = folder;
+    this.name = manifest.name;
+    this.learner = manifest.learner;
+    this.reading = manifest.reading.map((item) => this.#located(item));
+    this.items = manifest.items.map((item) => this.#located(item));
+  }
+
+  /** Adds the `path` of an item's page or answer, and the `key` of its progress. An exercise becomes a step. */
+  #located(item) {
+    const key = `${item.id} ${item.variant}`.trim();
+    const { steps, outline } = this.#course;
+    const paths = {
+      chapter: outline.chapters.find(({ number }) => String(number) === item.id)?.pages[0].path,
+      task: steps.find(({ tasks }) => tasks.some(({ id }) => id === item.id))?.path,
+      question: PathExt.join(this.folder, `${PathExt.basename(item.id)}.md`),
+    };
+    const path = item.kind in paths ? paths[item.kind] : PathExt.join(this.folder, `${item.id}.ipynb`);
+    return { ...item, key, path, tasks: item.kind === "exercise" ? [{ id: key, title: item.title }] : [] };
+  }
+
+  /** The earliest deadline, or "". An extension can give a single task a later one. */
+  get due() {
+    const deadlines = this.items.map(({ due }) => due).filter(Boolean);
+    return deadlines.sort((first, second) => Date.parse(first) - Date.parse(second))[0] ?? "";
+  }
+
+  /** An item is done when it has everything that the learner can check. */
+  stateOf(item) {
+    if (item.kind === "question") return this.answers.get(item.path)?.trim() ? "done" : "new";
+    const entry = this.#course.progress[item.key];
+    if (!entry) return "new";
+    const visiblePoints = item.points - item.hidden_points;
+    const isDone = visiblePoints > 0 ? entry.solved || entry.best >= visiblePoints : entry.answered;
+    return isDone ? "done" : "started";
+  }
+
+  get score() {
+    return { solved: this.items.filter((item) => this.stateOf(item) === "done").length, total: this.items.length };
+  }
+}

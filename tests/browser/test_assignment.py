@@ -1,0 +1,152 @@
+"""An assignment goes from its file through the learner's browser to the exported grade."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+from lab_in_browser import axe_findings, running_course
+from playwright.sync_api import Locator, Page, expect
+from site_in_browser import Site
+
+from k8scourse.grading.classroom.scaffold import create_course
+from tests.browser.test_journey import Learner
+from tests.grading.downloads import Course, download, open_attempt, opened
+from tests.grading.reviewing import QUESTION
+
+EXERCISE = "deployments/scale-out"
+FILE = Path("handouts/homework/homework.assignment")
+START = "Kubernetes without a cluster"
+ANSWER = "Because nodes fail.\nPods too."
+
+
+@pytest.fixture
+def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
+    create_course(tmp_path / "course")
+    monkeypatch.chdir(tmp_path / "course")
+    course = Course()
+    course.assignment = {
+        "chapters": ["concepts"],
+        "tasks": ["concepts/start-a-deployment"],
+        "exercises": [EXERCISE],
+        "written": {"why": {**QUESTION, "question": "What does a second **replica** protect against?"}},
+        "due": "2030-03-01 23:59",
+    }
+    course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nAda Lovelace,201,ada,K,\n")
+    course.run("course", "assign", "homework")
+    return course
+
+
+def menu(page: Page) -> Locator:
+    panel = page.get_by_role("navigation", name="Course")
+    if not panel.is_visible():
+        page.get_by_role("button", name="Course", exact=True).click()
+    return panel
+
+
+def inspect(part: Locator, step: str) -> None:
+    if folder := os.environ.get("K8SCOURSE_SCREENSHOTS"):
+        part.page.screenshot(path=Path(folder, f"assignment-{step}.png"))
+    assert axe_findings(part.page, part) == []
+
+
+def upload(page: Page, button: str, file: Path) -> Locator:
+    with page.expect_file_chooser() as chooser:
+        menu(page).get_by_role("button", name=button).click()
+    chooser.value.set_files(file.resolve())
+    return page.get_by_role("dialog")
+
+
+def downloaded(button: Locator) -> Path:
+    with button.page.expect_download() as event:
+        button.click()
+    path = Path(event.value.suggested_filename).resolve()
+    event.value.save_as(path)
+    return path
+
+
+def run(page: Page, after: str, command: str, output: str) -> None:
+    terminal = page.locator(".k8s-dock:visible .xterm-screen")
+    expect(terminal).to_contain_text(after)
+    terminal.click()
+    page.keyboard.type(f"{command}\n")
+    expect(terminal).to_contain_text(output)
+
+
+def open_and_answer(page: Page) -> None:
+    dialog = upload(page, "Open assignment", FILE)
+    dialog.get_by_label("Your ID").fill("lovelace")
+    page.keyboard.press("Enter")
+    expect(dialog.get_by_role("alert")).to_contain_text("lovelace")
+    inspect(dialog, "id")
+    page.keyboard.type("Ada\n")
+    page.get_by_role("button", name="Scale out a Deployment").click()
+    opened("ada", "copy")
+    replicas = open_attempt(Path("copy"), EXERCISE).task.raw["task"].split()[-2]
+    run(page, "UP-TO-DATE", f"kubectl scale deployment --all --replicas={replicas}", "scaled")
+    expect(page.locator("#jp-top-panel")).to_be_hidden()
+    bar = page.get_by_role("region", name="Course bar")
+    expect(bar).to_contain_text("1 of 3")
+    inspect(bar, "exercise")
+    menu(page).get_by_role("button", name="Why?").click()
+    dialog.get_by_label("Your answer").press_sequentially(ANSWER)
+    inspect(dialog, "question")
+    page.keyboard.press("Escape")
+    expect(dialog).to_be_hidden()
+    expect(menu(page)).to_contain_text("2 of 3")
+    inspect(menu(page), "menu")
+
+
+def hand_in_and_grade(page: Page, course: Course) -> None:
+    menu(page).get_by_role("button", name="Hand in").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog.get_by_role("img", name="done")).to_have_count(2)
+    expect(dialog.get_by_role("img", name="empty")).to_have_count(1)
+    file = downloaded(dialog.get_by_role("button", name="Download the file"))
+    inspect(dialog, "hand-in")
+    page.goto("about:blank")
+    course.submit(download("canvas", {"ada": {file.name: file.read_bytes()}}))
+    course.grade()
+    assert ANSWER in Path("grades/homework/reports/ada.html").read_text("utf-8")
+    course.run("gradebook", "points", "ada", "homework/why", "--rubric", "cause=2", "fix=0", "--reason", "graded")
+    course.grade()
+    assert course.column("canvas-grades.csv", "ID", "Homework (9)") == {"201": "12"}
+    assert not course.attention
+
+
+def test_work_survives_a_new_server_and_a_corrected_file(page: Page, course: Course, tmp_path: Path) -> None:
+    with running_course(tmp_path / "home") as lab:
+        Learner(page, lab, START)
+        menu(page).get_by_label("Complete course").check()
+        open_and_answer(page)
+        work = downloaded(menu(page).get_by_role("button", name="Download my work"))
+        page.goto("about:blank")
+    source = Path("exercises", EXERCISE, "exercise.yaml")
+    source.write_text(source.read_text().replace("Pods are running.", "Pods are up."))
+    course.hand_out()
+    with running_course(tmp_path / "library", "/user/ada") as lab:
+        learner = Learner(page, lab, START)
+        upload(page, "Restore my work", work).get_by_role("button", name="Ok").click()
+        expect(menu(page).get_by_label("Complete course")).to_be_checked()
+        # Even without its log, the notebook must not lose its answer.
+        next(lab.work.glob("my-work/deployments/*.jsonl")).unlink()
+        menu(page).get_by_role("button", name="Scale out a Deployment").click()
+        run(page, "scaled", "kubectl get pods", "RESTARTS")
+        dialog = upload(page, "Open assignment", FILE)
+        dialog.get_by_role("button", name="Open").click()
+        dialog.get_by_role("button", name="Ok").click()
+        expect(learner.goals).to_contain_text("Pods are up.")
+        expect(learner.panel).to_be_visible()
+        hand_in_and_grade(page, course)
+
+
+@pytest.mark.xdist_group("site")
+def test_an_assignment_is_opened_and_handed_in_on_the_static_site(site: Site, page: Page, course: Course) -> None:
+    # Another origin has its own storage, so that the other tests of the site do not see this work.
+    page.goto(f"{site.url.replace('127.0.0.1', 'localhost')}lab/index.html?path=notebooks/00-start.ipynb")
+    expect(page.get_by_role("heading", name=START)).to_be_visible()
+    open_and_answer(page)
+    page.reload()
+    expect(page.locator(".k8s-dock:visible .xterm-screen")).to_contain_text("scaled")
+    hand_in_and_grade(page, course)

@@ -1,0 +1,280 @@
+"""Random terms, compared with a simple model of what each learner has earned."""
+
+from __future__ import annotations
+
+import shutil
+import tempfile
+from contextlib import ExitStack, chdir
+from dataclasses import dataclass, field, replace
+from functools import cache
+from pathlib import Path
+
+import pytest
+import yaml
+from hypothesis import HealthCheck, Phase, settings
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+
+from k8scourse.course.content import content_dir
+from k8scourse.course.learner import archive
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.loader import find_task
+from k8scourse.course.tasks import model
+from k8scourse.grading.classroom.scaffold import create_course
+from k8scourse.grading.execution import request_handlers
+from k8scourse.grading.execution.journal import GradeJournal
+from tests.effort import examples
+from tests.grading.conftest import HereWorkers
+from tests.grading.downloads import Course, open_attempt, opened
+
+EXERCISE = "deployments/scale-out"
+WRITTEN = "homework/why"
+MILESTONES = yaml.safe_load((content_dir("exercises") / "project/project.yaml").read_text("utf-8"))["milestones"]
+MILESTONE = f"project/{MILESTONES[0]}"
+POINTS = {EXERCISE: 10, WRITTEN: 3, MILESTONE: find_task(MILESTONE).points}
+EXTRA = "kubectl create service nodeport extra --tcp=80"
+EDITS = {
+    "allow the extra": ("alternatives:\n", f"alternatives:\n  - {{description: Allowed., append: {EXTRA}}}\n"),
+    "change the values": ("[3, 5]", "[6, 8]"),
+    "reword": ("The number of running Pods is not", "Count the Pods. There must be"),
+}
+NUMBERS = {"ada": "201", "bob": "202"}
+LEARNERS = st.sampled_from(list(NUMBERS))
+WORK = st.lists(st.sampled_from(["extra", "right", "wrong", "write", "milestone"]), min_size=1, max_size=3)
+
+Answers = dict[str, tuple[str, ...]]
+"""The steps that a learner has taken on each item. Equal steps are the same answer."""
+
+
+class WrongGradeError(AssertionError):
+    """The export differs from the model."""
+
+
+@dataclass
+class Learner:
+    folder: Path
+    work: Answers = field(default_factory=lambda: dict.fromkeys(POINTS, ()))
+    submitted: Answers = field(default_factory=dict)
+    days_late: int = 0
+    graded: Answers = field(default_factory=dict)
+    first_seen: dict[object, int] = field(default_factory=dict)
+    """How late each answer was when a grading run first saw it."""
+    decided: Answers = field(default_factory=dict)
+    """The answers for which the instructor has entered 2 points."""
+
+
+@cache
+def solved_milestone() -> bytes:
+    with tempfile.TemporaryDirectory() as folder:
+        attempt = Attempt.open(MILESTONE, folder)
+        attempt.apply_solution()
+        assert attempt.check().complete
+        return archive.pack_work(Path(folder))[0]
+
+
+class Term(RuleBasedStateMachine):
+    def __init__(self) -> None:
+        super().__init__()
+        self.stack = ExitStack()
+        self.stack.enter_context(chdir(self.stack.enter_context(tempfile.TemporaryDirectory())))
+        self.patch = self.stack.enter_context(pytest.MonkeyPatch.context())
+        self.patch.setattr("k8scourse.cli.grade.WorkerPool", HereWorkers)
+        self.learners = {name: Learner(Path(name)) for name in NUMBERS}
+        self.edits: set[str] = set()
+        self.is_updated = False
+        self.days_late = 0
+        self.uploads = 0
+        self.course = Course()
+        Path("roster.csv").write_text("learner\nada\nbob\n")
+        create_course(Path("plan"), "term")
+        shutil.rmtree("exercises")
+        shutil.copytree("plan/exercises/deployments", "exercises/deployments")
+        rubric = {"reason": {"points": 3, "description": "A reason."}}
+        self.course.assignment = {
+            "exercises": [EXERCISE],
+            "tasks": yaml.safe_load(Path("plan/course.yaml").read_text())["assignments"]["project"]["tasks"],
+            "written": {"why": {"title": "Why?", "question": "Why?", "rubric": rubric}},
+            "due": "2030-03-01 23:59",
+            "late": {"per_day": 10},
+        }
+        self.course.use_worksheet("Student,ID,SIS Login ID,Section,Homework (9)\nA,201,ada,K,\nB,202,bob,K,\n")
+
+    def teardown(self) -> None:
+        self.stack.close()
+
+    @initialize(steps=WORK)
+    def begin(self, steps: list[str]) -> None:
+        self.assign(set(NUMBERS))
+        self.hand_in("ada", steps, is_next_day=False, is_graded=True)
+
+    # Learners
+
+    @rule(name=LEARNERS, steps=WORK)
+    def work(self, name: str, steps: list[str]) -> None:
+        learner = self.learners[name]
+        for step in steps:
+            if step == "milestone":
+                archive.restore_work(solved_milestone(), learner.folder)
+                learner.work[MILESTONE] = (step,)
+            elif step == "write":
+                learner.work[WRITTEN] += (step,)
+                with next(learner.folder.glob("assignments/*/why.md")).open("a") as file:
+                    file.write("Nodes fail. ")
+            else:
+                attempt = open_attempt(learner.folder, EXERCISE)
+                replicas = 2 if step == "wrong" else attempt.task.raw["task"].split()[-2]
+                attempt.run(f"kubectl scale deployment --all --replicas={replicas}")
+                if step == "extra":
+                    attempt.run(EXTRA)
+                learner.work[EXERCISE] += (step,)
+
+    @rule(name=LEARNERS, opens_first=st.booleans())
+    def move_to_another_computer(self, name: str, opens_first: bool) -> None:
+        learner = self.learners[name]
+        download = archive.pack_work(learner.folder)[0]
+        shutil.rmtree(learner.folder)
+        if opens_first:
+            opened(name, learner.folder)
+            open_attempt(learner.folder, EXERCISE)
+        archive.restore_work(download, learner.folder)
+
+    @rule(name=LEARNERS, steps=WORK | st.just([]), is_next_day=st.booleans(), is_graded=st.booleans())
+    def hand_in(self, name: str, steps: list[str], is_next_day: bool, is_graded: bool) -> None:
+        self.work(name, steps)
+        self.days_late = min(self.days_late + is_next_day, 5)
+        self.uploads += 1
+        learner = self.learners[name]
+        learner.submitted = dict(learner.work)
+        learner.days_late = self.days_late
+        folder = Path("submissions/homework", name)
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / "upload.zip").write_bytes(archive.hand_in(learner.folder, "homework").archive)
+        (folder / "timestamp.txt").write_text(f"2030-03-0{1 + self.days_late} 10:{self.uploads:02}:00 UTC")
+        if is_graded:
+            self.grade()
+
+    # The instructor
+
+    @rule(readers=st.sets(LEARNERS))
+    def assign(self, readers: set[str]) -> None:
+        self.course.hand_out()
+        for name in readers:
+            opened(name, self.learners[name].folder)
+
+    @rule(edit=st.sampled_from(list(EDITS)), lists_regrade=st.booleans())
+    def edit_the_task(self, edit: str, lists_regrade: bool) -> None:
+        path = Path("exercises", EXERCISE, "exercise.yaml")
+        if edit not in self.edits:
+            assert EDITS[edit][0] in path.read_text()
+            path.write_text(path.read_text().replace(*EDITS[edit]))
+        self.edits.add(edit)
+        if lists_regrade:
+            self.course.assignment["regrade"] = [EXERCISE]
+        self.grade()
+
+    @precondition(lambda self: not self.is_updated)
+    @rule()
+    def update_the_package(self) -> None:
+        """Install a build whose checker deducts less for a broken rule."""
+        check = request_handlers.check_answer
+        self.patch.setattr(
+            request_handlers, "check_answer", lambda *args, **more: replace(check(*args, **more), penalty_share=0.2)
+        )
+        for module in ("course.tasks.model", "grading.execution.grader"):
+            self.patch.setattr(f"k8scourse.{module}.build_id", lambda: "updated")
+        self.is_updated = True
+
+    @rule(name=LEARNERS, item=st.sampled_from([EXERCISE, WRITTEN]))
+    def override(self, name: str, item: str) -> None:
+        learner = self.learners[name]
+        if learner.graded.get(item):
+            self.course.run("gradebook", "points", name, item, "2", "--reason", "read it")
+            learner.decided[item] = learner.graded[item]
+
+    @rule()
+    def kill_the_grader(self) -> None:
+        """Stop a run between the journal and the gradebook, and leave the journal's last line half written."""
+
+        def die(*_: object) -> None:
+            raise KeyboardInterrupt
+
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(GradeJournal, "read", die)
+            self.course.grade(code=130)
+        journal = Path("grades/homework/journal.jsonl")
+        journal.write_bytes(journal.read_bytes()[:-40])
+
+    @rule()
+    def grade(self) -> None:
+        self.course.grade()
+        exported = self.course.column("canvas-grades.csv", "ID", "Homework (9)")
+        for name, learner in self.learners.items():
+            learner.graded = learner.submitted
+            expected = {item: self.earned(learner, item) for item in POINTS}
+            for item in (EXERCISE, WRITTEN):
+                compare(self.course.column("final-grades.csv", "learner", item)[name], expected[item])
+                assert expected[item] is not None or f"{name}, {item}" in self.course.attention
+            compare(exported[NUMBERS[name]], None if None in expected.values() else sum(expected.values()))
+
+    def earned(self, learner: Learner, item: str) -> float | None:
+        """The model. None is a pending grade."""
+        steps = learner.submitted.get(item)
+        if not steps:
+            return 0
+        days_late = learner.first_seen.setdefault((item, steps), learner.days_late)
+        if item == WRITTEN or item in learner.decided:
+            if learner.decided.get(item) != steps:
+                return None
+            if item == EXERCISE:
+                return 2
+            score = 2
+        elif steps[-1] == "wrong":
+            score = 0
+        elif "extra" in steps and "allow the extra" not in self.edits:
+            score = 8 if self.is_updated else 5
+        else:
+            score = POINTS[item]
+        return max(0, score - POINTS[item] * days_late / 10)
+
+
+def compare(cell: str, expected: float | None) -> None:
+    if (float(cell) if cell else None) != pytest.approx(expected):
+        raise WrongGradeError(f"exported {cell or 'nothing'}, but the learner has earned {expected}")
+
+
+def run_terms(count: int, **options: object) -> None:
+    common = {"stateful_step_count": 15, "deadline": None, "suppress_health_check": list(HealthCheck)}
+    run_state_machine_as_test(Term, settings=settings(max_examples=count, **common, **options))
+
+
+@pytest.mark.slow
+def test_every_exported_number_is_what_the_learner_has_earned() -> None:
+    run_terms(examples(6))
+
+
+def without_unsaved_text(name: str, content: bytes) -> bytes:
+    return b"" if name.endswith(".md") else content
+
+
+FAULTS = {
+    "a handout's log stays beside its notebook": ("course.learner.progress.working_folder", Path.cwd),
+    "grading draws the variants again": ("grading.classroom.course.with_record", lambda task, _: task),
+    "a written answer is packed unsaved": ("course.learner.archive._validated", without_unsaved_text),
+    "only the last milestone counts": (
+        "grading.classroom.course.select_tasks",
+        lambda *_: [f"project/{MILESTONES[-1]}"],
+    ),
+    "the cache ignores the solutions": (
+        "course.tasks.model.Task.grading_digest",
+        property(lambda task: f"{model.build_id()} {task.version}"),
+    ),
+}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fault", FAULTS)
+def test_the_model_notices_a_fault_in_grading(fault: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    target, replacement = FAULTS[fault]
+    monkeypatch.setattr(f"k8scourse.{target}", replacement)
+    with pytest.raises(WrongGradeError):
+        run_terms(100, derandomize=True, phases=[Phase.generate], report_multiple_bugs=False)
