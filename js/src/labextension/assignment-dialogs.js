@@ -33,7 +33,7 @@ export function askForId(fileName, suggestion, open) {
     "form",
     {},
     h("label", {}, "Your ID", input),
-    h("small", {}, "Use the ID that your instructor gave you. It selects your own version of the exercises."),
+    h("small", {}, "Use the ID that your instructor gave you. It selects your exercises."),
     problem,
     actions(
       button("Cancel", () => dialog.close()),

@@ -449,7 +449,8 @@ export class Lesson {
     this.#preparedKernel = kernel;
     this.#kernelName = kernel.name;
     runSilently(kernel, `${LOAD_COURSE}\nget_ipython().k8scourse_docks = True`);
-    this.#sendHandout(kernel);
+    const handout = this.#cells.map((cell) => magicLine(sourceOf(cell), "handout")).find(Boolean);
+    if (handout) runMagic(kernel, "handout", handout);
     const cells = this.#exercise ? writtenAnswers(this.#codeCells) : [];
     if (cells.length) runMagic(kernel, "recover_answer", JSON.stringify({ task: this.#exercise, cells }));
     if (recall(`cells ${this.path}`)?.kernel !== kernel.id) {
@@ -463,11 +464,6 @@ export class Lesson {
     this.#sendPredictions();
     const waiting = this.#cells.filter((cell) => this.#waitingCells.delete(cell));
     if (waiting.length) void NotebookActions.runCells(this.panel.content, waiting, this.panel.sessionContext);
-  }
-
-  #sendHandout(kernel) {
-    const handout = this.#cells.map((cell) => magicLine(sourceOf(cell), "handout")).find(Boolean);
-    if (handout) runMagic(kernel, "handout", handout);
   }
 
   /** Records the option of a prediction that the learner has opened, as soon as there is a kernel. */
@@ -623,8 +619,7 @@ export class Lesson {
     await this.panel.context.revert();
     this.#protect();
     this.#hideSetup();
-    if (this.kernel) this.#sendHandout(this.kernel);
-    if (this.#exercise) this.openTask(this.#exercise);
+    if (this.#exercise) this.openTask(this.#exercise); // A corrected ID changes the variant.
   }
 
   /** Replaces all cells, and starts again with a new cluster. */

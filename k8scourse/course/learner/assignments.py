@@ -138,6 +138,7 @@ def _add_cells(notebook: dict[str, Any], cells: list[dict[str, Any]]) -> None:
     for number, cell in enumerate(cells, 1):
         if target := empty.pop(cell["source"].partition("\n")[0], None):
             target["source"] = cell["source"]
+            target["metadata"] |= cell["metadata"]
         else:
             notebook["cells"].append({**cell, "id": f"own-{number}"})
 
