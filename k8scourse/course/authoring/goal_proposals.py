@@ -44,6 +44,8 @@ class GoalProposal(NamedTuple):
 
 def propose_goals(changes: Sequence[tuple[Object | None, Object | None]], after: Cluster) -> Iterator[GoalProposal]:
     """Yield goals for the settings and the behavior of objects, given as (old, new). Some may not hold after all."""
+    after = after.fork()
+    after.run("2m")  # Goals describe the state after a rollout, not during it.
     for old, new in changes:
         if new is None and old is not None:
             yield GoalProposal(f"{_name(old)}-deleted", f"{_title(old)} no longer exists.", [{"absent": _address(old)}])
@@ -136,9 +138,7 @@ def _variable_goal(obj: Object, variable: str, after: Cluster) -> GoalProposal |
     """Return the goal that a running container has a variable, or None if its image cannot show that."""
     metadata = obj["metadata"]
     command = f"exec -n {metadata['namespace']} {obj['kind'].lower()}/{metadata['name']} -- printenv {variable}"
-    running = after.fork()
-    running.run("2m")
-    output = running.kubectl(command)
+    output = after.kubectl(command)
     if output.exit_code:
         return None
     text = f"{_title(obj)} runs with the environment variable `{variable}={output.stdout.strip()}`."

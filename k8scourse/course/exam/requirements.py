@@ -23,6 +23,8 @@ def readiness(objects: Sequence[Object]) -> Iterator[Data]:
         elif obj["kind"] in ("Deployment", "StatefulSet") and (replicas := obj["spec"].get("replicas", 1)):
             for path in ("status.readyReplicas", "status.updatedReplicas"):
                 yield {"field": {**target, "path": path, "greater_than": replicas - 1}}
+            if obj["kind"] == "Deployment":  # In a stalled rollout, the ready Pods are not the updated ones.
+                yield {"field": {**target, "path": "status.unavailableReplicas", "absent": True}}
 
 
 def guards(goal: Data, fault: Data | None, shared: Sequence[Object], others: Sequence[Object]) -> Iterator[Data]:

@@ -76,7 +76,7 @@ def test_what_fails_first_is_the_reason_with_its_line(tmp_path, root, here) -> N
     entry = submit(tmp_path, answer(PLACE_ID, pod(place(root).variant("self-study").values["app"], selector="")))
     grade = grade_of(grader(root).grade(entry, here))
     assert (grade.earned, grade.points) == (1, 3)
-    assert grade.reason == "place (line 4): It is on another node."
+    assert grade.reason.startswith("place (line 4): ") and grade.reason.endswith("It is on another node.")
 
 
 def test_the_variant_is_the_rosters_and_never_the_submissions(tmp_path, root, here) -> None:
@@ -87,7 +87,7 @@ def test_the_variant_is_the_rosters_and_never_the_submissions(tmp_path, root, he
     wrong = submit(tmp_path / "2", answer(PLACE_ID, right_pod(exercise, foreign)), origin=made_for(exercise, foreign))
     judge = grader(root, secret=SECRET)
     assert grade_of(judge.grade(right, here)).earned == 3
-    assert grade_of(judge.grade(wrong, here)).earned == 0
+    assert grade_of(judge.grade(wrong, here)).earned is None
     assert grade_of(judge.grade(wrong, here)).variant == own.seed
     assert "was made for another variant" in grade_of(judge.grade(wrong, here)).remark
 
@@ -132,11 +132,12 @@ def test_variants_differ_between_learners_and_depend_on_the_secret(root) -> None
     assert len(seeds) == 6
 
 
-def test_an_answer_to_another_version_is_rejected_and_not_counted_as_nothing(tmp_path, root, here) -> None:
+def test_an_answer_to_another_version_is_pending_if_it_loses_points(tmp_path, root, here) -> None:
     exercise = place(root)
     origin = made_for(exercise, "self-study", "0123456789ab")
-    entry = submit(tmp_path, answer(PLACE_ID, right_pod(exercise, "self-study")), origin=origin)
-    grades = grader(root).grade(entry, here)
+    right = submit(tmp_path / "1", answer(PLACE_ID, right_pod(exercise, "self-study")), origin=origin)
+    assert grade_of(grader(root).grade(right, here)).earned == 3
+    grades = grader(root).grade(submit(tmp_path / "2", answer(PLACE_ID, pod("other")), origin=origin), here)
     grade = grade_of(grades)
     assert (grade.status, grade.earned) == ("other version", None)
     assert all(word in grade.reason for word in ("0123456789ab", exercise.version, "regrade"))

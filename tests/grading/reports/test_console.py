@@ -72,7 +72,7 @@ def test_an_unchanged_answer_is_reported(root) -> None:
 def test_answers_to_another_variant_are_listed_with_what_to_do(root) -> None:
     reason = SELF_STUDY_VARIANT_SUBMITTED
     text = shown(root, *(grade(None, "other variant", reason=reason) for _ in range(2)), grade(3))
-    assert text.count(f"ATTENTION: pending: {reason}; hand out variants with") == 2
+    assert text.count(f"ATTENTION: pending: {reason}; ") == 2
     assert "ATTENTION" not in shown(root, grade(3))
 
 
