@@ -13,7 +13,6 @@ import re
 import tempfile
 from contextlib import chdir
 from html import unescape
-from io import BytesIO
 from pathlib import Path
 from typing import Any
 
@@ -21,7 +20,6 @@ from execute_notebooks import ROOT, read_notebook, serialize_notebook, store
 from IPython.core.interactiveshell import InteractiveShell
 from IPython.utils.capture import capture_output
 from lab_in_browser import running_browser
-from PIL import Image
 from playwright.sync_api import Page
 
 import k8scourse
