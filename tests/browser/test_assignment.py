@@ -26,6 +26,7 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
     create_course(tmp_path / "course")
     monkeypatch.chdir(tmp_path / "course")
     course = Course()
+    Path("roster.csv").write_text("learner\nada\n")
     course.assignment = {
         "chapters": ["concepts"],
         "tasks": ["concepts/start-a-deployment"],

@@ -29,7 +29,7 @@ from tests.grading.downloads import Course, open_attempt, opened
 
 EXERCISE = "deployments/scale-out"
 WRITTEN = "homework/why"
-MILESTONES = yaml.safe_load((content_dir("exercises") / "project/project.yaml").read_text("utf-8"))["milestones"]
+MILESTONES = list(yaml.safe_load((content_dir("exercises") / "project/project.yaml").read_text("utf-8"))["milestones"])
 MILESTONE = f"project/{MILESTONES[0]}"
 POINTS = {EXERCISE: 10, WRITTEN: 3, MILESTONE: find_task(MILESTONE).points}
 EXTRA = "kubectl create service nodeport extra --tcp=80"
@@ -249,7 +249,7 @@ def run_terms(count: int, **options: object) -> None:
 
 @pytest.mark.slow
 def test_every_exported_number_is_what_the_learner_has_earned() -> None:
-    run_terms(examples(6))
+    run_terms(examples(6), phases=[Phase.reuse, Phase.generate])  # Shrinking would run hundreds of terms.
 
 
 def without_unsaved_text(name: str, content: bytes) -> bytes:
