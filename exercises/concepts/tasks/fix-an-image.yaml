@@ -48,7 +48,7 @@ walkthrough:
   shows: 0/1
 - diagnose: The events say exactly what the kubelet asked the registry for.
   run: kubectl describe pod $(name)
-  shows: Failed to pull
+  shows: Failed to pull image "$(fault.image)"
 - fix: The tag `24` does not exist. Version 2.4 has the tag `2.4`.
   when: tag
 - fix: Two letters of the name are swapped, so the registry does not know the image.

@@ -145,7 +145,7 @@ walkthrough:
   shows: 0/1
 - diagnose: The registry does not have this image. Compare it with `nginx:1.27`.
   run: kubectl events --types=Warning
-  shows: Failed to pull
+  shows: Failed to pull image "$(fault.image)"
 - fix: Correct the image.
   edit: shop.yaml
   replace:

@@ -87,13 +87,7 @@ walkthrough:
     sleep 20
     kubectl events --types=Warning
   shows: /bin/sh
-- fix: >-
-    Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
-    `--chmod` makes sure that the copy is executable.
-  edit: Dockerfile
-  replace:
-    COPY: COPY --chmod=755
-    CMD /$(app) --port=$(port): "ENTRYPOINT [\"/$(app)\"]\nCMD [\"--port=$(port)\"]"
+- fix: Use the exec form. A Pod's `args` replaces `CMD` and keeps `ENTRYPOINT`, so separate the program from its default argument.
 - verify: The container of a Pod with its own argument starts.
   minutes: 0
   run: |

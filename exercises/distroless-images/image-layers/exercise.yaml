@@ -68,14 +68,14 @@ solution: |
 walkthrough:
 - symptom: Each instruction that touches the file stores it again, and `rm` frees nothing.
   run: docker history app
-  shows: ["COPY", "RUN"]
+  shows: ["COPY*MB", "RUN*MB"]
 - fix: One `COPY` can set both the destination and the mode.
 - verify: One layer has the program.
   minutes: 0
   run: |
     docker build -q -t app .
     docker history app
-  shows: COPY
+  shows: COPY*MB
 alternatives:
 - description: This program also runs on scratch.
   answer: |

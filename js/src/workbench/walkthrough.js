@@ -1,6 +1,7 @@
 import { button, element } from "../dom.js";
 
 const LINE_TAGS = { decisive: "mark", added: "ins", removed: "del" };
+const SCROLL_MARGIN = 24;
 
 /** The solution, one step at a time, so that a learner can stop reading as soon as they know how to go on. */
 export class WalkthroughView {
@@ -46,9 +47,26 @@ export class WalkthroughView {
 }
 
 function listing([kind, title, lines]) {
-  const rows = lines.map(([role, text]) => element(LINE_TAGS[role] ?? "span", { "data-role": role }, text));
   const figure = element("figure", { className: "k8s-wb-listing", "data-kind": kind });
   figure.append(element("figcaption", {}, title));
-  if (rows.length) figure.append(element("div", {}, ...rows));
+  if (!lines.length) return figure;
+  const body = element("div", {}, ...lines.map(line));
+  figure.append(body);
+  if (kind !== "command") {
+    // Wrapping would break up columns and indentation, so these scroll sideways.
+    body.tabIndex = 0;
+    requestAnimationFrame(() => scrollToDecisiveText(body));
+  }
   return figure;
+}
+
+function line([role, text, [start, end]]) {
+  const decisive = end ? element("b", {}, text.slice(start, end)) : "";
+  return element(LINE_TAGS[role] ?? "span", { "data-role": role }, text.slice(0, start), decisive, text.slice(end));
+}
+
+function scrollToDecisiveText(body) {
+  const right = body.querySelector("b")?.getBoundingClientRect().right ?? 0;
+  const hidden = right - body.getBoundingClientRect().right;
+  if (hidden > 0) body.scrollLeft = hidden + SCROLL_MARGIN;
 }

@@ -12,7 +12,8 @@ _MAX_WHOLE_OUTPUT = 10
 _MAX_WHOLE_CHARACTERS = 700
 """The same in characters, for an output with decisive lines. A few events are enough to hide them."""
 _DIFF_CONTEXT = 3
-_TABLE_HEADER = re.compile(r"[A-Z][A-Z() -]+$")
+_TABLE_HEADER = re.compile(r"[A-Z]+  +[A-Z]{2}")
+_EVENT = re.compile(r"  (Normal|Warning)  ")
 _PREFIXES = {"decisive": "> ", "added": "+ ", "removed": "- "}
 
 
@@ -21,35 +22,36 @@ class Line(NamedTuple):
 
     role: Literal["plain", "decisive", "added", "removed", "gap"]
     text: str
+    span: tuple[int, int] = (0, 0)
+    """The start and the end of the text that makes it decisive."""
 
 
 _GAP = Line("gap", "...")
 
 
 class Listing(NamedTuple):
-    """The `title` is a command line, or the name of what is edited."""
+    """The `title` is a command line, or the name of what is edited. A `table` is a command that prints one."""
 
-    kind: Literal["command", "edit"]
+    kind: Literal["command", "table", "edit"]
     title: str
     lines: Sequence[Line]
 
     def __str__(self) -> str:
-        heading = f"$ {self.title}" if self.kind == "command" else f"{self.title}:"
+        heading = f"{self.title}:" if self.kind == "edit" else f"$ {self.title}"
         return "\n".join([heading, *(_PREFIXES.get(line.role, "  ") + line.text for line in self.lines)])
 
 
-def line_shows(line: str, pattern: str) -> bool:
-    """Return whether a line contains *pattern*, in which `*` matches any text and a space any number of spaces."""
-    expression = ".*".join(map(re.escape, pattern.split("*")))
-    return re.search(expression, " ".join(line.split())) is not None
+def find_pattern(line: str, pattern: str) -> re.Match[str] | None:
+    """Search a line for *pattern*, in which `*` matches any text and a space any number of spaces."""
+    return re.search(re.escape(pattern).replace(r"\*", ".*").replace(r"\ ", " +"), line)
 
 
 def command_listing(command: str, output: str, patterns: Sequence[str] = ()) -> Listing:
     """Return a command with its output, in which the lines that match are decisive. A long output is shortened."""
     texts = output.rstrip().expandtabs().splitlines()
-    decisive = {index for index, text in enumerate(texts) if any(line_shows(text, pattern) for pattern in patterns)}
+    decisive = _decisive_spans(texts, patterns)
     if decisive and (len(texts) > _MAX_WHOLE_OUTPUT or len(output) > _MAX_WHOLE_CHARACTERS):
-        kept = decisive.union(*(_headings(texts, index) for index in decisive))
+        kept = set(decisive).union(*(_headings(texts, index) for index in decisive))
     elif len(texts) <= _MAX_WHOLE_OUTPUT:
         kept = set(range(len(texts)))
     else:
@@ -57,11 +59,25 @@ def command_listing(command: str, output: str, patterns: Sequence[str] = ()) -> 
         kept = {*range(half), *range(len(texts) - half, len(texts))}
     lines: list[Line] = []
     for index, text in enumerate(texts):
-        if index in kept:
-            lines.append(Line("decisive" if index in decisive else "plain", text))
+        if index in decisive:
+            lines.append(Line("decisive", text, decisive[index]))
+        elif index in kept:
+            lines.append(Line("plain", text))
         elif lines[-1:] != [_GAP]:
             lines.append(_GAP)
-    return Listing("command", command, lines)
+    return Listing("table" if _TABLE_HEADER.match(output) else "command", command, lines)
+
+
+def _decisive_spans(texts: Sequence[str], patterns: Sequence[str]) -> dict[int, tuple[int, int]]:
+    """Return the matches by line. Events repeat for each Pod and each try, so only the latest one counts."""
+    spans = {}
+    for pattern in patterns:
+        for index in reversed(range(len(texts))):
+            if match := find_pattern(texts[index], pattern):
+                spans[index] = match.span()
+                if _EVENT.search(texts[index]):
+                    break
+    return spans
 
 
 def _headings(texts: Sequence[str], index: int) -> set[int]:

@@ -12,7 +12,7 @@ from typing import Any
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.task_session import TaskSession
-from k8scourse.course.learner.listings import Listing, command_listing, edit_listing, line_shows
+from k8scourse.course.learner.listings import Listing, command_listing, edit_listing, find_pattern
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.faults import for_variant
 from k8scourse.course.tasks.model import Task
@@ -143,7 +143,7 @@ class Walkthrough:
         for listing in step.listings:
             texts += [line.text for line in listing.lines if line.role == "decisive"]
         for pattern in patterns:
-            if not any(line_shows(text, pattern) for text in texts):
+            if not any(find_pattern(text, pattern) for text in texts):
                 self._report(f'no line of the output has "{pattern}"; correct `shows` or `run`\n{step}')
 
     def _report(self, problem: str) -> None:

@@ -7,7 +7,6 @@ from hashlib import sha256
 
 from k8scourse.host.workspace import Workspace
 from k8scourse.kube.images.builder.builder import Build
-from k8scourse.kube.images.builder.context import BuildContext
 from k8scourse.kube.images.builder.folders import read_folder
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
 from k8scourse.kube.images.builder.report import format_error, size_text
@@ -61,7 +60,7 @@ def _build(options: Options, machine: Machine, builder: ImageBuilder, workspace:
         return ProgramResult(1, errors=f"ERROR: failed to solve: failed to read dockerfile: {reason}\n")
     pairs = (word.partition("=") for word in options.all("build-arg"))
     arguments = {name: value if equals else machine.variables.get(name, "") for name, equals, value in pairs}
-    builder.context = BuildContext(read_folder(workspace, folder))
+    builder.use_folder(read_folder(workspace, folder))
     build, *_ = (
         builder.build(dockerfile, target=options.get("target"), arguments=arguments, tag=tag) for tag in tags or [""]
     )

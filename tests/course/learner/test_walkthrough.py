@@ -112,7 +112,7 @@ def test_solutions_use_no_sed_and_only_commands_that_a_lesson_or_the_task_has_in
                 known += " ".join([goal.text, *goal.hints])
             for step in walkthrough_of(task, variant.seed):
                 known += step.text
-                commands = "\n".join(listing.title for listing in step.listings if listing.kind == "command")
+                commands = "\n".join(listing.title for listing in step.listings if listing.kind != "edit")
                 assert not re.search(r"\bsed\b", commands), name
                 unknown |= {f"{name}: {term}" for term in TERM.findall(commands) if term not in known}
     assert not unknown, "\n".join(sorted(unknown))

@@ -16,7 +16,8 @@ from k8scourse.kube.images.builder.run_step import OPAQUE, Effects
 from k8scourse.kube.images.builder.steps import RunCommand
 from k8scourse.kube.images.image import Image, ImageLayer, file_contents
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image
-from k8scourse.kube.shell.paths import is_within
+from k8scourse.kube.shell.paths import is_within, parts_of
+from k8scourse.kube.shell.tree import Directory, File, get, put, walk
 
 Images = dict[str, Mapping[str, Any] | Image]
 _CONVERTS_LINE_ENDINGS = r"dos2unix|fromdos|\\(r|015|x0[dD])|\r|\b(sed|perl|tr)\b"
@@ -37,6 +38,7 @@ class ImageBuilder:
         """The latest build for each image reference."""
         self._builder = Builder(effects=effects)
         self.context = BuildContext(files)
+        self._configured_files = self.context.all_files
         self.last: Build | None = None
         """The last build."""
         self.revision = 0
@@ -48,7 +50,16 @@ class ImageBuilder:
         clone._given, clone._built, clone._builds = self._given, {**self._built}, {**self._builds}
         clone._builder = Builder({**self._builder.cache}, self._builder.effects)
         clone.context, clone.last, clone.revision = self.context, self.last, self.revision
+        clone._configured_files = self._configured_files
         return clone
+
+    def use_folder(self, folder: Directory) -> None:
+        """Make a folder the context. An unchanged copy of a configured file gets back its size and mode."""
+        for path, configured in walk(self._configured_files):
+            copy = get(folder, parts_of(path))
+            if isinstance(configured, File) and isinstance(copy, File) and copy.content == (configured.content or ""):
+                folder = put(folder, parts_of(path), configured)
+        self.context = BuildContext(folder)
 
     def build(
         self,
