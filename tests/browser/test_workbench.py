@@ -137,7 +137,7 @@ def test_the_solution_is_read_step_by_step_with_the_keyboard(run_notebook: Calla
     for count in (1, 2):
         bench.click("Hint")
         expect(bench.root.get_by_role("note")).to_have_count(count)
-    bench.click("Show solution")
+    bench.click("Solution")
     solution = bench.root.get_by_role("region", name="Solution")
     expect(solution.locator("mark")).to_contain_text("Connection refused")
     bench.click("Next step")
@@ -145,7 +145,7 @@ def test_the_solution_is_read_step_by_step_with_the_keyboard(run_notebook: Calla
         bench.page.keyboard.press("Enter")
     expect(solution.locator("ins")).to_contain_text("app: web")
     assert axe_findings(bench.page, bench.root) == []
-    bench.click("Hide solution")
+    bench.click("Solution")
     expect(bench.root.get_by_role("note")).to_have_count(2)
 
 

@@ -108,8 +108,9 @@ export class TaskPane {
     const buttons = [];
     if (has_hint && !solved) buttons.push(button("Hint", () => this.#hint()));
     if (can_show_solution) {
-      const label = this.#showsSolution ? "Hide solution" : "Show solution";
-      buttons.push(button(label, () => this.#toggleSolution()));
+      const toggle = button("Solution", () => this.#toggleSolution());
+      toggle.setAttribute("aria-expanded", String(this.#showsSolution));
+      buttons.push(toggle);
     }
     for (const [index, control] of buttons.entries()) control.dataset.key = `help-${index}`;
     return buttons;
