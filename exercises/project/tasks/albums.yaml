@@ -125,3 +125,10 @@ solution:
     kubectl apply -f shop/
     kubectl rollout status deployment/albums
     kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples
+walkthrough:
+- fix: The same image runs the album service when it gets the argument `albums`.
+  edit: shop/albums.yaml
+- fix: A Service gives it a name, and a variable tells `web` that name. Then upload some pictures.
+- verify: The Service leads to the new Pod.
+  run: kubectl describe service albums
+  shows: Endpoints:*8080

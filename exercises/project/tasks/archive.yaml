@@ -127,3 +127,8 @@ solution:
           requests:
             storage: 125Gi
   run: kubectl apply -f shop/
+walkthrough:
+- fix: "`st1` is a cheap hard disk, and `Retain` keeps it when its claim is deleted."
+- verify: The class has that policy.
+  run: kubectl get storageclass
+  shows: bulk-storage*Retain

@@ -159,6 +159,14 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f shop/
+walkthrough:
+- fix: KEDA runs in another namespace, so it needs the full name of Redis. Leave `replicas` to the autoscaler.
+  edit: shop/worker.yaml
+- fix: The policy of Redis must admit KEDA too.
+- verify: Without orders, no worker runs.
+  minutes: 6
+  run: kubectl get deployment worker
+  shows: 0/0
 wrong_answers:
 - replace: ["redis.shop.svc.cluster.local", "redis"]
   fails: [1]

@@ -47,3 +47,8 @@ solution:
       spec:
         scheduleName: shop
   run: kubectl apply -f shop/
+walkthrough:
+- fix: A Restore that names a Schedule uses its latest backup. It stays outside `shop/`, so that it is not applied with every release.
+- verify: The Schedule exists. Check deletes the shop and restores it.
+  run: kubectl get schedules -n velero
+  shows: shop

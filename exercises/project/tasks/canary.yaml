@@ -268,3 +268,12 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f shop/
+walkthrough:
+- fix: The weights split the visitors.
+  edit: shop/routes.yaml
+- fix: The namespace denies connections by default, so the canary needs policies for its visitors, for `albums` and for Redis.
+- verify: The canary is ready, and has its share.
+  run: |
+    kubectl get deployment canary
+    kubectl get httproute shop -o yaml
+  shows: ["canary 1/1", "weight: 25"]

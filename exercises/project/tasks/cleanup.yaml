@@ -121,3 +121,8 @@ solution:
                   seccompProfile:
                     type: RuntimeDefault
   run: kubectl apply -f shop/
+walkthrough:
+- fix: Finished Jobs are limited by time, and old ReplicaSets by number.
+- verify: Both limits are stored.
+  run: kubectl get deployment/web cronjob/archive -o yaml
+  shows: ["revisionHistoryLimit: 2", "ttlSecondsAfterFinished: 300"]

@@ -236,3 +236,10 @@ solution:
           name: deployer
           namespace: shop
   run: kubectl apply -f shop/
+walkthrough:
+- fix: The Role has only the four verbs, and the binding only the new ServiceAccount.
+  edit: shop/deployer.yaml
+- fix: No part of the shop calls the API, so none needs a token.
+- verify: The ServiceAccount has this one rule beside the defaults.
+  run: kubectl auth can-i --list --as=system:serviceaccount:shop:deployer
+  shows: deployments

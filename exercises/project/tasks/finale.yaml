@@ -314,3 +314,14 @@ solution:
               - port: 53
                 protocol: TCP
   run: kubectl apply -f shop/
+walkthrough:
+- fix: For the sale, let KEDA look more often and start more workers.
+  edit: shop/worker.yaml
+- fix: Two replicas survive a node failure only if they are on different nodes.
+  edit: shop/web.yaml
+- fix: The gallery also depends on `albums`, which needs the same.
+  edit: shop/albums.yaml
+- fix: Against the intruder, limit `web` to the connections that it needs.
+- verify: The replicas are spread. Check runs the four events.
+  run: kubectl get pods -o wide
+  shows: ["web-*Running", "albums-*Running"]

@@ -51,3 +51,8 @@ solution:
               - name: photo-shop
                 image: photo-shop:1.0
   run: kubectl apply -f shop/
+walkthrough:
+- fix: The Service selects `app=web`, so the Pods need that label.
+- verify: Both Pods are ready, and the picture shows the gallery that visitors get.
+  run: kubectl get pods
+  shows: 1/1 Running

@@ -71,3 +71,10 @@ solution:
   run: |
     kubectl apply -f shop/
     kubectl delete ingress shop photos
+walkthrough:
+- fix: >-
+    The Gateway has the listeners and the certificate, and each route attaches to one listener. Applying does not delete the
+    Ingresses, so do that yourself.
+- verify: The Gateway has an address, and is programmed.
+  run: kubectl get gateway public
+  shows: "True"

@@ -63,6 +63,14 @@ solution:
                 value: gpu
                 effect: NoSchedule
   run: kubectl apply -f shop/
+walkthrough:
+- diagnose: Read the label and the taint of the node.
+  run: kubectl describe node gpu-1
+  shows: ["accelerator=", "Taints:"]
+- fix: The toleration allows this node, and the selector excludes all others.
+- verify: The worker runs there.
+  run: kubectl get pods -l app=worker -o wide
+  shows: gpu-1
 wrong_answers:
 - replace: ["accelerator: gpu", "dedicated: gpu"]
   fails: [1]

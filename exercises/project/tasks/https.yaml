@@ -118,3 +118,10 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f shop/
+walkthrough:
+- fix: With `tls`, the controller redirects HTTP by itself. An annotation applies to a whole Ingress, so the old name gets a second one.
+- verify: Both addresses lead to HTTPS.
+  run: |
+    kubectl exec -n default visitor -- curl -sSi -m 3 http://shop.example
+    kubectl exec -n default visitor -- curl -sSi -m 3 http://photos.example
+  shows: https://shop.example

@@ -296,3 +296,12 @@ solution:
   run: |
     docker build -t my-shop:1.0 app
     kubectl apply -f shop/
+walkthrough:
+- fix: The first stage installs the libraries, and the distroless stage gets only the result.
+  edit: app/Dockerfile
+- fix: Use the image, with an unprivileged user and a read-only root file system.
+  edit: shop/web.yaml
+- fix: Harden the other parts in the same way. Then build and apply.
+- verify: The three Deployments have your image.
+  run: kubectl get deployments -o wide
+  shows: my-shop:1.0

@@ -102,6 +102,13 @@ solution:
             ports:
               - port: 6379
   run: kubectl apply -f shop/
+walkthrough:
+- fix: The first policy isolates every Pod. Each of the others admits the clients of one part.
+- verify: A visitor reaches the front page, but not `albums`.
+  run: |
+    kubectl exec -n default visitor -- curl -sSi -m 3 http://web.shop
+    kubectl exec -n default visitor -- curl -sSi -m 3 http://albums.shop
+  shows: ["200 OK", "curl: (28)"]
 wrong_answers:
 - replace: ["port: 8080", "port: 80"]
   fails: [2, 3]

@@ -271,3 +271,12 @@ solution:
     kubectl apply -f shop/
     kubectl delete deployment/canary service/canary
     kubectl delete networkpolicy canary canary-to-albums canary-to-redis
+walkthrough:
+- fix: Set the new version in the image.
+  edit: app/Dockerfile
+- fix: Send all visitors to `web` again.
+  edit: shop/routes.yaml
+- fix: Use the new image everywhere. Applying does not delete the canary's objects, so do that yourself.
+- verify: The new version runs, and the canary is gone.
+  run: kubectl get deployments -o wide
+  shows: my-shop:2.0

@@ -33,3 +33,8 @@ solution:
                       port:
                         number: 80
   run: kubectl apply -f shop/
+walkthrough:
+- fix: The prefix `/` matches every path of the host.
+- verify: The shop answers under its public name.
+  run: kubectl exec -n default visitor -- curl -sSi -m 3 http://shop.example
+  shows: 200 OK

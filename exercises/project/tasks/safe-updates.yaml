@@ -62,6 +62,13 @@ solution:
                     sleep:
                       seconds: 5
   run: kubectl apply -f shop/
+walkthrough:
+- fix: >-
+    The readiness probe keeps requests away from a Pod that cannot answer. The `preStop` hook keeps an old Pod serving until no more
+    requests are sent to it.
+- verify: Both replicas pass the probe. Check performs the two updates.
+  run: kubectl describe deployment web
+  shows: ["2 available", "Readiness:"]
 wrong_answers:
 - replace: ["/readyz", "/healthz"]
   fails: [1]

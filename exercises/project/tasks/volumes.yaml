@@ -168,6 +168,15 @@ solution:
     kubectl apply -f shop/
     sleep 30
     kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples
+walkthrough:
+- fix: The orders need a fast disk, and the pictures a file system that several nodes can share.
+  edit: shop/storage.yaml
+- fix: A disk is attached to one node at a time, so the old Redis Pod must stop before the new one starts.
+  edit: shop/redis.yaml
+- fix: "`fsGroup` lets the unprivileged user of `albums` write to its volume. The volume is empty, so upload the pictures again."
+- verify: Both claims are bound.
+  run: kubectl get pvc
+  shows: Bound
 wrong_answers:
 - replace: ["mountPath: /data", "mountPath: /mnt"]
   fails: [2, 4]

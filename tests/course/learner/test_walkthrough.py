@@ -13,11 +13,13 @@ from k8scourse.course.authoring.validation import variants_of
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.listings import command_listing
 from k8scourse.course.learner.review_schedule import review_seed
-from k8scourse.course.learner.walkthrough import Walkthrough, WalkthroughStep, walkthrough_of
+from k8scourse.course.learner.walkthrough import PHASES, Walkthrough, WalkthroughStep
 from k8scourse.course.loader import find_task, load_solution, task_ids
 from k8scourse.course.outline import Chapter, course_outline
+from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.faults import for_variant
-from k8scourse.course.tasks.variants import FAULT, SELF_STUDY
+from k8scourse.course.tasks.solution import has_files
+from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, substitute_variables
 
 TASK = "concepts/repair-a-service"
 CHAPTERS = course_outline().chapters
@@ -72,9 +74,9 @@ def test_every_diagnosis_goes_from_a_symptom_over_a_decisive_line_to_a_verificat
         if not task.raw.get("diagnosis"):
             continue
         for variant in variants_of(task, 1):
-            first, second, *_, last = for_variant(load_solution(task).walkthrough, variant.values)
+            first, *middle, last = for_variant(load_solution(task).walkthrough, variant.values)
             assert {"symptom", "shows"} <= first.keys(), task.id
-            assert {"diagnose", "shows"} <= second.keys(), task.id
+            assert any({"diagnose", "shows"} <= step.keys() for step in middle), task.id
             assert {"verify", "shows"} <= last.keys(), task.id
 
 
@@ -101,7 +103,6 @@ def tasks_with_earlier_lessons() -> Iterator[tuple[str, str]]:
             yield name, text
 
 
-@pytest.mark.slow
 def test_solutions_use_no_sed_and_only_commands_that_a_lesson_or_the_task_has_introduced() -> None:
     unknown = set()
     for name, lessons in tasks_with_earlier_lessons():
@@ -110,9 +111,13 @@ def test_solutions_use_no_sed_and_only_commands_that_a_lesson_or_the_task_has_in
             known = f"{lessons} {task.raw['task']}"
             for goal in task.instance(variant).goals:
                 known += " ".join([goal.text, *goal.hints])
-            for step in walkthrough_of(task, variant.seed):
-                known += step.text
-                commands = "\n".join(listing.title for listing in step.listings if listing.kind != "edit")
+            solution = load_solution(task)
+            answer = solution.as_written.get("run", "") if has_files(solution.as_written) else solution.as_written
+            answers = as_answers(task, answer, variant)
+            script = "\n".join(answers[part.name] for part in task.parts if part.kind == "shell")
+            for step in for_variant(solution.walkthrough, variant.values) or [{"fix": ""}]:
+                known += " ".join(step.get(phase, "") for phase in PHASES)
+                commands = substitute_variables(step.get("run", "" if "edit" in step else script), variant.values)
                 assert not re.search(r"\bsed\b", commands), name
                 unknown |= {f"{name}: {term}" for term in TERM.findall(commands) if term not in known}
     assert not unknown, "\n".join(sorted(unknown))
