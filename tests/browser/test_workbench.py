@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable
 
 import pytest
-from lab_in_browser import Lab, axe_findings
+from lab_in_browser import TIMEOUT_MS, Lab, axe_findings
 from playwright.sync_api import Page, expect
 from workbench_in_browser import WorkbenchPage
 
@@ -223,4 +223,20 @@ def test_a_practice_exam_has_flags_a_timer_and_a_confirmation(run_notebook: Call
     bench.click("Finish now")
     bench.root.get_by_text("Face search: 0 of").click()
     expect(bench.root.get_by_role("link", name="Review chapter 3")).to_be_visible()
+    assert axe_findings(bench.page, bench.root) == []
+
+
+def test_the_finale_plays_before_the_goals_show_its_result(run_notebook: Callable[..., Page]) -> None:
+    cell = "from k8scourse.widgets import TaskWorkbench\nTaskWorkbench('project/finale')"
+    bench = WorkbenchPage(run_notebook([cell])).reveal()
+    bench.click("Check")
+    expect(bench.root.locator("[aria-current=step]")).to_have_text("Sale", timeout=TIMEOUT_MS)
+    bench.click("Node failure")
+    expect(bench.root).to_contain_text("504 Gateway Timeout", timeout=TIMEOUT_MS)
+    failed_goals = bench.root.locator(".k8s-wb-failed")
+    expect(failed_goals).to_have_count(0)
+    bench.click("Report")
+    expect(failed_goals).to_have_count(3, timeout=TIMEOUT_MS)
+    intruder = bench.root.get_by_role("row").filter(has_text="intruder")
+    expect(intruder.get_by_role("cell")).to_have_text(["the internet", "nothing"])
     assert axe_findings(bench.page, bench.root) == []

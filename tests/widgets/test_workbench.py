@@ -197,7 +197,8 @@ def test_every_solution_passes_through_its_buttons_while_the_pictures_play(name:
     if attempt.task.is_timed:
         assert attempt.check().complete
     else:
-        assert view.send("check")["task"]["solved"], view.state["task"]
+        view.send("check")
+        assert view.wait_until_current()["solved"], view.state["task"]
     view.workbench.close()
 
 
