@@ -66,6 +66,12 @@ def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
     assert not any(incident.problems for incident in incidents.values())
 
 
+def test_a_policy_that_also_closes_the_shop_does_not_pass_and_the_log_is_quoted():
+    without_dns = {"shop/policies.yaml": FILES["shop/policies.yaml"].replace("port: 53", "port: 54")}
+    (problem,) = play(deployed_state(FINALE, FILES | without_dns).cluster, "Intruder").problems
+    assert "name resolution" in problem
+
+
 def test_an_empty_folder_passes_no_incident():
     incidents = play_all(FINALE, {})
     assert all(incident.problems for incident in incidents.values())

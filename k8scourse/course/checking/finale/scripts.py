@@ -14,6 +14,7 @@ from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
+from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.scene import Flow, key_of
 from k8scourse.views.live.shop import INTRUDER, NAMESPACE, count_orders
@@ -34,7 +35,25 @@ _DEFACED = (
 @lru_cache(maxsize=12)
 def play(shop: Cluster, title: str) -> Incident:
     """Play one of `SCRIPTS`. Neither *shop* nor the result may be changed. Raises StepLimitError."""
-    return SCRIPTS[title](shop)
+    incident = SCRIPTS[title](shop)
+    if outage := _outage(shop):
+        incident.problems = [outage]
+    return incident
+
+
+def _outage(shop: Cluster) -> str:
+    """Return why the shop fails without any incident, or "". All other problems would only follow from that."""
+    trace = shop.fork().request(OUTSIDE, f"{URL}/orders#method=POST&body=picture%3Dalps")
+    if trace.code == HTTPStatus.ACCEPTED:
+        return ""
+    cause = trace.reason
+    if trace.code == HTTPStatus.BAD_REQUEST:
+        cause = "the gallery lacks the photographer's pictures"
+    for effect in trace.response.effects if trace.response else ():
+        if effect.text.startswith("ERROR"):
+            cause = f"the log says `{effect.text.strip()}`"
+            break
+    return f"The shop takes no orders even before this incident: {cause}."
 
 
 def _sale(shop: Cluster) -> Incident:
@@ -173,8 +192,8 @@ def _intruder(shop: Cluster) -> Incident:
     attack = Incident(shop)
     attack.cluster.kubectl("run intruder -n default --image=busybox:1.37 --labels=app=web -- sleep infinity")
     attack.run(10)
-    if not all(visit.is_answered for visit in attack.visits()) or not attack.ready_pods("web"):
-        attack.problems.append(f"Visitors cannot use {URL} even before the intruder arrives.")
+    if not attack.ready_pods("web"):
+        attack.problems.append("No ready Pod has the label `app=web`.")
     attack.show("An **intruder** starts a Pod in the namespace `default`.", [INTRUDER])
     if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
         _attack_from_outside(attack)
