@@ -8,8 +8,7 @@
 02-annotations:
   kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
 03-taints-and-tolerations:
-  kubectl drain n1 --ignore-daemonsets: A real kubectl retries evictions by the wall clock, while virtual time stands still.
-  kubectl uncordon n1: The drain before it did not finish.
+  kubectl drain n2: A real kubectl retries evictions by the wall clock, while virtual time stands still.
 06-rbac:
   kubectl exec deploy/web --as=ann: kubectl 1.34 starts the error with "Error from server (Forbidden)".
 07-garbage-collection:

@@ -62,7 +62,7 @@ goals:
   hints:
   - "Two blocks are missing: `volumes` next to `containers`, and `volumeMounts` inside the container. The name of the volume links them."
   - >-
-    Copy both from `orders-pod.yaml` in the lesson, and change the path and the name of the claim. In a Deployment, they are indented
+    Copy both from `albums-pod.yaml` in the lesson, and change the path and the name of the claim. In a Deployment, they are indented
     by four more spaces.
 - goal: The files are stored in the claim `$(claim)`.
   after: [1]

@@ -20,6 +20,7 @@ class ConnectionStage(Stage):
     """Shows each workload twice, as a client and as a server, with a line for each connection."""
 
     _graph: ConnectionGraph | None = None
+    _is_enforced = True
 
     def needs(self, kind: str) -> bool:
         return False
@@ -28,6 +29,7 @@ class ConnectionStage(Stage):
         return not author
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
+        self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
         self._graph = graph = connection_graph(cluster, cluster, "", "")
         if before is None or not graph.arrows:
@@ -40,7 +42,10 @@ class ConnectionStage(Stage):
                 keys = [key for arrow in arrows for key in _ends(arrow)]
                 yield News(f"The **network plugin** now {verb} {pairs}.", keys)
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
-            yield News("No policy applies, so the **network plugin** allows every connection.")
+            if self._is_enforced:
+                yield News("No policy applies, so the **network plugin** allows every connection.")
+            else:
+                yield News("The **network plugin** allows every connection.")
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         graph = self._graph
@@ -50,7 +55,7 @@ class ConnectionStage(Stage):
         moving = [arrow for arrow in graph.arrows if not arrow.is_unrestricted] or graph.arrows
         kinds = {self._line(arrow) for arrow in graph.arrows}
         legend = {kind: text for kind, text in _LEGEND.items() if kind in kinds}
-        if self.hides_causes and "open" in legend:
+        if "open" in legend and (self.hides_causes or not self._is_enforced):
             legend["open"] = "allowed"
         if graph.omitted:
             legend["none"] = f"{graph.omitted} more workloads are not shown"

@@ -48,6 +48,15 @@ def test_a_label_opens_a_connection() -> None:
     assert (before.count(False), after.count(False)) == (2, 1)
 
 
+def test_an_ignored_policy_is_not_reported_as_a_missing_one() -> None:
+    picture = widgets.PolicyGraph(Cluster(network_policy=False))
+    policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}"
+    picture.cluster.workspace.write_text("deny.yaml", policy)
+    story = play(picture, "kubectl apply -f deny.yaml; kubectl run web --image=nginx; sleep 10")
+    assert "allows every connection" in story
+    assert "no policy" not in (story + picture.present["scene"]).lower()
+
+
 def test_the_preview_of_a_policy_leaves_the_present_alone() -> None:
     picture = example("PolicyGraph")
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}"
