@@ -49,7 +49,7 @@ def test_a_label_opens_a_connection() -> None:
 
 
 def test_an_ignored_policy_is_not_reported_as_a_missing_one() -> None:
-    picture = widgets.PolicyGraph(Cluster(network_policy=False))
+    picture = widgets.PolicyGraph(Cluster(network_policy=False, workspace=MemoryWorkspace()))
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}"
     picture.cluster.workspace.write_text("deny.yaml", policy)
     story = play(picture, "kubectl apply -f deny.yaml; kubectl run web --image=nginx; sleep 10")
