@@ -137,7 +137,7 @@ walkthrough:
 - diagnose: Revision 3 changed the limit, so revision 2 is the last one without that change.
   run: kubectl rollout history deployment/web
   shows: upload limit
-- fix: Roll back first, because a rollback also restores the old cause. Then record the new one.
+- fix: Roll back first, because a rollback also restores the old cause. Then record the new one. The warning is a reminder that a rollback does not change your manifest.
 - verify: Revision 2 has become the newest revision.
   run: kubectl rollout history deployment/web
   shows: $(ticket)

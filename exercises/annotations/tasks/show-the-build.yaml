@@ -38,7 +38,7 @@ goals:
   - output: {contains: "1191"}
   hints:
   - The downward API can copy an annotation of the Pod into a variable.
-  - &hint-1 Replace `value` with `valueFrom`, as in `about.yaml`. The path is that of the Pod, so it begins with `metadata`.
+  - &hint-1 Replace `value` with `valueFrom`, as in the lesson's `about.yaml`. The path is that of the Pod, so it begins with `metadata`.
 - goal: When the pipeline changes the annotation in the template, the variable follows.
   after: [1]
   feedback: The variable must refer to the annotation instead of repeating its value.

@@ -9,13 +9,13 @@ variables:
     image: mysql:8.4
     port: 3306
     variable: MYSQL_ROOT_PASSWORD
-    env: "\n      env:\n        - name: MYSQL_PASSWORD\n          value: test-only"
+    env: "\n      env:\n        - name: ROOT_PASSWORD\n          value: test-only"
   - name: empty-value
-    server: postgres
-    image: postgres:17
-    port: 5432
-    variable: POSTGRES_PASSWORD
-    env: "\n      env:\n        - name: POSTGRES_PASSWORD"
+    server: mariadb
+    image: mariadb:11.4
+    port: 3306
+    variable: MARIADB_ROOT_PASSWORD
+    env: "\n      env:\n        - name: MARIADB_ROOT_PASSWORD"
 task: The database for the shop's orders keeps crashing. Find out what it needs, and provide it. This is a test system, so any value is acceptable.
 files:
   $(name).yaml: |

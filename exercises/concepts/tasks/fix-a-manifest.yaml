@@ -45,7 +45,15 @@ walkthrough:
 - symptom: kubectl cannot read the file. Look at the line that it names, and at the one before.
   run: kubectl apply -f $(name).yaml
   shows: error
-- fix: A colon needs a space before its value. `name` belongs to `metadata`, so it must be indented.
+- fix: A colon needs a space before its value.
+  edit: $(name).yaml
+  replace:
+    image:redis: "image: redis"
+- diagnose: Now the file is valid YAML, but kubectl finds no name in its `metadata`.
+  minutes: 0
+  run: kubectl apply -f $(name).yaml
+  shows: name may not be empty
+- fix: The field `name` belongs to `metadata`, so it must be indented.
 - verify: The Pod is ready.
   run: kubectl get pods
   shows: 1/1 Running

@@ -89,7 +89,7 @@ goals:
   - nginx serves the path `/` on port 80. The probe must ask for exactly that.
 - goal: "`kubectl exec client -- wget -qO- http://$(name)` prints the nginx welcome page."
   after: [2]
-  feedback: Does the Service have endpoints?
+  feedback: Follow the request through `kubectl describe service $(name)`.
   do: [{kubectl: {command: "exec client -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
   expect: [{output: {contains: Welcome to nginx}}]
   hints:

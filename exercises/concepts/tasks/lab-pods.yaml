@@ -51,7 +51,7 @@ goals:
   - output: {stdout: a database}
   hints:
   - Read `kubectl logs db -n $(name)`.
-  - Add the variable under `env`, and run `kubectl replace --force -f $(name).yaml`.
+  - Add the variable under `env`, and run `kubectl replace --force -f $(name).yaml`. This recreates both Pods, so make all changes in the file.
 - goal: The selector `app=shop` matches `web` and `db`, and no other Pod.
   expect: [{names: {kind: Pod, namespace: $(name), selector: app=shop, equals: [db, web]}}]
   hints:

@@ -27,7 +27,7 @@ rules:
   allow: [{kind: Service, name: $(name)}]
 goals:
 - goal: "`http://$(name)` returns the nginx welcome page to `client`."
-  feedback: Does the Service have endpoints?
+  feedback: Follow the request through `kubectl describe service $(name)`.
   do: [{kubectl: {command: "exec client -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
   expect: [{output: {contains: Welcome to nginx}}]
   hints:

@@ -40,8 +40,8 @@ goals:
   - shell: kubectl run check --image=$(name):1; sleep 30
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
   hints:
-  - Add two `COPY` instructions. One copies from the first stage, whose name and directory differ from the lesson.
-  - The dependencies are in `/build/node_modules` of the stage `$(stage)`.
+  - Run a Pod with the image, and read its log. The final stage needs both the dependencies and `server.js`.
+  - Copy `/build/node_modules` from the stage `$(stage)`, and `server.js` from the build context.
 - goal: The image has no shell.
   after: [1]
   do:

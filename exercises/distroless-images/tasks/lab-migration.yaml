@@ -106,7 +106,11 @@ walkthrough:
   shows: runAsNonRoot
 - fix: >-
     The first stage installs the production dependencies from `package.json` alone, so it stays in the cache. The final stage has no
-    shell and no root user.
+    shell and does not run as root.
+- verify: The container has no shell.
+  run: |
+    kubectl exec $(name) -- sh -c true
+  shows: not found
 - verify: The Pod is ready.
   run: kubectl get pods
   shows: 1/1 Running

@@ -30,7 +30,7 @@ goals:
   - output: {contains: replaced}
   hints:
   - Apply the file. The error lists every setting that is missing.
-  - Give the container a `securityContext` with the first four settings of `restricted.yaml`.
+  - Give the container a `securityContext` with `runAsNonRoot`, `allowPrivilegeEscalation`, `capabilities` and `seccompProfile`, as the error says.
 - goal: Its container runs.
   after: [1]
   feedback: Read `kubectl events -n $(namespace)`. To change the security context, recreate the Pod with `kubectl replace --force -f prints.yaml`.

@@ -51,11 +51,11 @@ walkthrough:
 - diagnose: The scaler has no `host`, which should come from the TriggerAuthentication.
   run: kubectl events --types=Warning
   shows: host
-- diagnose: That asks for the key `uri`, and the Secret has `url`.
+- diagnose: The TriggerAuthentication reads `host` from the key `uri`, but the Secret has `url`.
   run: |
     kubectl get triggerauthentication rabbitmq -o yaml
     kubectl describe secret rabbitmq
-  shows: ["key: uri", "url:"]
+  shows: ["key: uri", "parameter: host", "url:"]
 - fix: Use the key that the Secret has.
   run: kubectl edit triggerauthentication rabbitmq
   replace:

@@ -33,7 +33,7 @@ goals:
   do: [{metric: {kind: Deployment, name: $(name), resource: cpu, value: 200m}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 4}}]
   hints:
-  - Utilization is a percentage of the CPU request. Compare the container with the one in `web.yaml`.
+  - Utilization is a percentage of the CPU request. Compare the container with the one in the lesson's `web.yaml`.
   - Add `resources.requests.cpu` with `200m`, and apply the file.
 - goal: Applying `$(name).yaml` at such a time changes neither the number of replicas nor the HPA's ability to scale.
   after: [1]

@@ -33,7 +33,7 @@ goals:
   - count: {kind: TriggerAuthentication, where: {"spec.secretTargetRef[0].parameter": host, "spec.secretTargetRef[0].name": $(secret), "spec.secretTargetRef[0].key": address}, equals: 1}
   hints:
   - "`kubectl describe secret $(secret)` shows the name of its key."
-  - Add a TriggerAuthentication to the file, separated by `---`, as in `thumbs-auth.yaml`. Its `key` differs here.
+  - Add a TriggerAuthentication to the file, separated by `---`, as in the lesson's `thumbs-auth.yaml`. Its `key` differs here.
 - goal: The ScaledObject no longer contains the password.
   feedback: Remove it from the file, and apply the file.
   do: [{kubectl: "get scaledobject mailer -o jsonpath={.spec}"}]

@@ -28,7 +28,7 @@ goals:
   - field: {kind: ScaledObject, name: $(name), path: "spec.triggers[0].metadata.queueName", equals: $(queue)}
   - replicas: {kind: Deployment, name: $(name), equals: 0}
   hints:
-  - Add `maxReplicaCount` and `triggers` to `spec`, as in `thumbs-scaler.yaml`.
+  - Add `maxReplicaCount` and `triggers` to `spec`, as in the lesson's `thumbs-scaler.yaml`.
   - The trigger needs `host`, `queueName`, `mode` and `value`. Put the number in quotes.
 - goal: There is one Pod for every 25 messages.
   after: [1]

@@ -67,7 +67,7 @@ walkthrough:
     kubectl patch job import -p '{"spec": {"ttlSecondsAfterFinished": 60}}'
 - fix: The policy `orphan` deletes only the owner.
   run: kubectl delete deployment preview --cascade=orphan
-- verify: Only the two Pods are left.
+- verify: The namespace, the Job and the Deployment are gone, and the two Pods still run.
   run: |
     kubectl get namespace $(namespace)
     kubectl get jobs,deployments,pods

@@ -147,7 +147,11 @@ walkthrough:
   when: empty-rule
   run: kubectl describe networkpolicy $(name)
   shows: <any>
-- fix: The policy `database` already admits `albums`, so this one can go.
+- diagnose: Another policy admits the one client that needs the database.
+  when: empty-rule
+  run: kubectl describe networkpolicy database
+  shows: app=albums
+- fix: So nothing needs `$(name)`.
   when: empty-rule
 - diagnose: This one is meant for `web`, but opens every Pod to every source.
   when: all-pods-public

@@ -109,7 +109,12 @@ solution:
                 port: 53
   run: kubectl apply -f policy.yaml
 walkthrough:
-- fix: "`except` removes the company's network from the first block. A second block adds one address again."
+- fix: "`except` removes the company's network from the first block. `/16` fixes its first two numbers. A second block with `/32` adds exactly one address again."
+- verify: The archive is reachable, and its neighbor is not.
+  run: |
+    kubectl exec $(name) -- nc -zv -w 2 192.168.7.20 443
+    kubectl exec $(name) -- nc -zv -w 2 192.168.7.21 443
+  shows: [open, timed out]
 - verify: The rule has both blocks.
   run: kubectl describe networkpolicy $(name)
   shows: ["CIDR:", "Except: 192"]

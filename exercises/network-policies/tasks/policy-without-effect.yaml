@@ -42,7 +42,7 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: Neither `intruder`, `web` nor a client outside the cluster can connect to `orders`.
-  feedback: Which Pods does the policy select? Try its selector with `kubectl get pods -l`.
+  feedback: Read what the policy selects and allows in `kubectl describe networkpolicy`.
   expect:
   - connect: {from: default/intruder, to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}
@@ -54,7 +54,7 @@ goals:
   - when: second-rule
     hint: Each dash under `ingress` begins a rule, and a rule without `from` admits everybody. Join the two rules.
   - when: direction
-    hint: Rules for a direction that is not in `policyTypes` are ignored. List `Ingress` there.
+    hint: Rules for a direction that is not in `policyTypes` are ignored. Replace `Egress` with `Ingress` there.
 - goal: Only `$(name)` still can, and only on port 6379.
   after: [1]
   feedback: Compare the peer with `kubectl get pods --show-labels`.

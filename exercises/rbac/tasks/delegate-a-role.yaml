@@ -54,7 +54,7 @@ goals:
   - can_i: {user: helpdesk, verb: delete, resource: pods, namespace: shop, allowed: false}
   hints:
   - A special verb allows binding a role without having its permissions.
-  - Add a rule like the second one in the lesson, for the resource `roles`.
+  - Add a rule with the verb `bind`, for `roles` in the API group `rbac.authorization.k8s.io`.
 - goal: It cannot bind any other role, or add permissions to a role.
   after: [1]
   feedback: Without a limit, it could grant itself `cluster-admin` in `shop`.
@@ -99,6 +99,10 @@ solution:
   run: kubectl apply -f helpdesk.yaml
 walkthrough:
 - fix: "`bind` allows granting a role without having its permissions, and `resourceNames` limits that to one role."
+- verify: A dry run shows that the help desk can grant the role.
+  run: |
+    kubectl create rolebinding trial -n shop --role=$(role) --user=sam --as=helpdesk --dry-run=server
+  shows: created
 - verify: The help desk has the verb for this role only.
   run: kubectl auth can-i --list -n shop --as=helpdesk
   shows: "[bind]"

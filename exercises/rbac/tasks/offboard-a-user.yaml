@@ -60,7 +60,7 @@ goals:
   - can_i: {user: $(user), verb: list, resource: pods, namespace: shop, allowed: false}
   hints:
   - Look for `$(user)` in every line of `kubectl get rolebindings -n shop -o wide`.
-  - Delete a binding that is only for him. Remove him from a shared one with `kubectl edit rolebinding NAME -n shop`.
+  - If a binding is only for him, delete it. Remove him from a shared one with `kubectl edit rolebinding NAME -n shop`.
 - goal: "`ann` and `kim` have exactly the access that they had."
   after: [1]
   feedback: One binding is shared. Select Undo if you have deleted it.

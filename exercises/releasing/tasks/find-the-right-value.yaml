@@ -21,7 +21,7 @@ goals:
   hints:
   - Compare the file with `helm show values course/website --version 1.0.0`.
   - The chart calls the number of Pods differently, and puts everything under `resources` into the container.
-  - &hint-1 Apply the corrected file with `helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml`.
+  - &hint-1 Put both values into the file, and run `helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml`.
 - goal: The release is still at version 1.0.0, and `blog-values.yaml` produces what it has applied.
   after: [1]
   feedback: Correct the file, and upgrade with that file and that version.

@@ -33,7 +33,7 @@ walkthrough:
 - diagnose: Three components of the control plane run. `kube-scheduler` is missing.
   run: kubectl get pods -n kube-system
   shows: ["etcd", "kube-apiserver", "kube-controller"]
-- diagnose: A static Pod runs only while its manifest is in the first folder.
+- diagnose: A static Pod runs only while its manifest is in `/etc/kubernetes/manifests`.
   run: |
     ls /etc/kubernetes/manifests
     ls /root

@@ -53,7 +53,7 @@ rules:
   - {kind: Pod}
 goals:
 - goal: "`client` gets a page from `http://$(name)`."
-  feedback: Does the Service have ready endpoints? If not, the Pods' events say why.
+  feedback: Follow the request from `kubectl describe service $(name)` to the Pods.
   do: [{shell: "kubectl exec client -- curl -sSf -m 5 http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
   hints:

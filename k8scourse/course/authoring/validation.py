@@ -19,7 +19,7 @@ from k8scourse.course.checking.starting_state import BrokenTaskError, correct_op
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import Solution, WrongAnswer
-from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
+from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, Variant, substitute_variables
 from k8scourse.kube.machinery.text import pluralize
 
 VARIANTS = 5
@@ -129,7 +129,8 @@ class _Validator:
             for variant in self.variants:
                 self._validate_variant(variant)
                 if self.report.errors:
-                    self.report.errors = [f"variant {variant.seed}: {error}" for error in self.report.errors]
+                    fault = f", fault {variant.values[FAULT]['name']}" if FAULT in variant.values else ""
+                    self.report.errors = [f"variant {variant.seed}{fault}: {error}" for error in self.report.errors]
                     break  # The other variants would repeat them.
             else:
                 self.report.errors += fixed_answer_errors(self.task, self.variants, self.solution)

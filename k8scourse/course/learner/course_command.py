@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from k8scourse.course.learner.goals import goals_of, problems_of, summary_of
@@ -68,7 +69,9 @@ def _hint(attempt: Attempt) -> str:
     elif attempt.result is not None and attempt.is_result_current and attempt.result.complete:
         lines = ["The task is solved."]
     else:
-        lines = [f"{shown.title}: {shown.text}" for shown in attempt.hints.shown]
+        lines = []
+        for goal, hints in groupby(attempt.hints.shown, key=lambda shown: shown.goal.text):
+            lines += [f"Goal: {goal}", *(f"{shown.title}: {shown.text}" for shown in hints)]
         lines.append("There is no further hint. `course check` shows what is missing.")
     if attempt.offers_solution:
         lines.append("`course solution` shows the solution step by step.")

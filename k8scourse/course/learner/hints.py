@@ -27,9 +27,8 @@ class Hint(NamedTuple):
 
     @property
     def title(self) -> str:
-        """A heading that says how many hints the goal has."""
-        count = len(self.goal.hints)
-        return f"Hint {self.number} of {count}" if count > 1 else "Hint"
+        """The heading of the hint."""
+        return f"Hint {self.number}" if len(self.goal.hints) > 1 else "Hint"
 
 
 class Hints(NamedTuple):

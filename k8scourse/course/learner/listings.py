@@ -11,8 +11,9 @@ _MAX_WHOLE_OUTPUT = 10
 """The number of lines up to which an output is shown completely."""
 _MAX_WHOLE_CHARACTERS = 700
 """The same in characters, for an output with decisive lines. A few events are enough to hide them."""
+_MAX_NEIGHBOR_LENGTH = 60
 _DIFF_CONTEXT = 3
-_TABLE_HEADER = re.compile(r"[A-Z]+  +[A-Z]{2}")
+_TABLE_HEADER = re.compile(r"[A-Z][A-Za-z]+  +[A-Z]")
 _EVENT = re.compile(r"  (Normal|Warning)  ")
 _PREFIXES = {"decisive": "> ", "added": "+ ", "removed": "- "}
 
@@ -51,7 +52,7 @@ def command_listing(command: str, output: str, patterns: Sequence[str] = ()) -> 
     texts = output.rstrip().expandtabs().splitlines()
     decisive = _decisive_spans(texts, patterns)
     if decisive and (len(texts) > _MAX_WHOLE_OUTPUT or len(output) > _MAX_WHOLE_CHARACTERS):
-        kept = set(decisive).union(*(_headings(texts, index) for index in decisive))
+        kept = set(decisive).union(*(_headings(texts, index) | _neighbors(texts, index) for index in decisive))
     elif len(texts) <= _MAX_WHOLE_OUTPUT:
         kept = set(range(len(texts)))
     else:
@@ -91,8 +92,16 @@ def _headings(texts: Sequence[str], index: int) -> set[int]:
     return headings
 
 
+def _neighbors(texts: Sequence[str], index: int) -> set[int]:
+    """Return the short lines around a line, which often have its comment or its value."""
+    if _EVENT.search(texts[index]):
+        return set()
+    around = range(max(index - 1, 0), min(index + 2, len(texts)))
+    return {other for other in around if 0 < len(texts[other].strip()) <= _MAX_NEIGHBOR_LENGTH}
+
+
 def _indentation(text: str) -> int:
-    return len(text) - len(text.lstrip())
+    return len(text) - len(text.lstrip(" -"))
 
 
 def edit_listing(title: str, before: str, after: str) -> Listing:

@@ -201,7 +201,7 @@ class Walkthrough:
             if terminal.editor is not None and replacements:
                 edited = self._replaced(terminal.editor.text, replacements)
                 edits.append(edit_listing("In the editor that opens", terminal.editor.text, edited))
-                output += self.session.apply(Action("edit", edited))
+                self.session.apply(Action("edit", edited))  # Its confirmation would appear above the diff.
             if terminal.idle and typed:
                 command = command_listing("\n".join(typed), _COURSE_NOTE.sub("", output), patterns)
                 if self.session.needs_replace and not patterns:

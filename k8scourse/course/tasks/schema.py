@@ -90,8 +90,9 @@ def _schema_violations(content: Content) -> list[Violation]:
 def _fault_violations(faults: Sequence[Content]) -> Iterator[Violation]:
     for index, fault in enumerate(faults):
         path = ("variables", FAULT, index)
-        if fault.keys() != faults[0].keys():
-            yield Violation(path, False, f"has other keys than the first fault; expected {', '.join(faults[0])}")
+        for key in sorted(fault.keys() ^ faults[0].keys()):
+            difference = "has" if key in fault else "lacks"
+            yield Violation(path, False, f"{difference} `{key}`, unlike the first fault; expected the same keys in all")
         if any(fault["name"] == earlier["name"] for earlier in faults[:index]):
             yield Violation((*path, "name"), False, "is the name of another fault; expected a unique name")
 

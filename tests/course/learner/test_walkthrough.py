@@ -60,10 +60,13 @@ def test_a_task_without_a_walkthrough_shows_its_solution_as_a_diff_and_the_resul
     assert "Running" in str(verification)
 
 
-def test_a_long_output_keeps_the_decisive_line_and_its_sections() -> None:
-    output = "Name: a\n" * 9 + "Containers:\n  web:\n    Image: nginx\n    Port:   80/TCP\nEvents: <none>"
+def test_a_long_output_keeps_the_decisive_line_with_its_sections_and_neighbors() -> None:
+    output = (
+        "Name: a\n" * 9
+        + "Containers:\n  web:\n    ID: 1\n    Image: nginx\n    Port:   80/TCP\nVolumes: <none>\nQoS: a"
+    )
     texts = [line.text.strip() for line in command_listing("describe", output, ["Port: *TCP"]).lines]
-    assert texts == ["...", "Containers:", "web:", "...", "Port:   80/TCP", "..."]
+    assert texts == ["...", "Containers:", "web:", "...", "Image: nginx", "Port:   80/TCP", "Volumes: <none>", "..."]
 
 
 # The built-in tasks. Their validation replays each walkthrough.
