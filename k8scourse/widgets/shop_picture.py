@@ -112,7 +112,7 @@ class FinalePicture(ShopPicture):
 
     def refresh(self) -> None:
         incidents = self._finale.incidents
-        story = self.story[:-1] or self._incident_steps(incidents)
+        story = list(self.story)[:-1] or self._incident_steps(incidents)
         self._health = _program(incidents, "Report")
         report = {"scene": _report(self._finale), "traffic": None, "flows": [], "health": self._health}
         passed = sum(not incident.problems for incident in incidents.values())

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from k8scourse.course.checking.answers import is_empty
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
@@ -24,7 +23,6 @@ from k8scourse.grading.submissions.plain_files import answered_part, answered_qu
 from k8scourse.grading.submissions.unread import UnreadFile
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
 from k8scourse.scenario.diagnostics import suggest
-from k8scourse.session.actions import Action, format_log
 
 MAX_EXCERPTS = 10
 MAX_EXCERPT_LENGTH = 10_000
@@ -210,15 +208,16 @@ class SubmissionReader:
             in_project = project_path(shown, milestones[0]) if milestones else None
             match = answered_part(shown, others)
             question = answered_question(shown, self._questions)
-            if not (in_project or match or question):
+            if in_project:
+                # A folder shows neither the earlier states of the shop, nor which of its files are reference files.
+                reason = "is a file of the project, whose milestones are graded from the learner's saved work"
+                self._reject(UnreadFile(shown, reason, fingerprint(path), "attachment"), path)
+            elif not (match or question):
                 if not (path in work and path.suffix == ".md"):  # These belong to other assignments.
                     kind = "harmless" if path.name == "README.md" else "attachment"  # A repository has one.
                     self._reject(UnreadFile(shown, _UNKNOWN_FILE, fingerprint(path), kind), path)
             elif (text := self._read_text(path, shown)) is None:
                 continue
-            elif in_project:
-                for milestone in milestones:
-                    groups[milestone, arrival].append(PlainFile(shown, in_project, text))
             elif match:
                 groups[match[0], arrival].append(PlainFile(shown, match[1], text))
             elif question:
@@ -226,10 +225,7 @@ class SubmissionReader:
                 self.written[question.id].append((arrival, PlainFile(shown, "", answer)))
                 if not answer:
                     self._note_misnamed_answers(question, {path.parent, *work.roots}, submission)
-        return [
-            (_combine_project if exercise.project else _combine)(exercise, arrival, files)
-            for (exercise, arrival), files in groups.items()
-        ]
+        return [_combine(exercise, arrival, files) for (exercise, arrival), files in groups.items()]
 
     def _note_misnamed_answers(self, question: WrittenQuestion, folders: set[Path], submission: Submission) -> None:
         """Account for the Markdown files in *folders* that may answer a question whose own file is unchanged."""
@@ -268,13 +264,3 @@ def _combine(task: Task, arrival: SubmissionTime, files: Sequence[PlainFile]) ->
             doubts.append(f"{names} may be different versions of the answer")
             skipped += texts[:-1]
     return Candidate(files[0].shown, {task.id: answers}, None, arrival, {task.id: skipped}, "; ".join(doubts))
-
-
-def _combine_project(milestone: Task, arrival: SubmissionTime, files: Sequence[PlainFile]) -> Candidate:
-    """Return the log of a milestone that starts with the submitted files. Its goals check only those."""
-    texts = {file.part: file.text for file in files}
-    doubts = [f"there are several versions of {file.part}" for file in files if texts[file.part] != file.text]
-    valid = project_files(milestone, texts)
-    doubts += [f"{path} is not a valid file name" for path in texts if path not in valid]
-    log = format_log(Action.from_json(["carry", path, text]) for path, text in valid.items())
-    return Candidate(files[0].shown, {milestone.id: {"": log}}, None, arrival, doubt=next(iter(doubts), ""))

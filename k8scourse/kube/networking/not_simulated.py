@@ -28,7 +28,7 @@ DIFFERENCES: Mapping[str, str] = {
     "cluster IPs and node ports": "picked by a hash of seed and name, where a real server picks at random",
     "endpoint changes": (
         "with `start_delays`, as in lessons, the proxies keep using a deleted Pod for 2 seconds, so a rollout without "
-        "a preStop hook loses requests (not yet confirmed on a real node); all other changes reach them at once"
+        "a preStop hook loses requests; all other changes reach them at once"
     ),
     "which endpoint is picked": (
         "chosen by a hash of the client and endpoint, and in turn for repeated requests from a terminal or "

@@ -164,7 +164,7 @@ def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> 
     assert (totals["ada"], totals["bob"]) == (str(milestone.points), str(expected))
 
     course.submit({f"cyd/photo-shop/{path}": text.encode() for path, text in (earlier | files).items()})
-    assert course.grade()["cyd"] == str(milestone.points)
+    assert course.grade()["cyd"] == ""  # A folder earns nothing by itself, and the instructor is asked.
 
 
 def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
