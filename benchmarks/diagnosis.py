@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 import sys
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from pathlib import Path
+from subprocess import PIPE, Popen
 
 from benchmarks.baseline import ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report
@@ -17,62 +19,77 @@ from k8scourse.course.tasks.variants import SELF_STUDY
 
 BASELINE = "ec8842c5"
 
-# Each Check is the first one of its task, so it includes the replay of the reference solution.
 PROGRAM = """
 import gc, json, sys, tempfile, time
 from k8scourse.course import Attempt
 
-seconds = {}
-for name, answers in json.load(sys.stdin).items():
+def seconds(name, answers):
     with tempfile.TemporaryDirectory() as folder:
         try:
             attempt = Attempt.open(name, folder)
         except LookupError:  # The task is newer than the baseline.
-            continue
+            return 0
         attempt.adopt(answers)
         gc.collect()
         gc.freeze()
         start = time.process_time()
         output = attempt.run("course check").stdout
-        if "[ ]" in output:
-            seconds[name] = time.process_time() - start
-print(json.dumps(seconds))
+        return time.process_time() - start if "[ ]" in output else 0
+
+for line in sys.stdin:
+    print(seconds(*json.loads(line)), flush=True)
 """
 
 
-def wrong_answers() -> dict[str, dict[str, str]]:
-    """Return the first wrong answer of each task that has one."""
-    answers = {}
+def wrong_answers() -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield the typical wrong answers that the tasks list, each with the ID of its task."""
     for name in (*task_ids(), *exercise_ids(content_dir("exercises"))):
         task = find_task(name)
-        if task.solution and task.solution.wrong and not task.has_only_questions:
-            answers[name] = dict(as_answers(task, task.solution.wrong[0].answer, task.variant(SELF_STUDY)))
-    return answers
+        if task.solution and not task.has_only_questions:
+            for wrong in task.solution.wrong:
+                yield name, dict(as_answers(task, wrong.answer, task.variant(SELF_STUDY)))
 
 
-def check_seconds(checkout: Path, answers: str) -> dict[str, float]:
-    """Return the CPU seconds of each failing Check with the code in *checkout*."""
+def start_worker(checkout: Path) -> Popen[str]:
+    """Start a process that checks answers with the code in *checkout*."""
     environment = {**os.environ, "PYTHONPATH": str(checkout)}
-    command = [sys.executable, "-c", PROGRAM]
-    return json.loads(subprocess.check_output(command, input=answers, cwd=checkout, env=environment, text=True))
+    return Popen([sys.executable, "-c", PROGRAM], stdin=PIPE, stdout=PIPE, cwd=checkout, env=environment, text=True)
+
+
+def check_seconds(worker: Popen[str], name: str, answers: dict[str, str]) -> float:
+    """Return the CPU seconds of a Check, or 0 if no goal fails."""
+    print(json.dumps([name, answers]), file=worker.stdin, flush=True)
+    return float(next(iter(worker.stdout or ())))
+
+
+def measure() -> list[Measurement]:
+    """Check each answer with both versions in turn, so that they run under the same load."""
+    checks = []
+    with baseline_checkout(BASELINE) as checkout, start_worker(checkout) as old, start_worker(ROOT) as new:
+        for name, answers in wrong_answers():
+            before = check_seconds(old, name, answers)
+            if before and (now := check_seconds(new, name, answers)):
+                checks.append(Measurement(name, now, None, BASELINE, before))
+    return checks
+
+
+def percentile(checks: Iterable[Measurement], percent: int, name: str) -> Measurement:
+    """Return the Check at a percentile of the ratios, under a new name."""
+    ordered = sorted(checks, key=lambda check: check.ratio)
+    return replace(ordered[len(ordered) * percent // 100], name=name)
 
 
 def main() -> int:
-    answers = json.dumps(wrong_answers())
-    with baseline_checkout(BASELINE) as checkout:
-        before = check_seconds(checkout, answers)
-    now = check_seconds(ROOT, answers)
-    names = sorted(before.keys() & now.keys(), key=lambda name: now[name] / before[name])
-    middle = names[len(names) // 2]
-    high = names[len(names) * 9 // 10]
-    longest = max(names, key=lambda name: now[name])
+    checks = measure()
+    # The first Check of a task also replays the reference solution.
+    first_checks = {check.name: check for check in reversed(checks)}.values()
+    longest = max(checks, key=lambda check: check.value)
     return report(
         [
-            Measurement(
-                f"a failing Check, median of {len(names)} tasks", now[middle], 3, BASELINE, before[middle], limit=3
-            ),
-            Measurement("the 90th percentile", now[high], None, BASELINE, before[high]),
-            Measurement(f"the longest, {longest}", now[longest], None, BASELINE, before[longest]),
+            replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), goal=3, limit=3),
+            replace(percentile(first_checks, 50, "the first Check of each task, median"), goal=3),
+            percentile(checks, 90, "the 90th percentile"),
+            replace(longest, name=f"the longest: {longest.name}"),
         ]
     )
 

@@ -73,6 +73,15 @@ def ineffective_command(case: Case) -> Diagnosis | None:
     return Diagnosis(f"You ran {code(command.text)}, but that is not enough for this goal.")
 
 
+def changing_commands(answer: Snapshot) -> list[str]:
+    """Return the successful commands that do more than look at something or edit a file."""
+    texts = []
+    for command in answer.commands:
+        if not (command.has_failed or only_reads(command.text) or _edits_file(answer, command)):
+            texts.append(command.text)
+    return texts
+
+
 def _comparable(answer: Snapshot) -> list[CommandRecord]:
     return [command for command in answer.commands if "\n" not in command.text and command_name(command.text)][
         -MAX_ENTRIES:
@@ -83,7 +92,7 @@ def _edits_file(answer: Snapshot, command: CommandRecord) -> bool:
     """Return whether a command does what a learner would do in the editor."""
     is_editor = command_name(command.text) in ("sed", "echo", "cat")
     return is_editor and any(
-        answer.given_files[path] and path.rpartition("/")[2] in command.text for path in answer.files
+        answer.given_files[path] is not None and path.rpartition("/")[2] in command.text for path in answer.files
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 FIELD_EDITORS = ("kubectl patch", "kubectl edit", "kubectl label", "kubectl annotate", "kubectl scale", "kubectl taint")
 """Commands that set the fields which their arguments spell out."""
@@ -47,6 +48,7 @@ def flag_and_value(word: str) -> tuple[str, str]:
     return _LONG_FLAGS.get(flag, flag), re.sub("['\"]", "", value)
 
 
+@lru_cache(maxsize=256)
 def command_name(text: str) -> str:
     """Return the program and its subcommand, such as `kubectl rollout undo`."""
     words = [word for word in split_words(text) if not re.match(r"[->]|\w+=|sudo$", word)]

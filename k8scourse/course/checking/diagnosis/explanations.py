@@ -11,7 +11,7 @@ from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.snapshot import Case, inspect_command, shorten
 from k8scourse.course.checking.diagnosis.wording import sentence
 from k8scourse.course.checking.object_health import object_problems
-from k8scourse.course.checking.objects import pod_spec
+from k8scourse.course.checking.objects import RBAC_KINDS, pod_spec
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.starting_state import run_steps
 from k8scourse.kube.machinery.objects import Object
@@ -41,22 +41,30 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
         return Diagnosis(
             sentence(f"The API server does not respond: {api_problem}"), command="ls /etc/kubernetes/manifests"
         )
-    # A task without a wait begins its goals while the Pods are still starting.
-    cluster = _after_start(case, case.cluster)
-    corrected = corrected and _after_start(case, corrected)
+    has_waited = any("run" in step.value for step in case.runner.instance.do[-1:])
     for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
-        for problem in object_problems(cluster, obj):
+        problems = object_problems(case.cluster, obj)
+        if problems and not has_waited:
+            problems = object_problems(_after_start(case.cluster, obj), obj)
+        for problem in problems:
             if case.expectation.word == "ready_pods" or "are being created" in problem:
                 continue  # A rollout is in progress.
-            if corrected is not None and problem in object_problems(corrected, obj):
+            if case.hides_faults and not _is_added(case, obj, problem):
                 continue
-            if not case.hides_faults or _is_added(case, obj, problem):
+            if corrected is None or not _persists(corrected, obj, problem):
                 return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
     return None
 
 
-def _after_start(case: Case, cluster: Cluster) -> Cluster:
-    if any("run" in step.value for step in case.runner.instance.do[-1:]):
+def _persists(corrected: Cluster, obj: Object, problem: str) -> bool:
+    if problem not in object_problems(corrected, obj):
+        return False
+    return problem in object_problems(_after_start(corrected, obj), obj)
+
+
+def _after_start(cluster: Cluster, obj: Object) -> Cluster:
+    """Return a cluster in which the Pods have had time to start, if that matters for an object."""
+    if obj["kind"] in (*RBAC_KINDS, "NetworkPolicy"):
         return cluster
     later = cluster.fork()
     with suppress(StepLimitError):

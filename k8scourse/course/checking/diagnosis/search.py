@@ -16,7 +16,7 @@ from dataclasses import replace
 from itertools import islice
 
 from k8scourse.course.checking.diagnosis.changes import Guess, Rank, scalars
-from k8scourse.course.checking.diagnosis.command_guesses import command_guesses, ineffective_command
+from k8scourse.course.checking.diagnosis.command_guesses import changing_commands, command_guesses, ineffective_command
 from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
 from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
@@ -33,11 +33,18 @@ from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.trials import Trials
 from k8scourse.course.checking.goal_runner import TIMING_NOTE, Steps
+from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.result import Diagnosis
+from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path
 
 _INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "kubectl create secret", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
+_DIRECT_COMMANDS = (
+    *FIELD_EDITORS,
+    *(f"kubectl {verb}" for verb in ("apply", "create", "replace", "run", "expose", "set", "autoscale")),
+)
+"""Commands whose whole effect is in the objects that they write."""
 _MAX_REFERENCES = 4
 _UNKNOWN = "This goal is not met yet."
 
@@ -127,6 +134,9 @@ def _has_work(answer: Snapshot) -> bool:
 def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
     """Return a mistake in what the learner wrote, or else something that they have yet to do."""
     is_rendered = any(not case.answer.is_manifest(path) for path in case.answer.changed_files)
+    if case.reference and (guess := _only_difference(case, case.reference)):
+        trials.corrected = case.reference.cluster
+        return guess
     if not is_rendered and (guess := (yield from trials.first_harmless(near_misses(case)))):
         return guess
     unfinished = None
@@ -142,6 +152,34 @@ def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
     if unfinished is not None:
         others = [guess for guess in others if guess.rank < Rank.SURPLUS]
     return (yield from trials.first_harmless(others)) or unfinished
+
+
+def _only_difference(case: Case, reference: Snapshot) -> Guess | None:
+    """Return the one thing in which an answer differs from the solution, which needs no trial."""
+    answer = case.answer
+    own_commands = changing_commands(answer)
+    commands = changing_commands(reference)
+    other_files = [path for path in (*answer.changed_files, *reference.changed_files) if not answer.is_manifest(path)]
+    is_direct = all(command_name(text).startswith(_DIRECT_COMMANDS) for text in (*own_commands, *commands))
+    # With several commands, their order may be a second difference.
+    is_same_order = list(map(command_name, own_commands[: len(commands)])) == list(map(command_name, commands))
+    guesses = []
+    if is_direct and not other_files and (is_same_order or len(commands) == 1):
+        guesses = object_guesses(case, reference)
+        # Some goals read the files, or depend on what an earlier version did.
+        if len(file_guesses(case, reference)) > 1 or any(map(_is_rewritten, answer.edits)):
+            return None
+    elif own_commands == commands:
+        guesses = file_guesses(case, reference)
+    elif not any(
+        answer.given_files.get(path) is not None for path in (*answer.changed_files, *reference.changed_files)
+    ):
+        guesses = list(command_guesses(case, reference)) if len(own_commands) == len(commands) else []
+    return guesses[0] if len(guesses) == 1 and not answer.task.project else None
+
+
+def _is_rewritten(edit: Edit) -> bool:
+    return len({write.step for write in edit.writes if write.step != OPENING and not is_gone(write.new)}) > 1
 
 
 def _comparisons(case: Case, *, is_rendered: bool) -> Iterator[list[Guess]]:
@@ -196,10 +234,9 @@ def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Di
 def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     """Add what a mistake leads to, and the command that shows it."""
     diagnosis = _in_learners_terms(case, guess)
-    corrected = trials.corrected.cluster if trials.corrected else None
     if saved := saved_output(case):
         return replace(diagnosis, effect=saved.cause, command=saved.command)
-    if explained := explanation(case, corrected, str(guess.changes[0].target.key)):
+    if explained := explanation(case, trials.corrected, str(guess.changes[0].target.key)):
         return replace(diagnosis, effect=explained.cause, command=explained.command)
     change = guess.changes[0]
     if change.target.kind == "documents" and not case.answer.is_manifest(change.target.key) and case.reference:

@@ -64,11 +64,12 @@ class WrittenObject:
 
 
 class Snapshot:
-    """The commands, files and writes of a session. The session may go on without changing them."""
+    """The commands, files and writes of a session. The session may go on without changing them, except `cluster`."""
 
     def __init__(self, session: TaskSession) -> None:
         self.task = session.task
         self.variant = session.variant
+        self.cluster = session.cluster
         self.actions = list(session.actions)
         self.commands = list(session.commands)
         self.edits = session.edits()

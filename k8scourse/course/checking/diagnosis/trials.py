@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answer_log import Entry, TypedCommand, actions_for
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, apply_changes
@@ -36,14 +37,14 @@ class Trials:
     """Runs the trials of one diagnosis. None of them touches the learner's session.
 
     Attributes:
-        corrected: The state in which the last successful trial met the goal.
+        corrected: A cluster without the mistake, such as that of the last successful trial.
     """
 
     def __init__(self, case: Case) -> None:
         self._case = case
         self._results: dict[str, bool] = {}
         self._steps = 0
-        self.corrected: AnswerBackend | None = None
+        self.corrected: Cluster | None = None
 
     def first_sufficient(self, guesses: Sequence[Guess]) -> Steps[Guess | None]:
         """Return the most likely guess whose edit alone meets the goal."""
@@ -103,6 +104,8 @@ class Trials:
         files, in_files = self._edited_files(changes)
         checkpoint = work.checkpoint
         changes_log = files or any(target.kind != "object" for target in changes)
+        if len(in_files) == len(changes) and _is_timeless(case):
+            changes_log = False
         is_short = answer.steps <= _MAX_REPLAYED_STEPS and len(answer.actions) <= _MAX_REPLAYED_ACTIONS
         # A replay is the better test, because many goals depend on how the cluster reached its state.
         if changes_log and is_short and checkpoint.stages and not answer.task.project:
@@ -124,7 +127,7 @@ class Trials:
         is_met = all(runner.check(goal).verdict == "passed" for goal in goals)
         self._steps += max(0, runner.final_state.cluster.view.steps - checkpoint.backend.cluster.view.steps)
         if is_met:
-            self.corrected = runner.final_state
+            self.corrected = runner.final_state.cluster
         return is_met
 
     def _edited_files(self, changes: Changes) -> tuple[dict[str, str], list[Target]]:
@@ -202,6 +205,13 @@ class Trials:
                 written = self._case.objects.get(target.key)
                 _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
         return replace(checkpoint, backend=backend, files={**checkpoint.files, **files})
+
+
+def _is_timeless(case: Case) -> bool:
+    """Return whether a goal only asks what the present policies and roles allow."""
+    words = {next(iter(step.value)) for step in case.goal.expect}
+    is_about_access = words <= {"can_i", "permissions", "connect", "connections"}
+    return is_about_access and not case.goal.do and not case.answer.task.is_checked_on_new_cluster
 
 
 def _count_failures(commands: Sequence[CommandRecord]) -> int:
