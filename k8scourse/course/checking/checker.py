@@ -193,7 +193,8 @@ def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Dia
         if results[index].verdict == "failed" and not goal.question:
             key = goal.id, len(snapshot.commands), tuple(snapshot.files.items())
             if key not in known:
-                diagnosis = yield from diagnose(Case(snapshot, checked.runner, goal, results[index]))
+                case = Case(snapshot, checked.runner, goal, results[index], checked.evaluation.earned > 0)
+                diagnosis = yield from diagnose(case)
                 known.clear()
                 known[key] = diagnosis
             results[index] = replace(results[index], diagnosis=known[key])

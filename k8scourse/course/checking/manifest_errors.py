@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from k8scourse.analysis.manifests.custom_fields import find_custom_kind
-from k8scourse.analysis.manifests.fields import Field, Struct
+from k8scourse.analysis.manifests.fields import Field, Struct, find_field
 from k8scourse.analysis.manifests.structure import structure_problems
 from k8scourse.api import Cluster
 from k8scourse.course.wording.fields import plain
@@ -24,6 +24,7 @@ from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 _WITHOUT_COLON = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*)(?: += +| +|=|$)([^\s#:][^#:]*?|)\s*(?:#.*)?")
 _WITHOUT_SPACE = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*):((?!//)\S+)\s*(?:#.*)?")
 _MISSING_COLON_ERRORS = ("mapping values are not allowed", "could not find expected ':'", "did not find expected")
+_UNCLOSED = re.compile(r"""\s*(?:- |(?:- )?[\w./-]+: +)("[^"]+|'[^']+|\[[^]]*[^],]|\{[^}]*[^},])""")
 _PASTED = {
     r"%%\w+": "`{}` belongs to a notebook cell, and not to the file: remove this line",
     r"\$ |kubectl |cat .*<<|EOF$": "`{}` belongs in the terminal, and not in the file: remove this line",
@@ -42,6 +43,8 @@ class FieldError(NamedTuple):
     path: Path
     text: str
     section: tuple[str, ...] = ()
+    is_foreign: bool = False
+    """Whether the kind has no such field anywhere."""
 
 
 def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = None) -> tuple[int, str]:
@@ -54,6 +57,9 @@ def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = Non
         for pattern, remedy in _PASTED.items():
             if match := re.match(pattern, line):
                 return number, remedy.format(match[0].strip())
+    for number, line in lines.items():
+        if number <= error.line and (opened := _UNCLOSED.fullmatch(line)):
+            return number, f"the `{opened[1][0]}` on this line is not closed"
     above = [number for number in lines if number < error.line and lines[number].partition("#")[0].strip()]
     for number in (error.line, *above[-1:], error.line + 1):
         line = lines.get(number, "")
@@ -153,7 +159,7 @@ def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
         if not isinstance(obj.get(name), str):
             for similar in get_close_matches(name, [key for key in obj if key != name], 1):
                 return FieldError((similar,), f"`{similar}` is an unknown field. Did you mean `{name}`?")
-            return FieldError((), f"`{name}` is missing")
+            return FieldError((), f"`{name}` is missing at the top level, where every field starts in column 1")
     header = {"apiVersion": obj["apiVersion"], "kind": obj["kind"]}
     for problem in structure_problems(header, schemas=view.schemas, kinds=view.registry):
         text = f"`apiVersion: {obj['apiVersion']}` has no kind {plain(obj['kind'])}"
@@ -163,10 +169,28 @@ def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
     definitions = view.informers.list("customresourcedefinitions.apiextensions.k8s.io")
     root = root or find_custom_kind(definitions, *header.values())
     if root and (error := next(_struct_errors(root, root, obj, ()), None)):
-        return error
+        return (
+            error._replace(text=error.text + _other_owner(cluster, obj["kind"], error.path))
+            if error.is_foreign
+            else error
+        )
     if "items" not in obj and not get_path(obj, "metadata.name") and not get_path(obj, "metadata.generateName"):
         return FieldError(("metadata",), f"the {obj['kind']} has no `name` under `metadata`")
     return None
+
+
+def _other_owner(cluster: Cluster, kind: str, path: Path) -> str:
+    """Return a further sentence about a field that *kind* does not have, or ""."""
+    if kind in ("ConfigMap", "Secret") and len(path) == 1:
+        return f". The keys of a {kind} belong under `data`"
+    owners = set()
+    for resource in cluster.view.registry:
+        root = cluster.view.schemas.find_kind(resource.group_version, resource.kind)
+        if root and any(find_field(root, (*parent, str(path[-1]))) for parent in ((), ("spec",))):
+            owners.add(resource.kind)
+    if len(owners) == 1:
+        return f". It is a field of a {owners.pop()}, and not of a {kind}"
+    return f". A {kind} has no such field"
 
 
 def _struct_errors(root: Struct, struct: Struct, value: dict[str, Any], path: Path) -> Iterator[FieldError]:
@@ -237,7 +261,7 @@ def _unknown_field(root: Struct, struct: Struct, path: Path, siblings: dict[str,
     if "matchLabels" in struct.fields and isinstance(siblings[name], str):
         homes = [(*parent, "matchLabels")]
     if not homes:
-        return FieldError(path, text, parent)
+        return FieldError(path, text, parent, is_foreign=True)
     nearest = [home for home in homes if _distance(parent, home) == _distance(parent, homes[0])]
     return FieldError(path, f"{text}. It belongs {' or '.join(map(_place, nearest[:3]))}", homes[0])
 

@@ -56,7 +56,7 @@ def describe_object(cluster: Cluster, resource: ResourceInfo, namespace: str, na
     return f"{title((resource.kind, namespace, name))}: {text}." if problems else ""
 
 
-def object_problems(cluster: Cluster, obj: Object) -> list[str]:
+def object_problems(cluster: Cluster, obj: Object, *, has_warnings: bool = True) -> list[str]:
     """Return a sentence for each problem of the object in *cluster* that has the kind and name of *obj*."""
     try:
         resource = cluster.view.registry.kind(obj["apiVersion"], obj["kind"])
@@ -77,7 +77,9 @@ def object_problems(cluster: Cluster, obj: Object) -> list[str]:
     else:
         explanation = explain_object(cluster, resource, name, namespace)
         problems = [explanation.headline] if explanation.tone == BAD else []
-        problems += [f"{subject}: {warning.replace('Spec.', 'spec.')}" for warning in explanation.warnings]
+        problems += [
+            f"{subject}: {warning.replace('Spec.', 'spec.')}" for warning in explanation.warnings if has_warnings
+        ]
     classes = [volume["spec"].get("storageClassName") for volume in cluster.view.informers.list("persistentvolumes")]
     if obj["kind"] == "PersistentVolumeClaim" and current["spec"].get("storageClassName") in classes:
         # A class of static volumes needs no StorageClass object, so its absence is not the problem.

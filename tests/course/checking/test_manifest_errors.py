@@ -33,6 +33,7 @@ spec:
         ("key: team", "key team  # mine\n\n      # note", 10, "`key: team`"),
         ("operator: Exists", "operator Exists", 11, "`operator: Exists`"),
         ("name: web", "name:web", 4, "space"),
+        ("app: web", 'app: "web', 6, "not closed"),
         ("- name", "-name", 13, "hyphen"),
         ("  nodeName", "\tnodeName", 8, "tab"),
         ("  nodeName", "nodeName", 8, "needs 2"),

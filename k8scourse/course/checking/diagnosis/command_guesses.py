@@ -20,6 +20,8 @@ from k8scourse.course.checking.diagnosis.command_lines import (
     only_reads,
     split_words,
 )
+from k8scourse.course.checking.diagnosis.futile_work import correct_work
+from k8scourse.course.checking.diagnosis.meanings import command_meaning
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, at_command, code
 from k8scourse.course.checking.diagnosis.wording import NOT_NEEDED, judgment, section, title
 from k8scourse.course.checking.objects import is_gone
@@ -59,18 +61,26 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     for command in typed:
         is_additional = command not in partners.values() and not _edits_file(case.answer, command)
         if is_additional and command.result.ok and not only_reads(command.text):
-            cause = f"Your command {code(command.text)} keeps this goal from being met. Undo takes it back."
+            cause = f"Your command {code(command.text)} keeps this goal from being met. Select Undo."
             yield Guess(Rank.SURPLUS, (_removal(command),), Diagnosis(cause))
 
 
 def ineffective_command(case: Case) -> Diagnosis | None:
     """Describe the learner's last command that is unlike those of the reference solution."""
     guesses = command_guesses(case, case.reference) if case.reference else ()
-    steps = [guess.changes[0].target.key for guess in guesses if guess.rank is Rank.SURPLUS]
+    steps = []
+    for guess in guesses:
+        change = guess.changes[0]
+        if guess.rank is Rank.SURPLUS and (
+            command_meaning(guess.diagnosis.quoted) or not (change.path or case.has_met_goal or correct_work(case))
+        ):
+            steps.append(change.target.key)
     command = case.answer.command_at(max(steps, default=None))
     if command is None or command.used_files or command_name(command.text) in FIELD_EDITORS:
         return None
-    return Diagnosis(f"You ran {code(command.text)}, but that is not enough for this goal.")
+    return Diagnosis(
+        f"You ran {code(command.text)}, but that is not enough for this goal. {command_meaning(command.text)}".strip()
+    )
 
 
 def changing_commands(answer: Snapshot) -> list[str]:
@@ -143,7 +153,7 @@ def _purpose(case: Case, reference: Snapshot, command: CommandRecord) -> str:
 
 
 def _too_late(command: CommandRecord, following: CommandRecord) -> Guess:
-    cause = f"The order matters: you ran {code(following.text)} before {code(command.text)}. Undo takes commands back."
+    cause = f"The order matters: you ran {code(following.text)} before {code(command.text)}. Select Undo."
     insertion = Change(Target("before", following.start), (), MISSING, command.text)
     return Guess(Rank.WRONG_VALUE, (_removal(command), insertion), Diagnosis(cause))
 

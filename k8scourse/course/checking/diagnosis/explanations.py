@@ -13,11 +13,12 @@ from k8scourse.course.checking.diagnosis.wording import sentence
 from k8scourse.course.checking.object_health import object_problems
 from k8scourse.course.checking.objects import RBAC_KINDS, pod_spec
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.course.checking.starting_state import run_steps
+from k8scourse.course.checking.starting_state import first_answer_index, run_steps
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.findings import FailedAction
 from k8scourse.simulation.engine import StepLimitError
 
+_DENIAL = re.compile(r'User "\S+" cannot \w+ resource "\S+"')
 _MAX_OBJECTS = 8
 _MAX_LENGTH = 330
 _KINDS_FOR_EXPECTATION = {
@@ -43,16 +44,19 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
         )
     has_waited = any("run" in step.value for step in case.runner.instance.do[-1:])
     for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
-        problems = object_problems(case.cluster, obj)
+        # Without a correction, nothing tells which goal a mere warning about a workload belongs to.
+        has_warnings = corrected is not None or not pod_spec(obj)
+        problems = object_problems(case.cluster, obj, has_warnings=has_warnings)
         if problems and not has_waited:
-            problems = object_problems(_after_start(case.cluster, obj), obj)
+            problems = object_problems(_after_start(case.cluster, obj), obj, has_warnings=has_warnings)
         for problem in problems:
             if case.expectation.word == "ready_pods" or "are being created" in problem:
                 continue  # A rollout is in progress.
             if case.hides_faults and not _is_added(case, obj, problem):
                 continue
             if corrected is None or not _persists(corrected, obj, problem):
-                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, "describe"))
+                verb = "get" if pod_spec(obj) and "pod" not in problem else "describe"
+                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, verb))
     return None
 
 
@@ -128,23 +132,31 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     word = case.expectation.word
     # The value of a field or the name of a policy may be the fault itself. A response is only a symptom.
     is_denied = word == "can_i" and case.expectation.argument.get("allowed")
-    is_symptom = is_denied or word in ("traffic", "replicas", "ready_pods")
+    path = str(case.expectation.argument.get("path"))
+    is_count = path.endswith(("replicas", "Replicas")) and case.has_met_goal
+    is_symptom = is_denied or is_count or word in ("traffic", "replicas", "ready_pods")
     if case.hides_faults and not is_symptom and not (is_own_mistake and word in ("connections", "permissions")):
         return ""
     failure = case.runner.failures.get(case.goal.id)
+    if denial := _DENIAL.search(result.found):
+        return f"The API server says: {denial[0]}."
     if (word == "output" and not result.expected) or (failure and isinstance(failure.expected, FailedAction)):
         return ""  # It comes from a step that the learner cannot see.
     if not result.found or _is_about_helper(case):
         return ""
     found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
-    return f"Expected: {result.expected}. {found}" if result.expected else found
+    waits = [step.value["run"] for step in case.goal.do if "run" in step.value]
+    when = f" after {waits[0]}" if len(waits) == 1 and failure and "check" not in failure.place else ""
+    return f"Expected{when}: {result.expected}. {found}" if result.expected else found
 
 
 def _is_about_helper(case: Case) -> bool:
     """Return whether the result names an object that exists only while the goal is checked."""
     existing = {obj["metadata"]["name"] for obj in case.stored.values()}
     words = re.findall(r"[\w-]+", f"{case.result.expected} {case.result.found}")
-    for path, value in scalars([step.value for step in case.goal.do]):
+    instance = case.runner.instance
+    steps = *instance.do[first_answer_index(instance) :], *case.goal.do
+    for path, value in scalars([step.value for step in steps]):
         names = re.findall(r"\b(?:run|create \w+) ([\w-]+)", str(value))
         if path[-2:] == ("metadata", "name"):
             names.append(value)

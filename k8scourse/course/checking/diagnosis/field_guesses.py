@@ -149,6 +149,10 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
         old = b64decode(change.old).decode(errors="replace")
         new = new and b64decode(new).decode(errors="replace")
     ending = ", which keeps this goal from being met." if new is MISSING else judgment(case, change.path, old, new)
+    if new is MISSING and change.path[-2:-1] in (("matchLabels",), ("nodeSelector",), ("selector",)):
+        label = ("metadata", "labels", change.path[-1])
+        if all(get_path(obj, label) != old for obj in case.stored.values()):
+            ending = ", but nothing in the cluster has that label."
     name = get_path(subject.value, (*change.path[:-1], "name")) if change.path[-1] in ("kind", "value") else ""
     predicate = f"has {setting(change.path, old)}{f' for {code(name)}' if name else ''}{ending}"
     if not subject.is_own(change.path):
@@ -238,16 +242,20 @@ def _misplaced(case: Case, needed: Difference, differences: Sequence[Difference]
             is_similar = is_misspelling(surplus.path[-1], change.path[-1]) or surplus.old == change.new
             return Guess(Rank.NEAR_MISS if is_similar else Rank.WRONG_VALUE, (change, surplus), diagnosis)
         for path, value, wanted_path in _shared_values(surplus, change):
+            if other is subject and surplus.new is not MISSING and get_path(subject.stated, change.path):
+                continue  # Both fields exist and are needed, so each simply has a wrong value.
             if other is subject:
-                predicate = _other_place(path, value, wanted_path, is_surplus=surplus.new is MISSING)
+                predicate = _other_place(path, value, wanted_path, surplus)
             elif path[-1] == wanted_path[-1] and not subject.is_own(change.path):
                 predicate = f"has {setting(path, value)}, but {_other_owner(case, other, subject, wanted_path)}."
             else:
                 continue
             if predicate and other.is_own(path):
-                return Guess(
-                    Rank.NEAR_MISS, (change, surplus), other.locate(f"{other.title} {predicate}", surplus.path)
-                )
+                # Of two entries that should be one, the second has the surplus hyphen.
+                entry = change.path[: len(surplus.path)]
+                is_split = other is subject and isinstance(entry[-1], int) and entry[:-1] == surplus.path[:-1]
+                culprit = max(entry, surplus.path) if is_split else surplus.path
+                return Guess(Rank.NEAR_MISS, (change, surplus), other.locate(f"{other.title} {predicate}", culprit))
     return None
 
 
@@ -256,7 +264,8 @@ def _other_owner(case: Case, wrong: Subject, right: Subject, path: Path) -> str:
     kind = get_path(wrong.value, "kind")
     is_secret = case.hides_faults or kind == get_path(right.value, "kind")
     if kind and is_secret and get_path(right.value, _NAME) not in case.stated_words:
-        return "it is the wrong object for that"
+        claim = get_path(wrong.value, "spec.claimRef.name")
+        return "it is the wrong object" + (f": it belongs to the claim {code(claim)}" if claim else " for that")
     return f"this goal needs that in {'the Pod template of ' if 'template' in path else ''}t{right.title[1:]}"
 
 
@@ -273,7 +282,13 @@ def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) ->
     if surplus.new is not MISSING or needed.old is not MISSING:
         return ""
     is_only_key = len(get_path(subject.value, surplus.path[:-1])) == 1 and not metadata_noun(needed.path)
-    if not (is_misspelling(key, wanted) or similarity(key, wanted) > 0.7 or surplus.old == needed.new or is_only_key):
+    if not (
+        is_misspelling(key, wanted)
+        or similarity(key, wanted) > 0.7
+        or str(key)[-5:] == str(wanted)[-5:]
+        or surplus.old == needed.new
+        or is_only_key
+    ):
         return ""
     if get_path(subject.value, "kind") == "Secret" and surplus.path[0] == "data":
         return f"has the key {code(key)}{judgment(case, (), key, wanted)}"
@@ -283,6 +298,8 @@ def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) ->
             missing_label(case, (key, surplus.old), (wanted, needed.new))
             or f", but {code(key)} is the wrong key for this goal."
         )
+    if isinstance(surplus.old, dict) and len(surplus.old) > 1:
+        return f"has {code(key)} {place(surplus.path)}{ending}"
     return f"has {setting(surplus.path, surplus.old)}{ending}"
 
 
@@ -293,7 +310,7 @@ def _shared_values(surplus: Change, needed: Change) -> Iterator[tuple[Path, Any,
     wanted_values = list(scalars(needed.new, needed.path))
     if len(wanted_values) > 3:
         return  # A large section shares a value with another one by chance.
-    for path, value in scalars(surplus.old, surplus.path):
+    for path, value in scalars(surplus.old, surplus.path) if len(settings(surplus.old)) <= 3 else ():
         for wanted_path, wanted in wanted_values:
             is_same_key = path[-1] == wanted_path[-1] and path[-1] not in ("name", "key", "type", "protocol")
             is_whole = wanted_path == needed.path and path == surplus.path and len(str(value)) > 1
@@ -302,7 +319,7 @@ def _shared_values(surplus: Change, needed: Change) -> Iterator[tuple[Path, Any,
                 yield path, value, wanted_path
 
 
-def _other_place(path: Path, value: Any, wanted_path: Path, *, is_surplus: bool) -> str:
+def _other_place(path: Path, value: Any, wanted_path: Path, surplus: Change) -> str:
     noun = metadata_noun(path)
     wanted_noun = metadata_noun(wanted_path)
     if noun and wanted_noun and noun != wanted_noun:
@@ -311,13 +328,16 @@ def _other_place(path: Path, value: Any, wanted_path: Path, *, is_surplus: bool)
         return f"has {entry} as {articles[noun]}, but this goal needs {articles[wanted_noun]}."
     if field_names(path) == field_names(wanted_path):
         depth = next((depth for depth, segment in enumerate(path) if segment != wanted_path[depth]), 0)
-        if is_surplus and path[depth - 1] in ("from", "to", "ingress", "egress") and isinstance(path[-1], str):
+        grouping = "separate entries" if len(surplus.path) == depth + 1 else "one entry"
+        is_regrouped = surplus.new is MISSING and len(surplus.path) <= depth + 2
+        if is_regrouped and path[depth - 1] in ("from", "to", "ingress", "egress"):
             return (
-                f"has {code(path[depth + 1])} in the wrong entry of {section(path[:depth])}. Each `-` starts an entry: "
+                f"has its conditions in {grouping} of {section(path[:depth])}. "
+                "Each `-` starts an entry: "
                 "all conditions within one entry must hold (AND), but any one entry is enough (OR)."
             )
         return f"has {setting(path, value)}, but in the wrong entry of {section(path[:depth])}."
     if path[-1] != wanted_path[-1] and isinstance(wanted_path[-1], str):
-        return f"has {setting(path, value)}, but this goal needs that value in {section(wanted_path)}."
+        return f"has {setting(path, value)}, but this goal needs that value in another field."
     where = f" {place(path)}" if noun and "template" not in path else ""
     return f"has {setting(path, value)}{where}, but this goal needs it {place(wanted_path)}."

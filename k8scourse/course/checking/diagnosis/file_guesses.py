@@ -17,6 +17,7 @@ from k8scourse.course.checking.diagnosis.changes import (
     pair,
 )
 from k8scourse.course.checking.diagnosis.field_guesses import Difference, Subject, field_guesses
+from k8scourse.course.checking.diagnosis.meanings import command_meaning
 from k8scourse.course.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, Snapshot, at_command, code, documents_of
 from k8scourse.course.checking.diagnosis.wording import judgment
 from k8scourse.course.checking.objects import is_object, object_id
@@ -104,6 +105,13 @@ def _line_guesses(case: Case, file: str, wanted_text: str) -> Iterator[Guess]:
     def guess(rank: Rank, changes: Sequence[Change], predicate: str, line: int) -> Guess:
         return Guess(rank, tuple(changes), answer.at_line(f"The file {code(file)} {predicate}", file, line + 1))
 
+    stages = [index for index, statement in enumerate(own) if statement.upper().startswith("FROM ")]
+    if len(stages) == 1 and sum(statement.startswith("FROM ") for statement in wanted) > 1:
+        rewrite = Change(target, (), MISSING, wanted_text.splitlines())
+        predicate = f"has a single stage, so the image has everything from {code(own[stages[0]])} and from the build."
+        yield guess(Rank.LEFT_OUT, [rewrite], predicate, spans[stages[0]].start)
+        return
+
     previous = None
     for number, statement in enumerate(wanted):
         position = 0 if previous is None else spans[previous].stop
@@ -181,10 +189,32 @@ def saved_output(case: Case) -> Diagnosis | None:
             return Diagnosis(f"The file {code(name)} does not exist yet.", case.goal.feedback)
         if case.reference and case.reference.files.get(name) == answer.files[name]:
             continue
-        text = answer.files[name].strip()
-        content = f"contains {code(text)}, which is not what this goal asks for" if text else "is empty"
-        cause = f"The file {code(name)} {content}."
+        cause = f"The file {code(name)} {_describe_content(case, name)}"
+        writes = [command for command in answer.commands if re.search(rf"[^>]> *{re.escape(name)}$", command.text)]
+        if len(writes) > 1:
+            cause += " Each `>` replaces what the file had before."
         command = answer.command_at(answer.saved_at.get(name))
-        diagnosis = at_command(cause, command, f"cat {name}") if command else answer.at_line(cause, name, 1)
-        return replace(diagnosis, effect=case.goal.feedback)
+        diagnosis = at_command(cause, command) if command else answer.at_line(cause, name, 1)
+        advice = "" if f"cat {name}" in case.goal.feedback else case.goal.feedback
+        return replace(diagnosis, effect=command_meaning(diagnosis.quoted) or advice)
     return None
+
+
+def _describe_content(case: Case, name: str) -> str:
+    text = case.answer.files[name].strip()
+    if not text:
+        return "is empty."
+    words = set(text.split())
+    wanted = set(case.reference.files.get(name, "").split()) if case.reference else set()
+    if words < wanted:
+        return f"contains only {code(text)}, which is a part of what this goal asks for."
+    if wanted and wanted < words:
+        return f"contains more than this goal asks for: {code(text)}."
+    for obj in case.stored.values():
+        if obj["metadata"]["name"] == text and obj["kind"] not in ("Lease", "CSINode", "Endpoints"):
+            is_right_kind = any(
+                other["kind"] == obj["kind"] and other["metadata"]["name"] in wanted for other in case.stored.values()
+            )
+            what = f"the wrong {obj['kind']}" if is_right_kind else f"a {obj['kind']}, and not what this goal asks for"
+            return f"contains {code(text)}, which is the name of {what}."
+    return f"contains {code(text)}, which is not what this goal asks for."

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import islice
 from typing import Any
 
@@ -26,17 +26,17 @@ from k8scourse.course.checking.diagnosis.snapshot import (
     Case,
     Snapshot,
     WrittenObject,
-    code,
     find_source,
     inspect_command,
 )
-from k8scourse.course.checking.diagnosis.wording import metadata_noun, section, setting, title
-from k8scourse.course.checking.objects import as_manifest, object_id, pod_spec
+from k8scourse.course.checking.diagnosis.wording import metadata_noun, title
+from k8scourse.course.checking.objects import RBAC_KINDS, as_manifest, object_id, pod_spec
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, all_fields, get_path, parse_path
+from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, all_fields, get_path, parse_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
 _MAX_OWN_VALUES = 200
+_REFERENCE = re.compile(r"(Name|(Refs?|configMap|service|Secrets|subjects)\.name)$")
 
 
 # Without a reference solution
@@ -56,7 +56,7 @@ def near_misses(case: Case) -> Iterator[Guess]:
                 differences.append((subject, Change(written.target, path, value, word)))
         namespace = get_path(written.obj, "metadata.namespace")
         wanted = expected.get("namespace", namespace)
-        if namespace and wanted != namespace and _is_new(case, written):
+        if namespace and wanted != namespace and written.is_new:
             differences.append((subject, Change(written.target, ("metadata", "namespace"), namespace, wanted)))
     yield from field_guesses(case, differences)
 
@@ -121,11 +121,6 @@ def _similar_paths(case: Case, obj: Object, path: Path) -> Iterator[Path]:
             yield path[-3:] if "template" in path else ("spec", "template", *path)
 
 
-def _is_new(case: Case, written: WrittenObject) -> bool:
-    """Return whether an object was not in the cluster before the answer."""
-    return written.obj is not None and not get_path(written.given, "metadata.uid")
-
-
 # With a reference solution
 
 
@@ -133,13 +128,37 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
     """Return the guesses whose edits together turn the learner's objects into those of a reference solution."""
     guesses = []
     differences: list[Difference] = []
-    for written, wanted in _counterparts(case, reference):
+    pairs = counterparts(case, reference)
+    if overwritten := _overwritten(case, pairs):
+        return [overwritten]
+    for written, wanted in pairs:
         if written.obj is None or wanted is None or written.obj["kind"] != wanted["kind"]:
             guesses += _whole_object(case, written, wanted)
         else:
             subject = Subject.of(case, written)
             differences += [(subject, change) for change in compare(written.target, written.obj, wanted)]
+    # Of equally likely guesses, the one about the field that the goal has looked at comes first.
+    checked = str(case.expectation.argument.get("path", ""))
+    differences.sort(key=lambda difference: str(difference[1].path[-1]) not in checked)
     return [*field_guesses(case, differences), *guesses]
+
+
+def _overwritten(case: Case, pairs: Sequence[tuple[WrittenObject, Object | None]]) -> Guess | None:
+    """Return the guess that the learner wrote a new object under the name of an existing one."""
+    lacking = [wanted for written, wanted in pairs if wanted and not written.latest]
+    for written, kept in pairs:
+        obj = written.obj
+        if not obj or not kept or kept is not written.given or "spec" not in obj:
+            continue
+        for wanted in lacking:
+            if wanted["kind"] == obj["kind"] and wanted.get("spec") == obj["spec"]:
+                restoration = Change(written.target, (), obj, as_manifest(kept))
+                creation = Change(Target("object", object_id(wanted)), (), MISSING, as_manifest(wanted))
+                cause = (
+                    f"Your {title(obj)} has the name of an existing one, so it has replaced that one. Both are needed."
+                )
+                return Guess(Rank.NEAR_MISS, (restoration, creation), case.at_field(cause, written, ()))
+    return None
 
 
 def entry_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
@@ -159,13 +178,49 @@ def entry_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
                         yield field_guess(case, Subject.of(case, written), changes[0])
 
 
-def _counterparts(case: Case, reference: Snapshot) -> Iterator[tuple[WrittenObject, Object | None]]:
+def counterparts(case: Case, reference: Snapshot) -> list[tuple[WrittenObject, Object | None]]:
+    """Return `_pairs`, with the learner's names in place of those that the reference was free to choose."""
+    pairs = list(_pairs(case, reference))
+    for written, wanted in list(pairs):
+        if not written.obj or not wanted or written.obj["kind"] != wanted["kind"]:
+            continue
+        own_name = written.obj["metadata"]["name"]
+        name = wanted["metadata"]["name"]
+        if own_name != name and name not in case.stated_words and not _is_referred_to(case, wanted):
+            pairs = [(own, other and _renamed(other, wanted, own_name)) for own, other in pairs]
+    return pairs
+
+
+def _references(obj: Object, target: Object) -> Iterator[Path]:
+    """Yield the fields of an object that may refer to *target* by its name."""
+    for path, value in all_fields(obj):
+        if value != target["metadata"]["name"] or path[0] in ("metadata", "status"):
+            continue
+        kind = get_path(obj, (*path[:-1], "kind")) or target["kind"]
+        if kind == target["kind"] and _REFERENCE.search(".".join(field_names(path))):
+            yield path
+
+
+def _is_referred_to(case: Case, target: Object) -> bool:
+    if target["kind"].endswith(("Binding", "Policy")):
+        return False
+    others = [obj for key, obj in case.runner.work.checkpoint.evidence.old.items() if obj["kind"] not in RBAC_KINDS]
+    return target["metadata"]["name"] in case.goal_words or any(any(_references(obj, target)) for obj in others)
+
+
+def _renamed(obj: Object, target: Object, name: str) -> Object:
+    for path in list(_references(obj, target)):
+        obj = set_path(obj, path, name)
+    return set_path(obj, "metadata.name", name) if object_id(obj) == object_id(target) else obj
+
+
+def _pairs(case: Case, reference: Snapshot) -> Iterator[tuple[WrittenObject, Object | None]]:
     """Yield each object that either side has written: the learner's version, and that of the reference."""
     created = []
     for key, written in case.objects.items():
         if key in reference.objects:
             yield written, reference.objects[key].obj
-        elif _is_new(case, written) and not (case.answer.task.project and written.given):
+        elif written.is_new and not (case.answer.task.project and written.given):
             created.append(written)
         else:
             yield written, written.given
@@ -174,11 +229,12 @@ def _counterparts(case: Case, reference: Snapshot) -> Iterator[tuple[WrittenObje
         if key in case.objects:
             continue
         if key in case.stored:
-            obj = case.stored[key]
-            obj = obj if _is_new(case, other) else other.latest if other.obj is None else other.given or obj
+            obj = case.stored[key] if other.is_new else other.given or other.latest
             yield case.answer.written(obj, obj, find_source(case.answer.files, obj)), other.obj
-        elif other.obj is not None and _is_new(case, other):
+        elif other.obj is not None and other.is_new:
             lacking.append(other.obj)
+        elif other.obj is not None:  # It has been deleted as a consequence of the answer.
+            yield WrittenObject(other.given, other.given), other.obj
     # A learner may choose other names, and may have chosen the wrong namespace or a related kind.
     for group_of in (lambda obj: obj["kind"], _family):
         for group in dict.fromkeys(map(group_of, lacking)):
@@ -208,14 +264,14 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
         if obj is None:
             return
         removal = Change(written.target, (), obj, MISSING)
-        if _is_new(case, written):
+        if written.is_new:
             cause = f"The {title(obj)}, which you created, keeps this goal from being met."
             yield Guess(Rank.SURPLUS, (removal,), case.at_field(cause, written, ()))
         else:
             cause = f"The {title(obj)} still exists."
             yield Guess(Rank.UNTOUCHED, (removal,), Diagnosis(cause, command=inspect_command(obj)))
         return
-    listing = f"kubectl get {(obj or wanted)['kind'].lower()} -A"
+    listing = f"kubectl get {(obj or wanted)['kind'].lower()} -A -o wide"
     target = written.target if obj else Target("object", object_id(wanted))
     creation = Change(target, (), obj or MISSING, as_manifest(wanted))
     if obj is not None:
@@ -231,74 +287,3 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
     elif not controller_of(wanted):
         cause = f"You deleted the {title(wanted)}, which this goal needs. Create it again, or select Undo."
         yield Guess(Rank.WRONG_VALUE, (creation,), case.at_field(cause, written, (), listing))
-
-
-# Work without effect
-
-
-def overruled_work(case: Case) -> Diagnosis | None:
-    """Describe a deletion or a change of the learner that the cluster has not followed."""
-    for key, written in reversed(case.objects.items()):
-        obj = written.latest
-        finalizers = get_path(case.stored.get(key), "metadata.finalizers")
-        owner = controller_of(obj)
-        is_needed = case.reference is not None and key in case.reference.objects
-        if written.obj is None and finalizers and not get_path(obj, "metadata.deletionTimestamp"):
-            cause = f"You deleted the {title(obj)}, but it still waits for its finalizers {code(finalizers)}."
-            return case.at_field(cause, written, ())
-        if (
-            owner is None
-            or is_needed
-            or not any(get_path(one, "metadata.uid") == owner["uid"] for one in case.stored.values())
-        ):
-            continue
-        owner_title = f"{owner['kind']} {code(owner['name'])}"
-        if written.obj is None:
-            cause = f"You deleted the {title(obj)}, but its owner, the {owner_title}, has replaced it with a copy."
-        else:
-            cause = f"You changed the {title(obj)}, but its owner, the {owner_title}, keeps its own settings."
-        return case.at_field(cause, written, (), f"kubectl get {obj['kind'].lower()} -A")
-    return None
-
-
-def ineffective_work(case: Case) -> Diagnosis | None:
-    """Describe the learner's last change that the reference solution does not make, as something that did not help."""
-    if case.reference is None:
-        return None
-    for written, wanted in reversed(list(_counterparts(case, case.reference))):
-        obj = written.obj
-        if obj is None and wanted and written.given:
-            return case.at_field(f"You deleted the {title(wanted)}, but that is not enough for this goal.", written, ())
-        if obj is None or (obj in case.runner.ignored and obj["kind"] == "Pod"):
-            continue
-        if wanted is None and written.given is None:
-            return case.at_field(f"You created the {title(obj)}, but that is not enough for this goal.", written, ())
-        subject = Subject.of(case, written)
-        for change in compare(written.target, obj, wanted or written.given) if written.given else ():
-            if change.path[-1] == "kubectl.kubernetes.io/restartedAt" and change.old and "template" in change.path:
-                action = f"restarted the {title(obj)}"
-            elif change.old is not MISSING and subject.is_own(change.path):
-                action = f"set {setting(change.path, change.old)} in the {title(obj)}"
-            elif removal := subject.removed(change):
-                action = f"removed {setting(change.path, removal.new)} from the {title(obj)}"
-            else:
-                continue
-            return replace(
-                subject.locate(f"You {action}, but that is not enough for this goal.", change.path), command=""
-            )
-    return None
-
-
-def correct_work(case: Case) -> str:
-    """Return a sentence about the learner's last change that the reference solution makes too."""
-    solved = case.reference.objects if case.reference else {}
-    for key, written in reversed(case.objects.items()):
-        if key not in solved:
-            continue
-        if written.obj is None and solved[key].obj is None:
-            return f"Deleting the {title(written.latest)} is right, but not enough."
-        for change in written.reversal if written.given else ():
-            is_own = Subject.of(case, written).is_own(change.path)
-            if is_own and get_path(solved[key].obj, change.path) == change.old:
-                return f"Your change to {section(change.path)} of the {title(written.latest)} is right, but not enough."
-    return "What you have done so far is not enough."

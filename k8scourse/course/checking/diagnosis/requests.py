@@ -11,7 +11,13 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Target, compare, is_misspelling
-from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, only_reads, split_words
+from k8scourse.course.checking.diagnosis.command_lines import (
+    FIELD_EDITORS,
+    command_name,
+    flag_and_value,
+    only_reads,
+    split_words,
+)
 from k8scourse.course.checking.diagnosis.snapshot import (
     YAML_SUFFIXES,
     Case,
@@ -29,11 +35,14 @@ from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import invalid_fields
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, format_path, get_path, set_path
-from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
+from k8scourse.kube.machinery.yaml import Document, ManifestError, dump_yaml, read_documents
 
 _MAX_ERROR_LENGTH = 350
 _DUMPED_VALUE = re.compile(r'Invalid value: (?:[\w.]*\{.*\}|null|"\{.*\}"|"map\[.*\]"): ')
 """The API server repeats a whole invalid section before it says what is wrong with it."""
+
+
+_NOISE = re.compile(r"^.*unable to start container process: |; `<nil>`.*|failed to compute cache key: .*? ref \w+: ")
 
 
 class Obstacle(NamedTuple):
@@ -136,6 +145,15 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
         return None
     accepted = [written.document.value for written in result.written]
     documents = [document for document in documents_of(answer.files[path]) if document.value not in accepted]
+    use = answer.last_use(path)
+    is_partial = documents and all(
+        isinstance(one.value, dict) and one.value.keys() <= {"metadata", "spec", "data"} for one in documents
+    )
+    if is_partial and use and command_name(use.text) == "kubectl patch":
+        return None
+    if is_partial:
+        cause = f"{code(path)} has no `apiVersion` and `kind` at the top level, so it cannot be applied."
+        return Diagnosis(cause, "If it is meant as a patch, it needs `kubectl patch` with `--patch-file`.")
     if not any(is_object(document.value) or "apiVersion" in str(document.value) for document in documents):
         return None  # A patch, for example.
     for document in documents:
@@ -145,6 +163,12 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
             return _at_field(
                 case, f"The server rejected {code(path)}: {error.text}", path, document, error.path, command
             )
+    if len(result.failures) > 1:
+        # The status is that of the last error, which may be about the object of another goal.
+        for document in documents:
+            if is_object(document.value) and object_id(document.value) == case.result.source:
+                own = case.cluster.fork().kubectl("apply --dry-run=server -f -", dump_yaml(document.value))
+                result = result if own.ok else own
     details = (result.status or {}).get("details") or {}
     named = [document for document in documents if get_path(document.value, "metadata.name") == details.get("name")]
     document = min(named or documents, key=lambda document: get_path(document.value, "kind") != details.get("kind"))
@@ -158,6 +182,10 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
             f"{section(field)} cannot be changed in the existing {title(document.value)}. "
             f"`kubectl replace --force -f {path}` deletes the objects in the file and creates them again"
         )
+    elif field and "must be of type string" in reason:
+        reason = f"{code(field[-1])} must be a string: put its value in quotation marks"
+    elif str(get_path(document.value, field)).strip("<>").lower() in ("none", "unset"):
+        reason = f"{code(get_path(document.value, field))} is read as a name here. It does not mean that there is none"
     elif (result.status or {}).get("reason") == "AlreadyExists":
         reason += " `kubectl create` does not change an existing object, but `kubectl apply` does"
     command = f"kubectl apply --dry-run=server -f {shlex.quote(path)}"
@@ -238,6 +266,9 @@ def _failed_commands(case: Case) -> Iterator[Obstacle]:
             continue
         if any(case.answer.last_use(path) is not command for path in command.used_files):
             continue
+        is_cleanup = command_name(command.text) == "kubectl delete" and any(other.used_files for other in later)
+        if is_cleanup and not any(other.has_failed for other in later):
+            continue  # It is usual to delete an object before applying it, whether it exists or not.
         if command.has_failed:
             is_latest = all(other.has_failed or other.used_files for other in later) and not command.used_files
             is_latest = is_latest and not (later and command.result.is_unknown_command)
@@ -253,6 +284,10 @@ def _without_effect(case: Case, command: CommandRecord) -> str:
     """Describe a command that succeeded although the API server ignored a field, or nothing matched."""
     name = command_name(command.text)
     obj = command.result.object
+    flags = [flag_and_value(word)[0] for word in split_words(re.split(r"[;|&]| -- ", command.text)[0])]
+    for flag in ("--namespace", "--selector", "--role", "--clusterrole"):
+        if flags.count(flag) > 1:
+            return f"Your {code(name)} command has `{flag}` twice, and only the last one counts."
     for warning in command.result.warnings:
         for field in invalid_fields(obj, warning) if is_object(obj) else ():
             with suppress(FieldPathError):
@@ -318,4 +353,5 @@ def _error_text(result: Output) -> str:
         lines = [line for line in result.stderr.splitlines() if not line.startswith(("Warning", "{", "See '"))]
         start = next((index for index, line in enumerate(lines) if re.match("(?i)error", line)), 0)
         text = re.sub(r"(?i)^error: ", "", " ".join(lines[start : start + 3]))
+    text = _NOISE.sub("", text)
     return shorten(text, _MAX_ERROR_LENGTH).rstrip(".") + "."

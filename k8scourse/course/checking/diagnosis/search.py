@@ -15,23 +15,28 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from k8scourse.course.checking.diagnosis.changes import Guess, Rank, scalars
+from k8scourse.course.checking.diagnosis.changes import Guess, Rank, is_misspelling, scalars
 from k8scourse.course.checking.diagnosis.command_guesses import changing_commands, command_guesses, ineffective_command
 from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
 from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
-from k8scourse.course.checking.diagnosis.object_guesses import (
+from k8scourse.course.checking.diagnosis.futile_work import (
+    bypassed_file,
     correct_work,
+    ineffective_work,
+    overruled_work,
+)
+from k8scourse.course.checking.diagnosis.meanings import command_meaning, field_meaning, value_meaning
+from k8scourse.course.checking.diagnosis.object_guesses import (
     entry_guesses,
     goal_guesses,
-    ineffective_work,
     near_misses,
     object_guesses,
-    overruled_work,
 )
 from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.trials import Trials
+from k8scourse.course.checking.diagnosis.wording import title
 from k8scourse.course.checking.goal_runner import TIMING_NOTE, Steps
 from k8scourse.course.checking.objects import is_gone
 from k8scourse.course.checking.result import Diagnosis
@@ -84,10 +89,13 @@ def _search(case: Case, trials: Trials) -> Steps[Diagnosis]:
         return blocked[0].diagnosis if blocked else _symptom(case)
 
     guess = yield from _confirmed_guess(case, trials)
-    if guess is not None and (guess.rank < Rank.LEFT_OUT or (guess.rank < Rank.UNTOUCHED and not blocked)):
+    # What is left out of a file is a mistake of its own. Otherwise, a failed command may have been meant to add it.
+    if guess and guess.rank < Rank.UNTOUCHED and (not blocked or guess.rank < Rank.LEFT_OUT or guess.diagnosis.file):
         return _with_effect(case, trials, guess)
-    if blocked:
-        return (yield from _with_wrong_word(case, trials, blocked[0]))
+    if blocked and not overruled_work(case):
+        diagnosis = yield from _with_wrong_word(case, trials, blocked[0])
+        remaining = guess.diagnosis.cause if guess and not case.hides_faults else ""
+        return replace(diagnosis, effect=diagnosis.effect or remaining)
     if diagnosis := saved_output(case):
         return diagnosis
 
@@ -98,20 +106,28 @@ def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
     """Describe work that has no confirmed mistake. *guess* is what remains to be done, if that is known."""
     is_shown = guess is not None and (not case.hides_faults or _is_in_goal_text(case, guess))
     remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
-    if guess is not None and guess.changes[0].target.kind == "before" and case.reference:
-        # The learner may have tried the missing step. A correction on a fork then comes too late to be confirmed.
-        for attempt in object_guesses(case, case.reference):
-            if attempt.rank is Rank.NEAR_MISS:
-                return replace(attempt.diagnosis, effect=observation(case))
-    if overruled := overruled_work(case):
-        return replace(overruled, effect=remaining.cause)
-    if futile := ineffective_work(case) or ineffective_command(case):
+    if overruled := overruled_work(case) or bypassed_file(case):
+        return replace(overruled, effect=remaining.cause.removeprefix(_UNKNOWN))
+    if futile := ineffective_work(case, guess.changes[0].target if guess and is_shown else None) or ineffective_command(
+        case
+    ):
         if is_shown:
             return replace(remaining, effect=futile.cause)
         return replace(futile, effect=remaining.cause.removeprefix(_UNKNOWN), command=remaining.command)
     if guess is not None and not is_shown:
-        where = " to the same object" if guess.changes[0].target.key in case.objects else ""
-        cause = f"{correct_work(case)} This goal needs a further change{where}."
+        target = guess.changes[0].target
+        cause = "A step is still missing."
+        if target.kind == "object":
+            where = (
+                f"another part of the {title(case.objects[target.key].latest)}"
+                if target.key in case.objects
+                else "an object that you have not changed"
+            )
+            cause = f"This goal needs a change to {where}."
+        elif target.kind != "before":
+            cause = "This goal needs a change to a line that you have left as it was."
+        if not case.has_met_goal and (progress := correct_work(case)):
+            cause = f"{progress} is right, but there is more than one problem. {cause}"
         return replace(
             remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".removeprefix(_UNKNOWN).strip()
         )
@@ -203,9 +219,14 @@ def _closest_reference(case: Case) -> Snapshot | None:
     closest = None
     fewest = 0
     for reference in islice(case.references(), _MAX_REFERENCES):
+        kinds = {written.latest["kind"] for written in reference.objects.values()}
+        if closest is not None and not kinds <= {written.latest["kind"] for written in case.objects.values()}:
+            continue  # This alternative is another design.
         foreign = 0
         for guess in object_guesses(case, reference):
-            is_removal = any(change.new is MISSING for change in guess.changes)
+            # An additional entry in a list is seldom another approach, but an additional field or object may be.
+            change = guess.changes[-1]
+            is_removal = change.new is MISSING and not (change.path and isinstance(change.path[-1], int))
             foreign += is_removal and guess.rank in (Rank.WRONG_VALUE, Rank.SURPLUS)
         if closest is None or foreign < fewest:
             closest = reference
@@ -223,8 +244,10 @@ def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Di
     guess = yield from trials.first_necessary(guesses)
     if guess is None or guess.rank is Rank.SURPLUS or guess.changes[-1].target.key > obstacle.command.start:
         return obstacle.diagnosis
-    if guess.rank is Rank.UNTOUCHED and case.hides_faults:
+    if guess.rank is Rank.UNTOUCHED and (case.hides_faults or not obstacle.command.has_failed):
         return obstacle.diagnosis
+    if "{" in str(guess.changes[0].old) and guess.changes[0].target.key == obstacle.command.start:
+        return obstacle.diagnosis  # Repeating a whole patch adds nothing to its error.
     effect = guess.diagnosis.cause
     if guess.changes[0].target.key < obstacle.command.start:
         effect = effect.replace("Your command", "An earlier command", 1)
@@ -234,6 +257,7 @@ def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Di
 def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     """Add what a mistake leads to, and the command that shows it."""
     diagnosis = _in_learners_terms(case, guess)
+    diagnosis = replace(diagnosis, cause=f"{diagnosis.cause} {_meaning(guess)}".strip())
     if saved := saved_output(case):
         return replace(diagnosis, effect=saved.cause, command=saved.command)
     if explained := explanation(case, trials.corrected, str(guess.changes[0].target.key)):
@@ -248,6 +272,20 @@ def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     if guess.rank is Rank.UNTOUCHED and not effect:
         effect = case.goal.feedback
     return replace(diagnosis, effect=effect, command=revealing_command(case) or diagnosis.command)
+
+
+def _meaning(guess: Guess) -> str:
+    """Return what the learner's field, value or command really does, if it is often misunderstood."""
+    change = guess.changes[-1]
+    if change.target.kind in ("command", "lines"):
+        return command_meaning(str(change.old or guess.diagnosis.quoted))
+    if change.old is MISSING or not change.path or is_misspelling(change.old, change.new):
+        return ""
+    if change.new is not MISSING and guess.changes[0].new != change.old:
+        return value_meaning(change.path, change.old)
+    is_moved = len(guess.changes) > 1 and guess.changes[0].path[-1:] == change.path[-1:]
+    is_entry = isinstance(change.path[-1], int)
+    return "" if is_moved or is_entry or guess.rank is Rank.UNTOUCHED else field_meaning(change.path, change.old)
 
 
 def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:

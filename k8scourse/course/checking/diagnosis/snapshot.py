@@ -54,6 +54,11 @@ class WrittenObject:
         return self.obj or self.given or {}
 
     @property
+    def is_new(self) -> bool:
+        """Whether it was not in the cluster before the answer."""
+        return self.obj is not None and not get_path(self.given, "metadata.uid")
+
+    @property
     def target(self) -> Target:
         return Target("object", object_id(self.latest))
 
@@ -159,6 +164,8 @@ class Case:
     runner: GoalRunner
     goal: Goal
     result: GoalResult
+    has_met_goal: bool
+    """Whether another goal is met, for which some of the work may have been done."""
 
     @property
     def cluster(self) -> Cluster:
@@ -244,16 +251,22 @@ class Case:
 
     def at_field(self, cause: str, written: WrittenObject, path: Path, command: str = "") -> Diagnosis:
         """Return a diagnosis that points to the line or the command that set a field."""
-        command = command or inspect_command(written.latest)
+        if not command and written.target.key in self.stored:
+            command = inspect_command(written.latest)
         if written.source is not None:
             line = written.source.document.positions.nearest(path or ("metadata", "name")).line
             diagnosis = self.answer.at_line(cause, written.source.file, line, command)
             return replace(diagnosis, source=object_id(written.source.document.value), field=format_path(path))
+        typed = self.command_for(written, path)
+        return at_command(cause, typed, command) if typed else Diagnosis(cause, command=command)
+
+    def command_for(self, written: WrittenObject, path: Path) -> CommandRecord | None:
+        """Return the learner's last command that changed a field, or else its object."""
         for edit in self.answer.edits:
             obj = edit.writes[-1].new or edit.writes[-1].old
-            if obj and object_id(obj) == written.target.key and (typed := self.answer.command_at(edit.step_of(path))):
-                return at_command(cause, typed, command)
-        return Diagnosis(cause, command=command)
+            if obj and object_id(obj) == written.target.key:
+                return self.answer.command_at(edit.step_of(path))
+        return None
 
 
 @lru_cache(maxsize=32)

@@ -14,10 +14,10 @@ from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, a
 from k8scourse.course.checking.diagnosis.command_lines import split_words
 from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of, find_source
 from k8scourse.course.checking.goal_runner import GoalRunner, Steps
-from k8scourse.course.checking.objects import as_manifest, object_id
+from k8scourse.course.checking.objects import as_manifest, object_id, stored_objects
 from k8scourse.course.checking.task_session import Checkpoint, CommandRecord, TaskSession
 from k8scourse.errors import K8sCourseError
-from k8scourse.kube.machinery.fieldpath import MISSING, remove_path
+from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, remove_path
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.yaml import dump_yaml
 from k8scourse.session.actions import Action
@@ -103,21 +103,21 @@ class Trials:
         work = case.runner.work
         files, in_files = self._edited_files(changes)
         checkpoint = work.checkpoint
-        changes_log = files or any(target.kind != "object" for target in changes)
-        if len(in_files) == len(changes) and _is_timeless(case):
-            changes_log = False
+        objects = {target: edits for target, edits in changes.items() if target.kind == "object"}
+        by_commands = {target: edits for target, edits in objects.items() if target not in in_files}
+        moment = self._moment_of(by_commands)
+        changes_log = len(objects) < len(changes) or ((files or moment) and not _is_timeless(case))
         is_short = answer.steps <= _MAX_REPLAYED_STEPS and len(answer.actions) <= _MAX_REPLAYED_ACTIONS
-        # A replay is the better test, because many goals depend on how the cluster reached its state.
-        if changes_log and is_short and checkpoint.stages and not answer.task.project:
-            session = yield from self._replay(changes, files)
+        if answer.task.project:
+            objects = by_commands
+        elif changes_log and is_short and checkpoint.stages:
+            # A replay is the better test, because many goals depend on how the cluster reached its state.
+            session = yield from self._replay(changes, files, moment, by_commands)
             if _count_failures(session.commands) > _count_failures(answer.commands):
                 return False  # An object that was never created meets many goals.
             checkpoint = session.checkpoints()[-1]
-            if any(command.needs_replace for command in session.commands):
-                in_files = []
-        elif not answer.task.project:
-            in_files = []
-        objects = {target: edits for target, edits in changes.items() if target not in in_files}
+            if not _is_stuck(session, files):
+                objects = {} if moment else by_commands
         checkpoint = self._fork(checkpoint, objects, files)
         work = work._replace(checkpoint=checkpoint, dockerfile=files.get("Dockerfile", work.dockerfile))
         ignored = [obj for obj in case.runner.ignored if Target("object", object_id(obj)) not in changes]
@@ -161,39 +161,61 @@ class Trials:
             source = next((written.source for written in case.objects.values() if written.source), None)
         return source and (source.file, source.number)
 
-    def _replay(self, changes: Changes, files: Mapping[str, str]) -> Steps[TaskSession]:
+    def _moment_of(self, changes: Changes) -> int | None:
+        """Return the index after the last command that wrote one of the objects, if further work has followed it."""
+        answer = self._case.answer
+        steps = []
+        for edit in answer.edits:
+            if edit.written and Target("object", object_id(edit.written)) in changes:
+                steps.append(edit.writes[-1].step)
+        command = answer.command_at(max(steps, default=None))
+        is_followed = command and any(edit.writes[-1].step >= command.end for edit in answer.edits)
+        return command.end if command and is_followed else None
+
+    def _replay(
+        self, changes: Changes, files: Mapping[str, str], moment: int | None, objects: Changes
+    ) -> Steps[TaskSession]:
+        """Run the edited log, and correct *objects* before the action with the index *moment*."""
         answer = self._case.answer
         session = TaskSession(answer.task, answer.variant, is_watched=False)
         session.max_action_steps = _MAX_REPLAYED_STEPS
         try:
-            for entry in self._edited_log(changes, files):
-                for action in actions_for(entry, session):
-                    session.apply(action)
-                if len(session.actions) % 10 == 0:
+            for index, entries in enumerate(self._edited_log(changes, files)):
+                if index == moment:
+                    stored = stored_objects(session.cluster)
+                    for target, edits in objects.items():
+                        _put(AnswerBackend(session.cluster), stored.get(target.key), edits)
+                for entry in entries:
+                    for action in actions_for(entry, session):
+                        session.apply(action)
+                if index % 10 == 9:
                     yield
         finally:
             self._steps += session.cluster.view.steps - session.first_step
         return session
 
-    def _edited_log(self, changes: Changes, files: Mapping[str, str]) -> Iterator[Entry]:
+    def _edited_log(self, changes: Changes, files: Mapping[str, str]) -> Iterator[list[Entry]]:
+        """Yield what takes the place of each action, and then what follows the last one."""
         answer = self._case.answer
         commands = {command.start: command for command in answer.commands}
         skipped_until = 0
         for index in range(len(answer.actions) + 1):
+            entries: list[Entry] = []
             for path, text in files.items():
                 if answer.saved_at.get(path, -1) == index - 1:
-                    yield Action("write", text, path)
+                    entries.append(Action("write", text, path))
                     # A line such as `sed -i ... && kubectl apply ...` has already used the file.
                     if (use := answer.last_use(path)) and use.end == index and use.start in commands:
-                        yield TypedCommand(answer.file_commands[path][1], is_first=True)
+                        entries.append(TypedCommand(answer.file_commands[path][1], is_first=True))
             for change in changes.get(Target("before", index), ()):
-                yield TypedCommand(change.new, is_first=True)
+                entries.append(TypedCommand(change.new, is_first=True))
             if edits := changes.get(Target("command", index)):
                 words = apply_changes(split_words(commands[index].text), edits) or []
-                yield TypedCommand(" ".join(words), is_first=True)
+                entries.append(TypedCommand(" ".join(words), is_first=True))
                 skipped_until = commands[index].end
             if index >= skipped_until:
-                yield from answer.actions[index : index + 1]
+                entries += answer.actions[index : index + 1]
+            yield entries
 
     def _fork(self, checkpoint: Checkpoint, changes: Changes, files: Mapping[str, str]) -> Checkpoint:
         backend = checkpoint.backend.fork()
@@ -201,9 +223,8 @@ class Trials:
         for path, text in files.items():
             backend.cluster.workspace.write_text(path, text)
         for target, edits in changes.items():
-            if target.kind == "object":
-                written = self._case.objects.get(target.key)
-                _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
+            written = self._case.objects.get(target.key)
+            _put(backend, self._case.stored.get(target.key) or (written and written.obj), edits)
         return replace(checkpoint, backend=backend, files={**checkpoint.files, **files})
 
 
@@ -214,12 +235,20 @@ def _is_timeless(case: Case) -> bool:
     return is_about_access and not case.goal.do and not case.answer.task.is_checked_on_new_cluster
 
 
+def _is_stuck(session: TaskSession, files: Mapping[str, str]) -> bool:
+    """Return whether the last use of an edited file failed because a field is immutable."""
+    uses = [command for command in session.commands if not command.used_files.keys().isdisjoint(files)]
+    return bool(uses) and uses[-1].needs_replace
+
+
 def _count_failures(commands: Sequence[CommandRecord]) -> int:
     return sum(command.has_failed and not command.needs_replace for command in commands)
 
 
 def _put(backend: AnswerBackend, current: Any, edits: Sequence[Change]) -> None:
     """Store the edited version of an object, and create it again if it cannot be updated."""
+    if not current and edits[0].path:
+        raise FieldPathError("the object no longer exists")
     edited = apply_changes(current, edits)
     if edited is not MISSING and current and object_id(edited) == object_id(current):
         try:

@@ -16,7 +16,7 @@ NOT_NEEDED = ", which is not what this goal needs."
 _METADATA_NOUNS = {"labels": "label", "annotations": "annotation"}
 _IDENTIFIER = re.compile(r"(?i).*(port|number|code|user|group|mode|tag|version|build)")
 """The names of numbers that are not amounts."""
-_QUANTITY = re.compile(r"([\d.]{1,20})([mkKMGT]i?)?")
+_QUANTITY = re.compile(r"(-?[\d.]{1,20})([mkKMGT]i?)?")
 _CRON_FIELDS = ("minute", "hour", "day of the month", "month", "day of the week")
 
 
@@ -71,6 +71,8 @@ def judgment(case: Case, path: Path, written: Any, wanted: Any) -> str:
             for name, own, other in zip(_CRON_FIELDS, written.split(), wanted.split(), strict=True):
                 if own != other:
                     return f", which has {code(own)} as the {name}. The order is {', '.join(_CRON_FIELDS)}."
+    if field_names(path)[-2:] == ("ports", "port") and isinstance(written, int) and isinstance(wanted, str):
+        return ", but a fixed number does not fit every Pod that this goal is about."
     return _amount(path, written, wanted) or _missing_object(case, path, written, wanted) or NOT_NEEDED
 
 

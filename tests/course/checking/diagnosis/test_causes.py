@@ -116,6 +116,39 @@ def test_harmless_differences_and_corrected_errors_are_not_blamed(own_task: Task
     assert not any(word in cause for word in ("httpd", "MODE", "tier", "--img", "missing"))
 
 
+@pytest.mark.parametrize(
+    ("name", "script", "named", "innocent"),
+    [
+        (
+            "taints/yield-to-everything",
+            "kubectl create priorityclass mine --value=1\nkubectl patch deployment reindex "
+            """-p '{"spec": {"template": {"spec": {"priorityClassName": "mine"}}}}'""",
+            "value: 1",
+            "priorityClassName",
+        ),
+        (
+            "network-policies/protect-the-api",
+            "sed -i 's/app: albums/app: web/; s/app: orders/app: albums/; s/6379/8080/' policy.yaml\n"
+            "kubectl apply -f policy.yaml",
+            "name of an existing",
+            "podSelector",
+        ),
+        (
+            "concepts/fix-resources",
+            "kubectl set resources deployment search --requests=cpu=500m",
+            "not changed",
+            "search",
+        ),
+        ("storage/free-the-quota", "kubectl delete pvc scratch --wait=false", "`uploads`", "trial"),
+        ("concepts/save-filtered-output", "echo orders > failing.txt\necho photos > failing.txt", "`>`", "not what"),
+    ],
+)
+def test_correct_work_beside_a_mistake_is_not_blamed(name: str, script: str, named: str, innocent: str) -> None:
+    cause = diagnose(find_task(name), script).cause
+    assert named in cause
+    assert innocent not in cause
+
+
 def test_an_authors_cause_is_shown_only_under_its_condition(own_task: Task) -> None:
     assert diagnose(own_task, "kubectl create configmap web").cause == "A ConfigMap runs nothing."
     assert "runs nothing" not in str(diagnose(own_task, "kubectl create configmap other"))
@@ -168,7 +201,7 @@ def test_an_exam_has_a_diagnosis_only_when_it_is_graded(own_task: Task, tmp_path
 
 def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(trials, "MAX_TRIALS", 0)
-    text = str(diagnose(own_task, solution_of(own_task).replace("media", "MEDIA")))
+    text = str(diagnose(own_task, solution_of(own_task).replace("media", "MEDIA --env=MODE=test")))
     assert "MEDIA" not in text
     assert "Read the events." in text
 
