@@ -28,7 +28,7 @@ from typing import Any
 import yaml
 
 from k8scourse import Cluster, HostWorkspace
-from k8scourse.course import new_cluster
+from k8scourse.course.learner.cluster_magics import lesson_cluster
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.outline import course_notebooks
 
@@ -89,9 +89,7 @@ def _run_python(source: str, variables: dict[str, Any]) -> None:
     """Run a cell that may create or change the cluster. Cells that only show widgets or tasks are skipped."""
     modules = {name: module for name, module in preloaded_names().items() if re.search(rf"\b{name}\b", source)}
     if lesson := re.search(r"(?m)^%lesson (\S+)(.*)", source):
-        settings = {"start_delays": True, **(yaml.safe_load(lesson[2]) or {})}
-        settings.pop("panels", None)
-        variables["cluster"] = new_cluster(lesson[1], **settings)
+        variables["cluster"] = lesson_cluster(lesson[1], yaml.safe_load(lesson[2]) or {})
     elif not source.startswith("%") and "k8scourse.widgets" not in modules.values():
         imports = "".join(f"from {module} import {name}\n" for name, module in modules.items())
         with redirect_stdout(StringIO()):

@@ -25,7 +25,7 @@ from playwright.sync_api import Page
 import k8scourse
 from k8scourse.course.outline import course_notebooks
 from k8scourse.widgets.bundle import bundle
-from k8scourse.widgets.panels import PANELS
+from k8scourse.widgets.panels import find_panel
 
 STILLS = ROOT / "notebooks" / "figures" / "stills"
 _STILL = re.compile(r"!\[still\]\(\)|!\[[^\]]*\]\(\.\./figures/stills/[^)]+\)")
@@ -56,8 +56,9 @@ def play(shell: Any, cells: list[Any]) -> Any:
                 shell.run_cell(cell["source"]).raise_error()
             cluster = shell.user_ns.get("cluster")
             if cluster is not None and (picture is None or picture.cluster is not cluster):
-                titles = shell.magics_manager.registry["ClusterMagics"].panels or ["Cluster"]
-                picture = PANELS[titles[0]](cluster)
+                lesson = shell.magics_manager.registry["ClusterMagics"]
+                titles = lesson.panels or ["Cluster"]
+                picture = find_panel(titles[0], hides_causes=lesson.hides_causes)(cluster)
     return picture
 
 

@@ -72,7 +72,8 @@ class WorkbenchMagics(Magics):
         elif previous is not None and previous.cluster is cluster:
             workbench = previous  # It has the terminal's content.
         else:
-            workbench = Workbench(cluster, panels=self._ipython.magics_manager.registry["ClusterMagics"].panels)
+            lesson = self._ipython.magics_manager.registry["ClusterMagics"]
+            workbench = Workbench(cluster, panels=lesson.panels, hides_causes=lesson.hides_causes)
             workbench.recording.session.print(note(_LESSON_NOTE))
         if previous is not None and previous is not workbench:
             previous.close()

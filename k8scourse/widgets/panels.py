@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 import traitlets
@@ -169,3 +169,11 @@ PANELS: Mapping[str, Panel] = {
     "Shop": _shop,
 }
 """The pictures by title, as named under `panels` in a task."""
+
+
+def find_panel(title: str, *, hides_causes: bool = False) -> Panel:
+    """Return the picture with a title. One that hides causes also omits the history, in which the fault was planted."""
+    panel = PANELS[title]
+    if hides_causes and isinstance(panel, LivePanel):
+        return replace(panel, has_history=False, hides_causes=True)
+    return panel

@@ -17,7 +17,7 @@ from k8scourse.session.session import note
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
-from k8scourse.widgets.panels import PANELS, Panel, PanelTabs
+from k8scourse.widgets.panels import PANELS, Panel, PanelTabs, find_panel
 
 MAX_LISTED_FILES = 200
 """Keeps the editor usable after a loop that writes thousands of files. `vi` opens any file."""
@@ -208,6 +208,7 @@ class Workbench(BaseWorkbench):
         *files: The workspace files to open. A missing file is created when it is first edited.
         task: Instructions in Markdown.
         panels: The titles of the pictures, such as `["Storage", "Cluster"]`. The default is the live picture.
+        hides_causes: Show only symptoms in the pictures, so that the learner can find their cause.
 
     Raises:
         ValueError: If there is no picture with one of the titles.
@@ -219,12 +220,14 @@ class Workbench(BaseWorkbench):
 
     _panel_titles: tuple[str, ...] = ("Cluster",)
 
-    def __init__(self, cluster: Cluster, *files: str, task: str = "", panels: Sequence[str] = ()) -> None:
+    def __init__(
+        self, cluster: Cluster, *files: str, task: str = "", panels: Sequence[str] = (), hides_causes: bool = False
+    ) -> None:
         self._paths = files
         self._task = dedent(task).strip()
         if not PANELS.keys() >= set(panels):
             raise ValueError(f"panels must be a list of {', '.join(PANELS)}, got {panels!r}")
-        pictures = {title: PANELS[title] for title in panels or self._panel_titles}
+        pictures = {title: find_panel(title, hides_causes=hides_causes) for title in panels or self._panel_titles}
         super().__init__(Sandbox(cluster, files), pictures, _version((files, task)))
 
     def __repr__(self) -> str:

@@ -1,6 +1,6 @@
-title: Elect a leader and commit a write
-task: Node 1, the leader of three Raft nodes, has crashed. In this terminal, the steps of the lesson are commands, such as `raft run 10`, `raft settle` and `raft propose 2 x`. Time passes for the nodes only with `raft run`.
-cluster: {raft: {nodes: [1, 2, 3]}}
+title: Rescue a write
+task: The leader, node 1, passed the write `a` to only one follower. Then four of the five nodes lost power. Node 1 is beyond repair. Choose which nodes to start, so that the write survives.
+cluster: {raft: {nodes: [1, 2, 3, 4, 5]}}
 rules:
   apis: [raft]
 clock: paused
@@ -8,27 +8,35 @@ wait: 0s
 setup:
 - raft.campaign: 1
 - raft.settle: true
-- raft.crash: [1]
+- raft.partition: [[1, 4], [2, 3, 5]]
+- raft.propose: {node: 1, value: a}
+- raft.settle: true
+- raft.crash: [1, 2, 3, 4]
+- raft.heal: true
+opening: [raft status]
 goals:
-- goal: Node 2 or node 3 is the leader.
-  feedback: The followers start an election only after their election timeout, which takes up to 20 ticks.
-  expect: [{raft.leader: [2, 3]}]
+- goal: Node 5 has committed `a` and no other write, and node 1 is still stopped.
+  feedback: Compare the logs in `raft status`. If a node without `a` has won an election, select Start over.
+  expect:
+  - raft.committed: {node: 5, values: [a]}
+  - raft.role: {node: 1, equals: down}
   hints:
-  - Let 40 ticks pass, so that an election takes place.
-- goal: Both have committed the write `x`, and no other.
-  after: [1]
-  feedback: A write is committed only after the messages have been delivered.
-  expect: [{raft.committed: {node: [2, 3], values: [x]}}]
-  hints:
-  - "`raft status` shows the log of each node."
-  - Propose `x` to the leader, and deliver the messages with `raft settle`.
+  - The write survives if the next leader has it. A node does not vote for a log that is behind its own.
+  - Start node 4 and only one other node, so that nobody can win without the vote of node 4. Then wait.
+takeaway: "**Solved.** Nodes 2, 3 and 5 could have elected a leader without `a`. Only a committed entry survives every election."
 solution: |
-  raft run 40
-  raft propose 2 x
-  raft settle
+  raft restart 4
+  raft restart 2
+  raft run 60
 walkthrough:
-- fix: After an election timeout, the two remaining nodes elect a leader. They are a quorum, so they can commit the write.
-- verify: Both have it in their log.
+- fix: Node 4 has the write. With exactly three nodes running, a winner needs its vote, so only node 4 can win.
+- verify: The new leader has copied `a`, and committed it together with its own empty entry.
   minutes: 0
   run: raft status
-  shows: :x
+  shows: leader
+wrong_answers:
+- {replace: [restart 4, restart 3], fails: [1], misconception: Every quorum has the uncommitted entries.}
+- {replace: [restart 4, restart 1], fails: [1], misconception: Only the old leader can commit its entries.}
+unsafe_detours:
+  wrong answer 1: A leader without the write overwrites it for good.
+  wrong answer 2: It starts the node that the task says is beyond repair.

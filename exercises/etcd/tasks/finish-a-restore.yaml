@@ -1,37 +1,63 @@
 title: Finish a colleague's restore
 diagnosis: true
-task: A colleague restored a snapshot to get the namespace `shop` back, and restarted the control plane. The namespace is still missing. The restored data is in `/var/lib/etcd-restored`.
+variables:
+  fault:
+  - name: late-snapshot
+    snapshot: tuesday
+    mounted: /var/lib/etcd-restored
+    fix: |-
+      mv /var/lib/etcd-restored /var/lib/etcd-tuesday
+      etcdutl snapshot restore /var/backups/monday.db --data-dir=/var/lib/etcd-restored --bump-revision=2000000000 --mark-compacted
+  - name: old-directory
+    snapshot: monday
+    mounted: /var/lib/etcd
+    fix: "sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml"
+task: A colleague restored a snapshot to get the namespace `shop` back, and restarted the control plane. The namespace is still missing. It was deleted on Monday afternoon, and a snapshot is saved in `/var/backups` every morning. Your colleague left notes in `/root/notes.txt`.
 cluster: {}
 addons: [kubeadm]
 setup:
 - kubectl: create namespace shop
+- kubectl: create configmap prices -n shop --from-literal=print=3.75
 - shell: |
-    etcdctl snapshot save /var/backups/etcd.db --cacert=/etc/kubernetes/pki/etcd/ca.crt \
-      --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key
+    PKI=/etc/kubernetes/pki/etcd
+    etcdctl snapshot save /var/backups/monday.db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
     kubectl delete namespace shop
-    etcdutl snapshot restore /var/backups/etcd.db --data-dir=/var/lib/etcd-restored --bump-revision=1000000000 --mark-compacted
+    etcdctl snapshot save /var/backups/tuesday.db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
+    etcdutl snapshot restore /var/backups/$(fault.snapshot).db --data-dir=/var/lib/etcd-restored --bump-revision=1000000000 --mark-compacted
+    echo 'Restored $(fault.snapshot).db into /var/lib/etcd-restored.' > /root/notes.txt
+    mv /etc/kubernetes/manifests/*.yaml /tmp/
+    sleep 30
+    sed -i 's|path: /var/lib/etcd$|path: $(fault.mounted)|' /tmp/etcd.yaml
+    mv /tmp/*.yaml /etc/kubernetes/manifests/
+    sleep 60
 opening: [kubectl get namespaces]
 goals:
-- goal: The cluster runs on the restored data, and `shop` exists again.
-  feedback: Which directory of the node does etcd's static Pod mount? Are all four manifests in place?
-  do: [{shell: "kubectl get namespace shop -o name; kubectl get pods -n kube-system -o jsonpath='{..hostPath.path} {..name}' || true"}]
+- goal: The whole control plane runs, and `shop` is back with its contents.
+  feedback: Which snapshot was restored? Which directory of the node does etcd's static Pod mount? Are all four manifests in place?
+  do: [{shell: "kubectl get configmap prices -n shop -o jsonpath='{.data}'; kubectl get pods -n kube-system -o jsonpath='{..name}' || true"}]
   expect:
-  - output: {contains: [namespace/shop, /var/lib/etcd-restored, kube-scheduler, kube-controller-manager]}
+  - output: {contains: ["3.75", kube-scheduler, kube-controller-manager]}
   hints:
-  - "`grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml` shows that a step was left out."
-  - "Follow steps 2 to 4: move the manifests away, change the `path` of the hostPath volume, and move them back."
+  - Compare the notes with the time of the deletion, and with `grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml`.
+  - {when: late-snapshot, hint: "Restore the snapshot from before the deletion into a new directory, and let etcd use that one."}
+  - {when: old-directory, hint: "Move the manifests away, change the `path` of the hostPath volume, and move them back."}
 solution: |
   mkdir /root/manifests
   mv /etc/kubernetes/manifests/*.yaml /root/manifests/
   sleep 30
-  sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml
+  $(fault.fix)
   mv /root/manifests/*.yaml /etc/kubernetes/manifests/
   sleep 60
 walkthrough:
 - symptom: The namespace is still missing.
   run: kubectl get namespace shop
   shows: NotFound
+- diagnose: Tuesday's snapshot was taken after the deletion, so it does not contain the shop.
+  when: late-snapshot
+  run: cat /root/notes.txt
+  shows: tuesday.db
 - diagnose: A restore only creates a directory. The `path` of etcd's volume is still the old one.
+  when: old-directory
   run: grep -n /var/lib/etcd /etc/kubernetes/manifests/etcd.yaml
   shows: "path: /var/lib/etcd"
 - fix: Stop the control plane by moving its manifests away.
@@ -40,9 +66,13 @@ walkthrough:
     mv /etc/kubernetes/manifests/*.yaml /root/manifests/
     sleep 30
 - fix: Point etcd's volume to the restored directory. `vi` opens the file in the editor.
+  when: old-directory
   run: vi /root/manifests/etcd.yaml
   replace:
     "path: /var/lib/etcd\n": "path: /var/lib/etcd-restored\n"
+- fix: Set the wrong data aside, and restore Monday's snapshot in its place.
+  when: late-snapshot
+  run: $(fault.fix)
 - fix: Start the control plane again.
   run: mv /root/manifests/*.yaml /etc/kubernetes/manifests/
 - verify: The namespace is back.

@@ -17,7 +17,7 @@ goals:
   expect:
   - count: {kind: HorizontalPodAutoscaler, where: {spec.scaleTargetRef.name: $(name), "spec.metrics[0].resource.name": cpu, "spec.metrics[0].resource.target.averageUtilization": $(target)}, equals: 1}
   hints:
-  - Adapt `web-hpa.yaml`, or the `kubectl autoscale` command of the lesson.
+  - Adapt `thumbs-hpa.yaml`, or the `kubectl autoscale` command of the lesson.
   - "`kubectl autoscale deployment $(name)` takes `--cpu`, `--min` and `--max`. To try again, delete the HPA first."
 - goal: Without load, `$(name)` has two replicas.
   after: [1]

@@ -47,7 +47,7 @@ goals:
   after: [1]
   expect: [{traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v1", headers: {X-Customer: $(customer)}}}]
   hints:
-  - The header needs a rule of its own, like the one for testers in the lesson.
+  - The header needs a rule of its own, whose match has a list `headers`.
 solution:
   files:
     route.yaml: |

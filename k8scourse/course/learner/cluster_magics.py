@@ -34,6 +34,8 @@ class ClusterMagics(Magics):
         self._ipython = ipython
         self.panels: list[str] = []
         """The titles of the pictures that the lesson names."""
+        self.hides_causes = False
+        """Whether they show only symptoms, because the lesson is about finding a fault."""
 
     @no_var_expand
     @line_magic
@@ -42,7 +44,8 @@ class ClusterMagics(Magics):
 
         The configuration is a YAML flow mapping with the arguments of `new_cluster`, such as `{nodes: 2}`.
         Containers take a few seconds to start, unless it sets `start_delays: false`. `panels` names the pictures
-        beside the lesson, such as `[Storage, Cluster]`.
+        beside the lesson, such as `[Storage, Cluster]`. `incident: [NUMBER, TOPIC, ...]` starts from the broken
+        shop of that `Incident`.
         """
         folder, _, configuration = line.strip().partition(" ")
         try:
@@ -50,9 +53,9 @@ class ClusterMagics(Magics):
             options = documents[0].value if documents else None
             if not folder or not isinstance(options, Mapping) or "workspace" in options:
                 raise UsageError("usage: %lesson FOLDER [CONFIGURATION], for example: %lesson demo/pods {nodes: 2}")
-            settings: dict[str, Any] = {"start_delays": True, **options}
-            self.panels = list(settings.pop("panels", ()))
-            self._ipython.user_ns["cluster"] = new_cluster(folder, **settings)
+            self.panels = list(options.get("panels", ()))
+            self.hides_causes = "incident" in options
+            self._ipython.user_ns["cluster"] = lesson_cluster(folder, options)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
 
@@ -119,6 +122,25 @@ class ClusterMagics(Magics):
         if cluster is None:
             raise UsageError("this notebook has no cluster yet: run the first code cell of the lesson")
         return cluster
+
+
+def lesson_cluster(folder: str, options: Mapping[str, Any]) -> Cluster:
+    """Create the cluster that a `%lesson` line describes. Raises ValueError if the options are invalid."""
+    settings = {key: value for key, value in options.items() if key != "panels"}
+    if "incident" not in settings:
+        settings.setdefault("start_delays", True)
+        return new_cluster(folder, **settings)
+
+    from k8scourse.course.learner.practice_exam import Incident  # Imported on first use, to keep startup fast.
+
+    match settings.pop("incident"):
+        case [int(number), *topics] if settings.keys() <= {"visitors"}:
+            incident = Incident(number, *map(str, topics), **settings)
+        case _:
+            raise ValueError("write `incident: [NUMBER, TOPIC, ...]`, and combine it only with visitors and panels")
+    cluster = new_cluster(folder)
+    cluster.restore(incident.cluster)
+    return cluster
 
 
 @contextmanager

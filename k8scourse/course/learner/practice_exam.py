@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.result import TaskResult
-from k8scourse.course.checking.starting_state import prepare, run_steps
+from k8scourse.course.checking.starting_state import run_steps, starting_state
 from k8scourse.course.exam import catalog
 from k8scourse.course.exam.generator import Exam, create_exam
 from k8scourse.course.learner.notebook import enable_magics
@@ -81,6 +83,7 @@ class Incident:
     Args:
         number: Selects the names and the faults. The same number always gives the same incident.
         *topics: The parts of the shop, named after the chapters' exercise folders, such as "storage".
+        visitors: The cluster configuration key of that name, such as `{"url": "http://web"}`.
 
     Attributes:
         cluster: The broken cluster.
@@ -95,14 +98,16 @@ class Incident:
         False
     """
 
-    def __init__(self, number: int, *topics: str) -> None:
+    def __init__(self, number: int, *topics: str, visitors: Mapping[str, Any] | None = None) -> None:
         self._exam, self._variant = practice_exam(number, topics or catalog.TOPICS)
-        self._backend = prepare(self._exam, self._variant)
+        instance = self._exam.instance(self._variant)
+        if visitors is not None:
+            instance = replace(instance, config={**instance.config, "visitors": visitors})
+        self._backend = starting_state(self._exam, instance).fork()
         self._backend.cluster.limit_steps(PRACTICE_MAX_STEPS * self._exam.max_steps_factor)
         self.cluster = self._backend.cluster
         self.goals: dict[str, Callable[[Cluster], bool]] = {
-            catalog.topic(goal.id)["title"]: partial(self._passes, goal)
-            for goal in self._exam.instance(self._variant).goals
+            catalog.topic(goal.id)["title"]: partial(self._passes, goal) for goal in instance.goals
         }
         enable_magics()
 
