@@ -148,7 +148,9 @@ def similarity(first: Any, second: Any) -> float:
         return SequenceMatcher(None, str(first)[:_MAX_WORD_LENGTH], str(second)[:_MAX_WORD_LENGTH]).ratio()
     first_settings = settings(first)
     second_settings = settings(second)
-    return len(first_settings & second_settings) / (len(first_settings | second_settings) + 1)
+    shared = first_settings & second_settings
+    is_namesake = any(setting[:-1] in (("name",), ("key",)) for setting in shared)
+    return (is_namesake + len(shared) / (len(first_settings | second_settings) + 1)) / 2
 
 
 def settings(value: Any) -> set[tuple[str, ...]]:

@@ -196,7 +196,7 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
     flag, wanted = flag_and_value(change.new)
     if change.old is not MISSING:
         written = flag_and_value(change.old)[1]
-        if "=" in written and "=" in wanted:
+        if "=" in written and "=" in wanted and "!=" not in written + wanted:
             differing = zip(written.split("=", 1), wanted.split("=", 1), strict=True)
             key = written.partition("=")[0]
             if not wanted.startswith(f"{key}=") and judgment(case, (), key, wanted.partition("=")[0]) == NOT_NEEDED:
@@ -215,7 +215,5 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
         return Rank.LEFT_OUT, "does not filter its output."
     return (
         Rank.LEFT_OUT,
-        f"lacks {code(wanted)}."
-        if wanted in case.stated_words
-        else "lacks an argument, without which it does something else.",
+        f"lacks {code(wanted)}." if wanted in case.stated_words else "lacks an argument.",
     )

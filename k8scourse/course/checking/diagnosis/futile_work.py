@@ -66,6 +66,8 @@ def bypassed_file(case: Case) -> Diagnosis | None:
     answer = case.answer
     if not answer.objects or answer.changed_files or case.reference is None:
         return None
+    if all(written.source for written in answer.objects.values()):
+        return None
     for path in case.reference.changed_files:
         is_read = path in case.goal_words or posixpath.dirname(path) in case.goal_words
         if path in answer.files and (is_read or answer.task.project):

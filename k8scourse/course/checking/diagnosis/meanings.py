@@ -25,6 +25,7 @@ _FIELDS = {
     "limits": "Limits cap what a container uses. The scheduler and autoscalers read its requests.",
     "requests": "Requests reserve room on a node. They do not change how much a container may use.",
     "emptyDir": "An `emptyDir` is deleted with its Pod.",
+    "exec": "An `exec` probe needs its program in the image.",
     "command": "`command` replaces the program of the image.",
     "envFrom": "`envFrom` names each variable after its key.",
     "runAsGroup": "`runAsGroup` does not change the user.",
@@ -36,9 +37,10 @@ _FIELDS = {
 """For a field that does not help, whatever its value."""
 
 _VALUES = {
-    r"effect=NoSchedule": "`NoSchedule` is only about new Pods, and it makes no exception for a full cluster.",
-    r"effect=PreferNoSchedule": "`PreferNoSchedule` is only a preference.",
-    r"effect=NoExecute": "`NoExecute` is the effect that also evicts running Pods.",
+    r"taints\.effect=NoSchedule": "`NoSchedule` is only about new Pods, and it makes no exception for a full cluster.",
+    r"taints\.effect=PreferNoSchedule": "`PreferNoSchedule` is only a preference.",
+    r"taints\.effect=NoExecute": "`NoExecute` is the effect that also evicts running Pods.",
+    r"tolerations\.effect=.*": "A toleration matches only taints with the same effect.",
     r"subjects\.kind=.*": "A user, a group and a ServiceAccount are different subjects, even with the same name.",
     r"verbs=update": "`update` allows only replacing a whole object, which `kubectl apply` and `edit` do not do.",
     r"image=[^:]*(:latest)?": "An image without a version tag means `latest`, which can change.",
@@ -58,9 +60,11 @@ _VALUES = {
 _COMMANDS = {
     r"\bcordon\b": "Cordoning keeps new Pods off a node, and moves none.",
     r"rollout restart": "A restart creates new Pods with the same settings.",
-    r"rollout undo(?!.*--to-revision)": "By default, a rollback goes back by one revision.",
+    r"rollout undo(?!.*--to-revision)|helm rollback(?!.* \d)": "By default, a rollback goes back by one revision.",
     r"--cascade=(foreground|background)": "This policy deletes the dependents too.",
     r"delete .*--force": "`--force` skips the grace period, but not finalizers.",
+    r"helm upgrade(?!.*(-f |-values)).*--set": "An upgrade with new values drops those of the earlier revision.",
+    r"!=": "`!=` matches everything else, including what has no value at all.",
     r"--disable-eviction": "Without evictions, no PodDisruptionBudget applies.",
     r"kubectl logs": "The log has what a container prints, and not its files.",
     r"^RUN .*\b(rm|mv|cp|chmod|chown) ": "Each instruction adds a layer. Earlier layers stay in the image.",

@@ -138,6 +138,8 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
             subject = Subject.of(case, written)
             differences += [(subject, change) for change in compare(written.target, written.obj, wanted)]
     # Of equally likely guesses, the one about the field that the goal has looked at comes first.
+    # The kind of a role only follows from its name.
+    differences.sort(key=lambda difference: difference[1].path[-2:] == ("roleRef", "kind"))
     checked = str(case.expectation.argument.get("path", ""))
     differences.sort(key=lambda difference: str(difference[1].path[-1]) not in checked)
     return [*field_guesses(case, differences), *guesses]
@@ -286,4 +288,6 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
         yield Guess(Rank.UNTOUCHED, (creation,), Diagnosis(cause, command=listing))
     elif not controller_of(wanted):
         cause = f"You deleted the {title(wanted)}, which this goal needs. Create it again, or select Undo."
+        if wanted is written.given:
+            cause = f"You deleted the {title(wanted)}, but that one must stay. Select Undo."
         yield Guess(Rank.WRONG_VALUE, (creation,), case.at_field(cause, written, (), listing))

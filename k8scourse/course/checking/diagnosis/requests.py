@@ -18,6 +18,7 @@ from k8scourse.course.checking.diagnosis.command_lines import (
     only_reads,
     split_words,
 )
+from k8scourse.course.checking.diagnosis.meanings import command_meaning
 from k8scourse.course.checking.diagnosis.snapshot import (
     YAML_SUFFIXES,
     Case,
@@ -299,7 +300,7 @@ def _without_effect(case: Case, command: CommandRecord) -> str:
         # The command may also repeat an earlier one.
         if any(write.step == command.start or (write.step >= 0 and write.new == obj) for write in edit.writes):
             return ""
-    return f"Your {code(name)} command changed nothing."
+    return f"Your {code(name)} command changed nothing. {command_meaning(command.text)}".strip()
 
 
 def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:

@@ -157,13 +157,15 @@ def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
         return guess
     unfinished = None
     for guesses in _comparisons(case, is_rendered=is_rendered):
-        if unfinished is None:
+        # A field that remains to be set says more than a command that remains to be run.
+        is_open = unfinished is None or unfinished.changes[0].target.kind == "before"
+        if is_open:
             guess = yield from trials.first_necessary(guesses)
         else:
             guess = yield from trials.first_sufficient([guess for guess in guesses if guess.rank is Rank.NEAR_MISS])
         if guess is not None and guess.rank < Rank.UNTOUCHED:
             return guess
-        unfinished = unfinished or guess
+        unfinished = guess or unfinished
     others = [*(entry_guesses(case, case.reference) if case.reference else ()), *goal_guesses(case)]
     if unfinished is not None:
         others = [guess for guess in others if guess.rank < Rank.SURPLUS]
@@ -294,7 +296,9 @@ def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
     change = guess.changes[0]
     if case.reference is None or diagnosis.file or not diagnosis.quoted:
         return diagnosis
-    if change.target.kind == "command" and change.old and command_name(diagnosis.quoted) in FIELD_EDITORS:
+    name = command_name(diagnosis.quoted)
+    is_direct = name.startswith((*_DIRECT_COMMANDS, "kubectl delete")) and not name.startswith(_INDIRECT_COMMANDS)
+    if change.target.kind == "command" and change.old and is_direct:
         for other in sorted(object_guesses(case, case.reference), key=lambda other: other.rank):
             if other.diagnosis.quoted == diagnosis.quoted and other.rank < Rank.UNTOUCHED:
                 return other.diagnosis
