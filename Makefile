@@ -84,10 +84,10 @@ pictures:
 
 lock:
 	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --all-extras --group build --group binder --universal --python-version 3.11 \
-		--no-annotate --quiet --custom-compile-command "make lock" --output-file constraints.txt $(if $(UPGRADE),--upgrade)
+		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file constraints.txt $(if $(UPGRADE),--upgrade)
 	@PATH="$(BIN):$$PATH" uv pip compile pyproject.toml --extra notebook --group binder --constraints constraints.txt \
 		--python-platform x86_64-manylinux_2_35 --python-version $$(sed s/python-// binder/runtime.txt) \
-		--no-annotate --quiet --custom-compile-command "make lock" --output-file binder/requirements.txt
+		--generate-hashes --no-annotate --quiet --custom-compile-command "make lock" --output-file binder/requirements.txt
 
 lite:
 	@$(START) --install grading,lite,docs

@@ -19,7 +19,7 @@ KNOWN = {"runtime.txt", "requirements.txt", "apt.txt", "postBuild", "start"}
 def requirements() -> list[Requirement]:
     """The lines of requirements.txt."""
     lines = (BINDER / "requirements.txt").read_text(encoding="utf-8").splitlines()
-    return [Requirement(line) for line in lines if line.strip() and not line.startswith("#")]
+    return [Requirement(line.removesuffix(" \\")) for line in lines if line[:1].isalnum()]
 
 
 def project() -> dict[str, object]:
@@ -52,7 +52,7 @@ def test_every_requirement_is_pinned() -> None:
 
 def test_no_requirement_is_a_local_file_so_that_the_layer_is_built_before_the_repository_is_copied() -> None:
     text = (BINDER / "requirements.txt").read_text(encoding="utf-8")
-    assert not re.search(r"^\s*(-|\.|.*://)", re.sub("#.*", "", text), re.MULTILINE)
+    assert not re.search(r"^\s*(-|\.|.*://)", re.sub("#.*|--hash=.*", "", text), re.MULTILINE)
 
 
 @pytest.mark.parametrize("extra", ["", "notebook", "server"])

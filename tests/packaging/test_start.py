@@ -44,7 +44,7 @@ def test_an_old_python_is_reported_before_anything_is_created(tmp_path, monkeypa
 
 def requirements(name):
     lines = (start.ROOT / name).read_text(encoding="utf-8").splitlines()
-    return [Requirement(line) for line in lines if line and not line.startswith("#")]
+    return [Requirement(line.removesuffix(" \\")) for line in lines if line[:1].isalnum()]
 
 
 def test_the_lock_file_satisfies_the_project_and_binder():

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+import start
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.outline import course_notebooks
 from k8scourse.grading.classroom.course import load_course
@@ -35,6 +36,15 @@ print(json.dumps({
     "help": type_schema("core/v1.Toleration").fields["effect"].description,
     "heavy": [name for name in ("IPython", "ipywidgets", "jupyterlab") if name in sys.modules],
 }))
+"""
+CORE = "analysis cluster kube.kubectl kube.helm kube.shell kube.terminal session views"
+LEARNER = "course widgets kube.http_server"
+IMPORT_ALL = """
+import importlib, pkgutil, sys
+for name in sys.argv[1:]:
+    package = importlib.import_module("k8scourse." + name)
+    for module in pkgutil.walk_packages(package.__path__, package.__name__ + "."):
+        importlib.import_module(module.name)
 """
 
 
@@ -91,6 +101,26 @@ def test_field_help_is_inside(installed: dict[str, object]) -> None:
 
 def test_the_core_needs_no_jupyter(installed: dict[str, object]) -> None:
     assert installed["heavy"] == []
+
+
+@pytest.mark.parametrize(
+    ("extra", "options", "packages"),
+    [
+        ("", [], CORE),
+        ("[notebook]", [], LEARNER),
+        ("", ["--no-deps", "--requirements", ROOT / "binder" / "requirements.txt"], LEARNER),
+        ("[grading]", [], "grading.classroom grading.lms"),
+    ],
+    ids=["core", "notebook", "Binder", "grading"],
+)
+def test_each_installation_has_what_it_imports(
+    wheel: Path, tmp_path: Path, extra: str, options: list, packages: str
+) -> None:
+    run(sys.executable, "-m", "venv", "--without-pip", tmp_path, cwd=tmp_path)
+    python = tmp_path / "bin" / "python"
+    pip = (start.find_uv(Path(sys.prefix)), "pip", "install", "--python", python, "--constraints", ROOT / start.LOCK)
+    run(*pip, *options, f"{wheel}{extra}", cwd=tmp_path)
+    run(python, "-c", IMPORT_ALL, *packages.split(), cwd=tmp_path)
 
 
 def install(wheel: Path, folder: Path) -> Path:

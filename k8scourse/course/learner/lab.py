@@ -14,8 +14,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course
-from k8scourse.course.outline import outline_data, read_outline
+from k8scourse.course.learner.work_folder import OUTLINE_FILE, copy_course, fingerprint
+from k8scourse.course.outline import course_notebooks, outline_data, read_outline
 from k8scourse.host.installation import install_hint
 
 FOLDER = "work"
@@ -82,6 +82,12 @@ def sync_work_folder(folder: Path) -> list[str]:
             )
     exercises = content_dir("exercises")
     outline = outline_data(read_outline(content_dir("notebooks"), exercises), exercises)
+    # With these, the extension finds the copies that are out of date: edited ones, and those that a browser keeps.
+    notebooks = content_dir("notebooks")
+    outline["versions"] = {
+        path.relative_to(notebooks.parent).as_posix(): fingerprint(path.read_bytes())
+        for path in course_notebooks(notebooks)
+    }
     (folder / OUTLINE_FILE).write_text(json.dumps(outline, indent=1) + "\n", encoding="utf-8")
     return lines
 

@@ -21,6 +21,9 @@ PREFERENCES_FILE = "preferences.json"
 """The file in the working folder in which the Course menu keeps the path that the learner chose."""
 
 _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
+VERSION_KEY = "k8scourse_version"
+"""The notebook metadata that identifies the cells with which a learner's copy began."""
+
 _GENERATED_FOLDERS = frozenset({".ipynb_checkpoints", "my-work"})
 """What running the notebooks in the source tree leaves there."""
 
@@ -38,8 +41,8 @@ class CopyResult:
 def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult:
     """Copy the files that match *pattern* from *source* to *target*.
 
-    Missing files are added, unmodified files are updated, and modified files are kept. Notebook outputs are cleared,
-    and running a notebook does not count as modifying it. Raises OSError.
+    Missing files are added, unmodified files are updated or removed with their original, and modified files are kept.
+    Notebook outputs are cleared, and running a notebook does not count as modifying it. Raises OSError.
     """
     record_file = target / HASH_RECORD_FILE
     record = _read_record(target)
@@ -53,7 +56,7 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
             continue
         name = path.relative_to(source).as_posix()
         copy, content = target / name, content_without_outputs(path)
-        version = f"{_hash(content)} {_fingerprint(content)}"
+        version = f"{_hash(content)} {fingerprint(content)}"
         if copy.is_symlink():  # Writing through the learner's symlink would modify another file.
             kept.append(name)
             continue
@@ -71,6 +74,11 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_bytes(content)
         record[name] = version
+    for copy in target.glob(pattern):
+        name = copy.relative_to(target).as_posix()
+        is_withdrawn = name in record and copy.is_file() and not (source / name).exists()
+        if is_withdrawn and _matches(copy.read_bytes(), record.pop(name).split()):
+            copy.unlink()
     target.mkdir(parents=True, exist_ok=True)
     record_file.write_text(json.dumps(record, indent=1, sort_keys=True) + "\n", encoding="utf-8")
     return CopyResult(tuple(added), tuple(updated), tuple(kept))
@@ -98,10 +106,11 @@ def _read_record(target: Path) -> dict[str, str]:
 
 
 def _matches(content: bytes, recorded: list[str]) -> bool:
-    return _hash(content) in recorded or _fingerprint(content) in recorded
+    return _hash(content) in recorded or fingerprint(content) in recorded
 
 
-def _fingerprint(content: bytes) -> str:
+def fingerprint(content: bytes) -> str:
+    """Return a hash that changes when a file is edited, but not when a notebook is run."""
     cells = cell_sources(content)
     return _hash(content if cells is None else json.dumps(cells).encode())
 
@@ -112,7 +121,22 @@ def content_without_outputs(path: Path) -> bytes:
     if path.suffix != ".ipynb":
         return data
     notebook = json.loads(data)
-    return data if not isinstance(notebook, dict) else serialize_notebook(clear_outputs(notebook)).encode()
+    if not isinstance(notebook, dict):
+        return data
+    notebook = clear_outputs(notebook)
+    notebook["metadata"][VERSION_KEY] = fingerprint(data)
+    return serialize_notebook(notebook).encode()
+
+
+def keep_edited_copy(path: Path) -> str:
+    """Save a lesson under another name if the learner has edited it, and return that name or "". Raises OSError."""
+    content = path.read_bytes()
+    version = fingerprint(content)
+    if json.loads(content)["metadata"].get(VERSION_KEY) == version:
+        return ""
+    copy = path.with_stem(f"{path.stem}-yours-{version[:6]}")
+    copy.write_bytes(content)
+    return copy.name
 
 
 def clear_outputs(notebook: dict[str, Any]) -> dict[str, Any]:
