@@ -11,12 +11,14 @@ import { h } from "./elements.js";
 
 /** The file is sent to the kernel as base64, and Jupyter Server limits a message to 10 MiB. */
 const MAX_UPLOAD_BYTES = 7 * 1024 * 1024;
+const VERSION_KEY = "k8scourse_version";
 
 /** Moves assignments and work between the working folder and one file. The kernel does the packing and merging. */
 export class Transfer {
   #app;
   #course;
   #navigator;
+  #checked = new WeakSet();
 
   /**
    * @param {JupyterFrontEnd} app
@@ -27,6 +29,9 @@ export class Transfer {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
+    course.changed.connect(() => {
+      for (const lesson of navigator.lessons) void this.#update(lesson);
+    });
   }
 
   async download() {
@@ -99,6 +104,24 @@ export class Transfer {
     const call = `original_reply(${JSON.stringify(name)})`;
     const reply = await this.#call("Resetting the lesson…", "The lesson was not reset", call);
     if (reply) await lesson.reset(reply.cells);
+  }
+
+  /** Replaces a lesson that the course has corrected since it was copied. A copy with edits is kept beside it. */
+  async #update(lesson) {
+    if (this.#checked.has(lesson)) return;
+    this.#checked.add(lesson);
+    const { model, sessionContext } = lesson.panel;
+    const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
+    const version = this.#course.outline.versions?.[`notebooks/${name}`];
+    if (!version || version === model.getMetadata(VERSION_KEY)) return;
+    await sessionContext.ready;
+    const call = `update_reply(${JSON.stringify(name)})`;
+    const reply = await this.#call("Updating the lesson…", "The lesson was not updated", call);
+    if (!reply || lesson.panel.isDisposed) return;
+    model.setMetadata(VERSION_KEY, version);
+    const kept = reply.kept ? ` Your earlier copy is ${reply.kept}.` : "";
+    Notification.info(`This lesson was updated. Your tasks are kept.${kept}`, { autoClose: 15000 });
+    await lesson.reset(reply.cells);
   }
 
   /** Calls a function of replies.py. Returns its result, or null after showing why it failed. */

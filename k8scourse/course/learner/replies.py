@@ -10,7 +10,7 @@ from typing import Any
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
 from k8scourse.course.learner.progress import working_folder
-from k8scourse.course.learner.work_folder import content_without_outputs
+from k8scourse.course.learner.work_folder import content_without_outputs, keep_edited_copy
 from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.assignment_file import AssignmentError
 
@@ -55,3 +55,9 @@ def original_reply(name: str) -> dict[str, Any]:
     if notebooks / name not in course_notebooks(notebooks):
         return {"error": f"The installed course has no lesson {name}."}
     return {"cells": json.loads(content_without_outputs(notebooks / name))["cells"]}
+
+
+def update_reply(name: str) -> dict[str, Any]:
+    """Return the cells of a corrected lesson, and the name under which the learner's edits to the old one are kept."""
+    reply = original_reply(name)
+    return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / "notebooks" / name)}

@@ -123,3 +123,13 @@ def test_an_untouched_copy_that_came_with_outputs_loses_them(tmp_path: Path) -> 
     )
     assert copy_course(course, work).updated == ("a.ipynb",)
     assert json.loads(read(work, "a")) == clear_outputs(PLAYED)
+
+
+def test_a_withdrawn_lesson_is_removed_unless_it_was_edited(tmp_path: Path) -> None:
+    course, work = write(tmp_path / "course", a="1", b="1"), tmp_path / "work"
+    copy_course(course, work)
+    write(work, b="mine", own="mine")
+    for path in course.iterdir():
+        path.unlink()
+    copy_course(course, work)
+    assert sorted(path.stem for path in work.glob("*.ipynb")) == ["b", "own"]

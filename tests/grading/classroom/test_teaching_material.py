@@ -25,6 +25,18 @@ def test_a_plan_is_a_valid_course(plan, tmp_path) -> None:
     assert plan == "day" or chapters == set(course_outline().chapters)
 
 
+@pytest.mark.parametrize("plan", PLANS)
+def test_a_plan_assigns_every_lesson_that_its_lessons_need(plan, tmp_path) -> None:
+    create_course(tmp_path, plan)
+    pages = [page for chapter in course_outline().chapters for page in chapter.pages]
+    assigned = []
+    for assignment in load_course(tmp_path).assignments.values():
+        tasks = {task.id for task in assignment.exercises}
+        assigned += [page for page in pages if tasks.intersection(page.tasks)]
+    assert assigned
+    assert unmet_needs(assigned) == []
+
+
 @pytest.mark.parametrize("chapter", course_outline().chapters, ids=lambda chapter: chapter.exercises)
 def test_every_command_of_a_demonstration_works(chapter) -> None:
     cluster = Cluster.from_config({"addons": ["kubeadm" if chapter.exercises == "etcd" else "minikube"]})

@@ -1,0 +1,51 @@
+"""A returning learner gets a corrected lesson on the static site, although their browser keeps the old one."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import build_site
+import pytest
+from playwright.sync_api import Page, expect
+from site_in_browser import served_site
+
+from k8scourse.course.content import content_dir
+from k8scourse.course.learner import lab
+
+START = "notebooks/00-start.ipynb"
+SAVE_AN_EDIT = """async () => {
+    const { context, model } = [...jupyterapp.shell.widgets("main")].find(({ context }) => context);
+    model.sharedModel.addCell({ cell_type: "markdown", source: "My own note" });
+    await context.save();
+}"""
+KEPT_COPY = """async () => {
+    const { contents } = jupyterapp.serviceManager;
+    const folder = await contents.get("notebooks", { content: true });
+    const copy = folder.content.find(({ name }) => name.includes("yours"));
+    return JSON.stringify((await contents.get(copy.path, { content: true })).content);
+}"""
+
+
+@pytest.mark.long
+@pytest.mark.timeout(1800)
+def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_path: Path, monkeypatch) -> None:
+    earlier = shutil.copytree(content_dir("notebooks"), tmp_path / "notebooks")
+    (tmp_path / START).write_text((tmp_path / START).read_text("utf-8").replace("first task", "frist task"), "utf-8")
+    with monkeypatch.context() as patch:
+        patch.setattr(lab, "content_dir", lambda name: earlier if name == "notebooks" else content_dir(name))
+        build_site.build(tmp_path / "site")
+    with served_site(tmp_path / "site") as site:
+        site.open_notebook(page, START)
+        expect(page.get_by_role("heading", name="Your frist task")).to_be_visible()
+        page.get_by_role("button", name="Start", exact=True).click()
+        page.keyboard.type("kubectl run hello --image=nginx:1.27\n")
+        expect(page.locator(".k8s-task-solved")).to_be_visible(timeout=120_000)
+        page.evaluate(SAVE_AN_EDIT)
+        page.goto("about:blank")
+
+        build_site.build(tmp_path / "site")
+        page.goto(f"{site.url}lab/index.html?path={START}")
+        expect(page.get_by_role("heading", name="Your first task")).to_be_visible(timeout=120_000)
+        expect(page.locator(".k8s-task-solved")).to_be_visible()
+        assert "My own note" in page.evaluate(KEPT_COPY)
