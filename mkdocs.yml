@@ -29,8 +29,7 @@ validation:
 nav:
 - Home: index.md
 - Learners:
-  - Cells and the workbench: workbench.md
-  - Widget gallery: widgets.md
+  - Taking the course: for-learners.md
   - The shell: shell.md
   - The photo shop: photo-shop.md
   - Kustomize and Helm: packaging.md
@@ -48,6 +47,7 @@ nav:
   - Security: security.md
 - Using the simulator:
   - Cookbook: cookbook.md
+  - Widget gallery: widgets.md
   - Storage: storage.md
   - Network policies: network-policies.md
   - RBAC: access.md
@@ -55,6 +55,7 @@ nav:
   - Containers: containers.md
 - Contributors:
   - Architecture: architecture.md
+  - Cells and the workbench: workbench.md
   - Performance: performance.md
   - Changed verdicts: verdict-changes.md
 - Reference:

@@ -109,8 +109,8 @@ def write_landing_page(target: Path, *, has_docs: bool) -> None:
         has_docs=has_docs,
     )
     (target / "index.html").write_text(text, encoding="utf-8")
-    images = (ROOT / "docs" / "images" / name for name in ("logo.svg", "workbench-light.png", "workbench-dark.png"))
-    for path in (LITE / "landing.css", *images):
+    images = ROOT / "docs" / "images"
+    for path in (LITE / "landing.css", images / "logo.svg", *images.glob("workbench-*")):
         shutil.copyfile(path, target / path.name)
 
 

@@ -23,6 +23,7 @@ _LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
 _LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
 _CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
 _CORE_HOURS = re.compile(r"\*\*core path\*\* takes about \w+ hours")
+_ALL_HOURS = re.compile(r"all lessons about \w+ hours")
 _EXERCISE_LINK = re.compile(r"^- \[.*?\]\(((?:\.\./)+exercises/([\w-]+/[\w-]+)/[^)]+)\)(?: \(\d+ minutes\))?", re.M)
 
 
@@ -39,22 +40,27 @@ def outdated_files(root: Path) -> dict[Path, str]:
 def _readme(root: Path, outline: Outline) -> str:
     rows = [_chapter_columns(chapter, f"notebooks/{chapter.file}") for chapter in outline.chapters]
     table = _table(("Chapter", "Topics"), rows)
-    return _CHAPTER_TABLE.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
+    text = _CHAPTER_TABLE.sub(lambda _: table, (root / "README.md").read_text(encoding="utf-8"))
+    hours = round(sum(chapter.minutes for chapter in outline.chapters) / 60)
+    return _ALL_HOURS.sub(f"all lessons about {hours} hours", _CORE_HOURS.sub(_core_hours(outline), text))
+
+
+def _core_hours(outline: Outline) -> str:
+    minutes = sum(page.minutes for chapter in outline.chapters for page in chapter.pages if page.core)
+    return f"**core path** takes about {round(minutes / 60)} hours"
 
 
 def _start_page(root: Path, outline: Outline) -> str:
     rows = []
-    all_core_minutes = 0
     for chapter in outline.chapters:
         core_minutes = sum(page.minutes for page in chapter.pages if page.core)
-        all_core_minutes += core_minutes
         prerequisites = _prerequisites(chapter, outline)
         rows.append((*_chapter_columns(chapter, chapter.file), prerequisites, core_minutes, chapter.minutes))
     table = _table(("Chapter", "Topics", "Prerequisites", "Core minutes", "All minutes"), rows)
     notebook = read_notebook(root / "notebooks" / START_PAGE)
     if not _replace(notebook, _CHAPTER_TABLE, table):
         raise LessonError(f"notebooks/{START_PAGE} has no table of chapters. Add the line `| Chapter | Topics |`.")
-    _replace(notebook, _CORE_HOURS, f"**core path** takes about {round(all_core_minutes / 60)} hours")
+    _replace(notebook, _CORE_HOURS, _core_hours(outline))
     return serialize_notebook(notebook, START_PAGE)
 
 

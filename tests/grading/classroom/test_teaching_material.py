@@ -8,7 +8,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.course.learner.predictions import course_predictions
-from k8scourse.course.outline import course_outline
+from k8scourse.course.outline import course_outline, unmet_needs
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import PLANS, create_course
 from k8scourse.grading.classroom.slides import presentation
