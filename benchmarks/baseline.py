@@ -11,8 +11,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-BASELINE = os.environ.get("BASELINE", "f5cbf812")
-"""By default, the last commit before the lessons, the workbench and the comparison with reference solutions."""
+BASELINE = os.environ.get("BASELINE", "ec8842c5")
+"""By default, the last commit before the single checker, the live picture and the photo shop."""
 
 
 @contextmanager

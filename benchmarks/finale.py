@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import os
 import sys
 from statistics import median
 
-from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report, side_by_side
 
-BASELINE = os.environ.get("BASELINE", "ec8842c5")
 _PROGRAM = """
 import sys, tempfile, time, yaml
 sys.path.insert(0, ".")
@@ -28,7 +26,7 @@ with open("exercises/project/tasks/finale.yaml") as file, tempfile.TemporaryDire
 
 
 def main() -> int:
-    with baseline_checkout(BASELINE) as baseline:
+    with baseline_checkout() as baseline:
         rounds = [side_by_side([sys.executable, "-c", _PROGRAM], (ROOT, baseline)) for _ in range(3)]
     now, before = map(median, zip(*rounds, strict=True))
     return report([Measurement("checking the finale", now, 2, f"commit {BASELINE}", before, limit=2)])

@@ -18,7 +18,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
-from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import AnswerPart, Task
@@ -27,8 +27,6 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.submissions.discovery import Submission
 
 EXERCISES = 8
-BASELINE = os.environ.get("BASELINE", "ec8842c5")
-"""By default, the last commit that graded typed answers without replaying them in a terminal."""
 
 Personalizer = Callable[[AnswerPart, str, str], str]
 """A function that makes an answer unique to a learner (see benchmarks.answers)."""
@@ -110,7 +108,7 @@ def _environment() -> dict[str, str]:
 
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
-    with baseline_checkout(BASELINE) as baseline, tempfile.TemporaryDirectory() as results:
+    with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as results:
         _, before = side_by_side([sys.executable, "-c", _PROGRAM, results], (ROOT, baseline))
         first, second, memory = json.loads(Path(results, ROOT.name).read_text("utf-8"))
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"

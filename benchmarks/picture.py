@@ -12,7 +12,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
 
 from lab_in_browser import running_browser, running_lab
 
-from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, best_of, report, side_by_side
 from k8scourse import Cluster
 
@@ -30,7 +30,6 @@ FRAME_SECONDS = """async () => {
     for (; performance.now() - start < 7000; frames++) await new Promise(requestAnimationFrame);
     return 7 / frames;
 }"""
-BASELINE = "ec8842c5"
 COMMANDS = f"""
 import time
 from k8scourse import Cluster, widgets
@@ -53,7 +52,7 @@ print(waited / 60)
 
 def enter_to_output() -> Measurement:
     """Type the same commands with the picture and visitors, and at the commit before them."""
-    with baseline_checkout(BASELINE) as baseline:
+    with baseline_checkout() as baseline:
         shutil.copytree(ROOT / "k8scourse/widgets/static", baseline / "k8scourse/widgets/static")
         rounds = [side_by_side([sys.executable, "-c", COMMANDS], (ROOT, baseline)) for _ in range(3)]
     now, before = (median(times) for times in zip(*rounds, strict=True))

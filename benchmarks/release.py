@@ -75,7 +75,7 @@ def real_deployment() -> None:
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
     startup, bare = alternately(20, lambda: time_program(STARTUP), lambda: time_program("pass"))
-    results = [Measurement("new process, cluster and first command", startup, 25, "a bare Python", bare, limit=40)]
+    results = [Measurement("new process, cluster and first command", startup, None, "a bare Python", bare, limit=40)]
     with baseline_checkout() as baseline:
         results += [compare_pods(baseline, workload) for workload in WORKLOADS]
     if "REAL_UP" in os.environ:

@@ -17,7 +17,6 @@ from k8scourse.kube.machinery.objects import Object
 CONTAINER = {"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
 MEMORY_GOAL = 500
 MEMORY_LIMIT = 600
-GROWTH_GOAL = 12.0
 
 
 def deployment(replicas: int) -> Object:
@@ -119,7 +118,7 @@ def main() -> int:
                 pods,
                 limit=0.0015,
             ),
-            Measurement("10,000 pods on 1,000 nodes", ten_thousand, GROWTH_GOAL, "1,000 pods", thousand, limit=16),
+            Measurement("10,000 pods on 1,000 nodes", ten_thousand, None, "1,000 pods", thousand, limit=16),
             Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
         ]
     )

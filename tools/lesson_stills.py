@@ -41,6 +41,7 @@ _DRAW = """async (state) => {
     window.remove = renderers.picture({ model: { get: (name) => state[name], on() {}, off() {} }, el: document.body });
     const frame = document.querySelector("iframe");
     if (frame) await new Promise((resolve) => frame.addEventListener("load", resolve));
+    await new Promise((resolve) => setTimeout(resolve, 500)); // The frame is painted by another process.
 }"""
 
 

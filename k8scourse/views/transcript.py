@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.kubectl.output import format_note
-from k8scourse.views.drawing.markup import element
+from k8scourse.views.drawing.markup import Child, element
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
@@ -47,11 +47,29 @@ def _block(command: str, output: Output) -> str:
     is_table = _TABLE_HEADER.match(output.stdout)
     return element(
         "pre",
-        element("b", _prompted(command), style=_COMMAND_STYLE),
-        _printed(output),
+        element("b", _with_whole_flags(_prompted(command)), style=_COMMAND_STYLE),
+        _with_messages_below(_printed(output)),
         style=f"{_BLOCK_STYLE};white-space:{'pre' if is_table else 'pre-wrap'}",
         tabindex=0 if is_table else None,  # Keyboard users can scroll only what can have the focus.
     )
+
+
+def _with_whole_flags(command: str) -> list[Child]:
+    """Keep a browser from wrapping after the hyphens of a flag, where `--` would have another meaning."""
+    parts = re.split(r"(?<= )(--?\w[\w-]*)", command)
+    return [element("span", part, style="white-space:pre") if index % 2 else part for index, part in enumerate(parts)]
+
+
+def _with_messages_below(text: str) -> Child:
+    """Let the message of each event move below its other columns as a whole, if it does not fit beside them."""
+    header = re.match(r"\n(LAST SEEN .* )MESSAGE\n", text)
+    if header is None:
+        return text
+    column = len(header[1])
+    rows: list[Child] = []
+    for line in text.splitlines()[1:]:
+        rows += ["\n", line[:column], element("span", line[column:], style="display:inline-block;margin:0 0 4px 2ch")]
+    return rows
 
 
 def _prompted(command: str) -> str:
