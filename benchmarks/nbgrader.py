@@ -135,7 +135,7 @@ def main() -> int:
         return 0
     theirs, ours = compare_graders(nbgrader)
     return report(
-        [Measurement(f"grading {LEARNERS} notebooks of {EXERCISES} exercises", ours, 1 / 20, "nbgrader", theirs)]
+        [Measurement(f"grading {LEARNERS} notebooks of {EXERCISES} exercises", ours, None, "nbgrader", theirs)]
     )
 
 

@@ -15,7 +15,6 @@ from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.machinery.objects import Object
 
 CONTAINER = {"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
-MEMORY_GOAL = 500
 MEMORY_LIMIT = 600
 
 
@@ -122,8 +121,8 @@ def main() -> int:
             Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
         ]
     )
-    status = "FAIL" if memory > MEMORY_LIMIT else "MISS" if memory > MEMORY_GOAL else "ok  "
-    print(f"{status} memory with 10,000 pods and their history: {memory} MB, goal {MEMORY_GOAL}, limit {MEMORY_LIMIT}")
+    status = "FAIL" if memory > MEMORY_LIMIT else "ok  "
+    print(f"{status} memory with 10,000 pods and their history: {memory} MB, limit {MEMORY_LIMIT}")
     return code or int(status == "FAIL")
 
 

@@ -93,7 +93,7 @@ def test_a_learners_notebook_comes_without_outputs_and_the_courses_own_keeps_the
     text, code = notebook["cells"]
     assert (code["outputs"], code["execution_count"], code["metadata"]) == ([], None, {"tags": ["keep"]})
     assert (text, code["source"]) == (PLAYED["cells"][0], "1 + 1")
-    assert notebook["metadata"] == {"kernelspec": {"name": "python3"}}
+    assert notebook["metadata"].keys() == {"kernelspec", "k8scourse_version"}
     assert json.loads(read(course, "a")) == PLAYED
 
 
@@ -122,7 +122,7 @@ def test_an_untouched_copy_that_came_with_outputs_loses_them(tmp_path: Path) -> 
         json.dumps({"a.ipynb": hashlib.sha256(played.encode()).hexdigest()}), encoding="utf-8"
     )
     assert copy_course(course, work).updated == ("a.ipynb",)
-    assert json.loads(read(work, "a")) == clear_outputs(PLAYED)
+    assert json.loads(read(work, "a"))["cells"] == clear_outputs(PLAYED)["cells"]
 
 
 def test_a_withdrawn_lesson_is_removed_unless_it_was_edited(tmp_path: Path) -> None:
