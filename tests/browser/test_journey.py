@@ -19,6 +19,8 @@ import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, memory_samples, notebook_of, running_as_installed, running_course
 from playwright.sync_api import Locator, Page, expect
 
+from k8scourse.course import Attempt
+from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
 from k8scourse.course.learner.work_folder import cell_sources
@@ -317,7 +319,7 @@ def type_while_a_cell_runs(learner: Learner) -> None:
 
 
 def read_on_and_let_the_workbench_follow(learner: Learner) -> None:
-    first_card, second_card = learner.notebook.locator(".k8s-task-card").all()
+    first_card, second_card, _milestone = learner.notebook.locator(".k8s-task-card").all()
     learner.scroll_to(first_card)
     learner.expect_cluster("Task")
     learner.page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4 --replicas=3\n")
@@ -429,7 +431,7 @@ def reset_the_lesson(learner: Learner) -> None:
     learner.page.get_by_role("dialog").get_by_role("button", name="Reset").click()
     expect(first_cell).not_to_contain_text("--damaged")
     expect(learner.notebook.locator("[data-chosen]")).to_have_count(0)
-    expect(learner.notebook.locator("[data-k8s-task]")).to_have_count(2)
+    expect(learner.notebook.locator("[data-k8s-task]")).to_have_count(3)
     expect(learner.run_cell("kubectl create deployment web")).to_contain_text("web created")
     ending = learner.notebook.get_by_role("region", name="Your progress")
     expect(ending.get_by_role("img", name="solved", exact=True)).to_have_count(1)
@@ -450,6 +452,16 @@ def follow_the_chosen_path(learner: Learner) -> None:
     learner.expect_notebook(pages[index].title)
 
 
+def look_up_a_term(learner: Learner) -> None:
+    term = learner.notebook.locator(".k8s-term[data-term=node]")
+    definition = learner.page.get_by_role("tooltip")
+    for point_at in (term.hover, term.focus):
+        point_at()
+        expect(definition).to_have_text(course_outline().glossary["node"])
+        learner.page.keyboard.press("Escape")
+        expect(definition).to_be_hidden()
+
+
 def open_the_first_lesson(page: Page, lab: Lab) -> Learner:
     learner = Learner(page, lab, "Kubernetes without a cluster")
     learner.show_panel().get_by_role("button", name=re.compile("^Your first application")).click()
@@ -462,10 +474,28 @@ def test_a_reader_predicts_consults_another_lesson_resets_and_follows_a_path(pag
     page.context.grant_permissions(["clipboard-read"])
     with running_course(tmp_path) as lab:
         learner = open_the_first_lesson(page, lab)
+        look_up_a_term(learner)
         predict_and_run(learner)
         finish_a_task_beside_another_lesson(learner)
         reset_the_lesson(learner)
         follow_the_chosen_path(learner)
+
+
+def test_a_returning_learner_gets_the_corrected_lesson_and_skips_what_a_lab_covered(page: Page, tmp_path: Path) -> None:
+    with running_course(tmp_path) as lab:
+        lesson = lab.work / "notebooks" / FIRST_LESSON
+        write_notebook(lesson, ("# Your first application\n\nAn old text with my own note",))
+        attempt = Attempt.open("concepts/lab-pods", lab.work)
+        answers = as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
+        for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
+            for action in actions_for(entry, attempt.session):
+                attempt.do(action)
+        assert attempt.check().complete
+        learner = open_the_first_lesson(page, lab)
+        expect(learner.run_cell("kubectl create deployment web")).to_contain_text("web created")
+        (kept,) = lesson.parent.glob("*-yours-*")
+        assert "my own note" in kept.read_text(encoding="utf-8")
+        expect(learner.notebook.get_by_role("button", name="Next:")).to_contain_text("Cluster architecture")
 
 
 def act_at_random(page: Page, chance: random.Random) -> None:

@@ -50,7 +50,12 @@ export function menuEntry(commands, assignment, currentPath) {
     h(
       "summary",
       { "data-key": assignment.folder },
-      h("span", { class: "k8s-course-title" }, `Assignment: ${assignment.name}`, h("small", {}, dueText(assignment.due))),
+      h(
+        "span",
+        { class: "k8s-course-title" },
+        `Assignment: ${assignment.name}`,
+        h("small", {}, dueText(assignment.due)),
+      ),
       h("small", {}, scoreText(assignment.score), progressBar(assignment.score)),
     ),
     h("ul", {}, rows),

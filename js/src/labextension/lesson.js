@@ -632,6 +632,7 @@ export class Lesson {
     setProtected(this.panel, true);
     this.#hideSetup();
     this.#showProgress();
+    if (this.docks.length === 0 && this.#cells.some((cell) => magicLine(sourceOf(cell), "lesson"))) this.openCluster();
     content.activeCellIndex = 0;
     void content.scrollToItem(0);
     if (!this.kernel) return this.reconnect();

@@ -64,7 +64,9 @@ export class Visitors {
     const { path, answered } = this.#requests[this.#sent++ % this.#requests.length];
     const route = stage.pathThrough(path);
     // Failed requests would pile up at the place where they stop.
-    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failing")].some((dot) => dot.dataset.route === route);
+    const isBlocked = [...stage.requests.querySelectorAll(".k8s-lp-failing")].some(
+      (dot) => dot.dataset.route === route,
+    );
     if (!route || isBlocked) return;
     const dot = element("i", { className: answered ? "" : "k8s-lp-failing", "data-route": route });
     dot.style.offsetPath = `path("${route}")`;
