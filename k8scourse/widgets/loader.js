@@ -4,14 +4,25 @@ const requests = (globalThis.k8scourseRequests ??= {});
 
 function ask(model) {
   return new Promise((resolve) => {
-    const receive = (message, buffers) => {
-      if (message?.kind !== "bundle") return;
+    const finish = (buffers) => {
+      clearInterval(timer);
       model.off("msg:custom", receive);
       resolve(buffers);
     };
-    setTimeout(resolve, 120000); // Run All can keep the kernel busy
+    const receive = (message, buffers) => message?.kind === "bundle" && finish(buffers);
+    let turn = 0;
+    // A request can go unanswered on a busy computer. Its answer is large, so it is repeated only now and then.
+    const send = () => {
+      if (turn === 60) return finish(); // Run All can keep the kernel busy this long.
+      try {
+        model.send({ kind: turn++ % 5 ? "nudge" : "bundle" });
+      } catch {
+        finish(); // The kernel has stopped.
+      }
+    };
+    const timer = setInterval(send, 2000);
     model.on("msg:custom", receive);
-    model.send({ kind: "bundle" });
+    send();
   });
 }
 
@@ -30,8 +41,7 @@ async function load(model) {
   // An earlier request is lost without notice if its view is removed or its kernel stops.
   if (requests[id]) await Promise.race([requests[id], new Promise((resolve) => setTimeout(resolve, 1000))]);
   if (!bundles[id]) {
-    // Sending throws if the kernel has stopped, which must not fail the widgets that wait for this request.
-    const buffers = await (requests[id] = ask(model).catch(() => null));
+    const buffers = await (requests[id] = ask(model));
     if (buffers) bundles[id] ??= install(id, buffers);
   }
   return bundles[id] ?? Promise.reject(new Error("no response"));

@@ -240,3 +240,22 @@ def test_the_finale_plays_before_the_goals_show_its_result(run_notebook: Callabl
     intruder = bench.root.get_by_role("row").filter(has_text="intruder")
     expect(intruder.get_by_role("cell")).to_have_text(["the internet", "nothing"])
     assert axe_findings(bench.page, bench.root) == []
+
+
+LOSES_ITS_FIRST_MESSAGE = """
+from k8scourse import Cluster, widgets
+class LossyWorkbench(widgets.Workbench):
+    count = 0
+    def _receive(self, *message):
+        self.count += 1
+        if self.count > 1:
+            super()._receive(*message)
+LossyWorkbench(Cluster())
+"""
+
+
+def test_a_workbench_starts_although_its_first_request_is_lost(lab: Lab, page: Page) -> None:
+    lab.write_notebook("lossy.ipynb", [LOSES_ITS_FIRST_MESSAGE])
+    lab.open(page, "lossy.ipynb")
+    lab.run_all(page)
+    WorkbenchPage(page).reveal().run("kubectl get nodes", "Ready")

@@ -150,7 +150,8 @@ def _request_details(options: Options, headers: dict[str, str], machine: Machine
     body = options.get("d") or options.get("post-data")
     return {
         "agent": headers["user-agent"],
-        "method": options.get("X") or ("HEAD" if "I" in options else "POST" if body else ""),
+        "method": options.get("X")
+        or ("HEAD" if "I" in options else "POST" if "d" in options or "post-data" in options else ""),
         "type": headers.get("content-type", ""),
         "body": machine.read_file(body[1:]) if body.startswith("@") else body,
     }
