@@ -139,6 +139,8 @@ def test_work_survives_a_new_server_and_a_corrected_file(page: Page, course: Cou
         dialog.get_by_role("button", name="Ok").click()
         expect(learner.goals).to_contain_text("Pods are up.")
         expect(learner.panel).to_be_visible()
+        page.keyboard.press("Escape")
+        run(page, "scaled", "kubectl get nodes", "ROLES")
         hand_in_and_grade(page, course)
 
 

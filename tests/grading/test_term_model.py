@@ -6,7 +6,7 @@ import shutil
 import tempfile
 from contextlib import ExitStack, chdir
 from dataclasses import dataclass, field, replace
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
 import pytest
@@ -182,6 +182,10 @@ class Term(RuleBasedStateMachine):
         )
         for module in ("course.tasks.model", "grading.execution.grader"):
             self.patch.setattr(f"k8scourse.{module}.build_id", lambda: "updated")
+        # A real update restarts the process, and so forgets the digest of a task that is already loaded.
+        forget = partial(vars(find_task(MILESTONE)).pop, "grading_digest", None)
+        forget()
+        self.stack.callback(forget)
         self.is_updated = True
 
     @rule(name=LEARNERS, item=st.sampled_from([EXERCISE, WRITTEN]))

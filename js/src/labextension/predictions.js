@@ -74,7 +74,7 @@ export function coverExplanations(cells) {
       const startsAnew = asks(cell) || /^(#|---)/.test(textOf(cell));
       cell.toggleClass("k8s-covered", isWaiting && !startsAnew);
       isWaiting = asks(cell) && !cell.model.getMetadata(CHOICES);
-    } else if (taskOf(sourceOf(cell)) || (cell instanceof CodeCell && cell.model.outputs.length > 0)) {
+    } else if (taskOf(sourceOf(cell)) || (cell instanceof CodeCell && cell.model.outputs?.length > 0)) {
       isWaiting = false;
     }
   }
