@@ -19,6 +19,7 @@ from k8scourse.course.authoring.validation import blocking_errors
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.loader import find_task, load_all, load_solution
 from k8scourse.course.outline import course_outline
+from k8scourse.grading.classroom.assigned import asks_the_same
 from k8scourse.grading.classroom.course import (
     COURSE_FILE,
     EXERCISES_FOLDER,
@@ -144,11 +145,14 @@ def _assign(args: argparse.Namespace) -> int:
     # An exam that is not private takes its faults, and so its fixes, from the package.
     if any(one.id not in course.own_exercises or type(one) is Exam for one in assignment.exercises):
         print(PRACTICE_NOTICE)
+    for one in assignment.exercises:
+        if any(not asks_the_same(one, one.variant(seed), entry.version) for seed, entry in one.assigned.items()):
+            print(f"{one.id} has changed. An answer to its earlier version is pending if it now loses points.")
     folder = files[0].parent
-    if len(files) == 1:
+    if not (assignment.has_separate_files and course.learners):
         print(f"Wrote {files[0]}. Post this file for the class.")
     else:
-        print(f"Wrote {len(files)} files to {folder}. Send each learner the one with their ID.")
+        print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner the one with their ID.")
     identity = "their ID from the roster's `learner` column" if course.learners else "their name"
     print(f"Learners choose Open assignment in the Course menu, and enter {identity}.")
     if (folder / PREVIEW_FOLDER).is_dir():

@@ -193,6 +193,9 @@ def _grade_entries(
     pool, jobs = _create_pool(args, len(entries))
     try:
         _grade_with_progress(job.grader, entries, journal, pool, jobs)
+        if shared_ids := _shared_ids(entries, journal):
+            entries = [one if one.submission else one._replace(unmatched=shared_ids) for one in entries]
+            _grade_with_progress(job.grader, entries, journal, pool, jobs)
         outputs = Outputs(job.out, job.grader.items, entries, journal, gradebook)
         if job.grader.secret and has_secret_mismatch(outputs.raw_scores()):
             raise UsageError(
@@ -207,6 +210,8 @@ def _grade_entries(
             job.rules,
         )
         attention: Attention = {}
+        if shared_ids:
+            attention["two people may have typed this ID (move each file into its learner's folder)"] = [*shared_ids]
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
             problem = "the gradebook has no record of the previous run, so earlier attempts and releases do not count"
             attention[problem] = ["restore it from a backup if you need them"]
@@ -234,6 +239,15 @@ def _grade_entries(
         journal.close()
         gradebook.close()
     return 0
+
+
+def _shared_ids(entries: Sequence[GradingEntry], journal: GradeJournal) -> tuple[str, ...]:
+    """Return the IDs whose files may include those of a learner who seems to have submitted nothing."""
+    if all(entry.submission for entry in entries):
+        return ()
+    # An LMS knows who uploaded a file. In a plain folder, its name has only the ID that was typed.
+    records = journal.read([entry.learner.id for entry in entries if entry.submission and not entry.submission.account])
+    return tuple(record.learner for record in records if any(grade.has_unrelated_logs for grade in record.grades))
 
 
 def _graded_before(job: GradingJob) -> bool:

@@ -93,6 +93,7 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
             raise GradebookError(f'there is no assignment "{args.assignment}"; {suggest(args.assignment, assignments)}')
         tasks = assignments[args.assignment].graded_ids
         changes = gradebook.settle(args.learner, tasks, author, args.percent, args.comment)
+        print("grades that were not pending, and written answers, stay as they are", file=out)
     elif args.verb == "withdraw" and args.clear:
         changes = gradebook.clear_withdrawals(args.learner, args.exercise, author)
     elif args.verb == "withdraw":

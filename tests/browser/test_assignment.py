@@ -18,7 +18,7 @@ from tests.grading.reviewing import QUESTION
 EXERCISE = "deployments/scale-out"
 FILE = Path("handouts/homework/homework.assignment")
 START = "Kubernetes without a cluster"
-ANSWER = "Because nodes fail.\nPods too."
+ANSWER = "Because nodes fail.\nZoë says Pods too."
 
 
 @pytest.fixture

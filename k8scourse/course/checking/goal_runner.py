@@ -118,7 +118,7 @@ class GoalRunner:
             return failed
         total = len({fault for repair in goal.repairs for fault in repair.faults})
         points = min(max(1, goal.points * len(repaired) // total), goal.points - 1)
-        text = f"{len(repaired)} of {total} faults: {', '.join(sorted(repaired))}"
+        text = f"{len(repaired)} of {total} faults (number {' and '.join(sorted(repaired))} in the list of faults)"
         return replace(failed, repaired=text, partial_points=points)
 
     def _check_question(self, goal: Goal) -> GoalResult:

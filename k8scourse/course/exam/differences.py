@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import product
 from typing import Any, NamedTuple
 
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path
@@ -45,9 +46,16 @@ def differences(expected: Any, actual: Any, path: Path = ()) -> Iterator[Differe
         yield Difference(path, expected, actual)
 
 
-def describe_faults(healthy: Sequence[Object], broken: Iterable[Object]) -> str:
-    """Return a Markdown list of the wrong and the expected values."""
-    return "\n".join(f"- {difference.sentence(obj, 'was')}." for obj, difference in _by_object(healthy, broken))
+def describe_faults(healthy: Sequence[Object], broken: Sequence[Object], singles: Iterable[Sequence[Object]]) -> str:
+    """Return a numbered Markdown list of the wrong values in *broken*. Each of *singles* has one of its faults."""
+    lines = []
+    for number, single in enumerate(singles, 1):
+        sentences = []
+        for (obj, actual), (other, own) in product(_by_object(healthy, broken), _by_object(healthy, single)):
+            if obj is other and actual.path[: len(own.path)] == own.path[: len(actual.path)]:
+                sentences.append(f"{actual.sentence(obj, 'was')}.")
+        lines.append(f"{number}. {' '.join(dict.fromkeys(sentences))}")
+    return "\n".join(lines)
 
 
 def restored(healthy: Sequence[Object], broken: Iterable[Object]) -> list[dict[str, Any]]:
@@ -55,8 +63,7 @@ def restored(healthy: Sequence[Object], broken: Iterable[Object]) -> list[dict[s
     expect = []
     for obj, difference in _by_object(healthy, broken):
         rule = {"absent": True} if difference.expected is MISSING else {"equals": difference.expected}
-        field = {**_address(obj), "path": format_path(difference.path), **rule}
-        expect.append({"field": field} if difference.path else {"exists": _address(obj)})
+        expect.append({"field": {**_address(obj), "path": format_path(difference.path), **rule}})
     return expect
 
 

@@ -39,6 +39,7 @@ _INSTRUCTIONS = (
     "more than the goal needs. Each fault that you repair earns points. For all points of a goal, its requirement must "
     "be met and its Pods must be ready. You can work on the goals in any order."
 )
+_OUTAGE = "the outage"
 _ACCESS_KINDS = ("RoleBinding", "NetworkPolicy")
 
 
@@ -63,7 +64,8 @@ class PrivateExam(Exam):
             script = [fault["fix"].strip()] if "fix" in fault else []
             script += ["kubectl replace --force -f - <<'EOF'", "\n---\n".join(replaced), "EOF"] if replaced else []
             if script:
-                cause = describe_faults(goal["objects"], self._broken_objects(name, variant))
+                singles = self._single_faults(name, variant).values()
+                cause = describe_faults(goal["objects"], self._broken_objects(name, variant), singles)
                 faults.append(Fault(name, fault["id"], cause, {}, "\n".join(script)))
         return faults
 
@@ -93,29 +95,34 @@ class PrivateExam(Exam):
 
     def _repairs(self, name: str, variant: Variant) -> list[Data]:
         """Return the tests that show single faults of a goal to be repaired, or none if it has only one fault."""
-        template = self.settings["goals"][name]
-        goal = substitute_variables(template, variant.values)
-        fault = _chosen_fault(name, goal, variant)
-        values = wrong_values(self.settings.get("variables", {}), goal["stated"], name, variant)
-        wrong = [variable for variable in goal["stated"] if values[variable] != variant.values[variable]]
-        if len(wrong) + bool(fault) < 2:
+        singles = self._single_faults(name, variant)
+        if len(singles) < 2:
             return []
-        labels = {}
-        repairs = []
-        for variable in wrong:
-            misconfigured = substitute_variables(template["objects"], {**variant.values, variable: values[variable]})
-            labels[variable] = f"the value of `{variable}`"
-            repairs.append({"faults": [labels[variable]], "expect": restored(goal["objects"], misconfigured)})
-        outage = [f"the fault in {fault['object']}"] if fault else []
-        if fault and not fault.get("delete"):
-            repairs.append({"faults": outage, "expect": restored(goal["objects"], _with_fault(goal["objects"], fault))})
+        goal = self._goals(variant)[name]
+        numbers = {key: str(number) for number, key in enumerate(singles, 1)}
+        repairs: list[Data] = []
+        for key, objects in singles.items():
+            if len(objects) == len(goal["objects"]):  # An object that exists again may still not work.
+                repairs.append({"faults": [numbers[key]], "expect": restored(goal["objects"], objects)})
         # Any other repair counts if the application then works, with the values that the learner has overlooked.
+        values = self._wrong_values(name, variant)
+        wrong = [key for key in singles if key != _OUTAGE]
         for count in range(1, len(wrong) + 1):
             for overlooked in combinations(wrong, count):
-                kept = replace(variant, values={**variant.values, **{one: values[one] for one in overlooked}})
-                corrected = [label for variable, label in labels.items() if variable not in overlooked]
-                repairs.append({"faults": [*outage, *corrected], **self._test(name, kept)})
-        return [repair for repair in repairs if repair["expect"]]
+                kept = replace(variant, values={**variant.values, **{key: values[key] for key in overlooked}})
+                repaired = [number for key, number in numbers.items() if key not in overlooked]
+                repairs.append({"faults": repaired, **self._test(name, kept)})
+        return repairs
+
+    def _single_faults(self, name: str, variant: Variant) -> dict[str, list[Object]]:
+        """Return a goal's objects with one fault at a time: the outage, and each variable with a wrong value."""
+        template = self.settings["goals"][name]
+        goal = substitute_variables(template, variant.values)
+        singles = {_OUTAGE: list(_with_fault(goal["objects"], _chosen_fault(name, goal, variant)))}
+        values = self._wrong_values(name, variant)
+        for key in goal["stated"]:
+            singles[key] = substitute_variables(template["objects"], {**variant.values, key: values[key]})
+        return {key: objects for key, objects in singles.items() if objects != goal["objects"]}
 
     def _broken_objects(self, name: str, variant: Variant) -> list[Object]:
         misconfigured = self._misconfigured_goal(name, variant)
@@ -125,9 +132,10 @@ class PrivateExam(Exam):
         return substitute_variables(self.settings["goals"], variant.values)
 
     def _misconfigured_goal(self, name: str, variant: Variant) -> Data:
-        goal = self.settings["goals"][name]
-        values = wrong_values(self.settings.get("variables", {}), goal["stated"], name, variant)
-        return substitute_variables(goal, values)
+        return substitute_variables(self.settings["goals"][name], self._wrong_values(name, variant))
+
+    def _wrong_values(self, name: str, variant: Variant) -> Data:
+        return wrong_values(self.settings.get("variables", {}), self.settings["goals"][name]["stated"], name, variant)
 
 
 def create_private_exam(name: str, settings: Data, folder: Path = Path()) -> PrivateExam:

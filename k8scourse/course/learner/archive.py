@@ -22,7 +22,7 @@ import unicodedata
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import count
 from pathlib import Path, PurePosixPath
 from typing import Literal
@@ -124,11 +124,17 @@ def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[Learner
     if previous is None:
         note = f"Opened {assignment.name} for {assignment.learner}."
     elif normalized_id(previous.learner) != normalized_id(learner):
-        note = f"{assignment.name} is now open for {assignment.learner}, whose exercises may have other values."
+        assignment = replace(assignment, previous_learner=previous.learner)
+        note = (
+            f"{assignment.name} is now open for {assignment.learner}. Do its exercises again, with your own values. "
+            f"The written answers and lesson tasks of {previous.learner} are kept, and your instructor sees both IDs. "
+            "If that work is not yours, use another working folder or browser profile."
+        )
     elif previous.issued >= assignment.issued:
         assignment = previous
         note = f"You already have this version of {assignment.name}, or a newer one."
     else:
+        assignment = replace(assignment, previous_learner=previous.previous_learner)
         changed = ", ".join(item.title for item in assignment.items if item not in previous.items)
         note = f"Updated {assignment.name}. Your work is kept." + (f" Read these again: {changed}." if changed else "")
     merge.add_assignment(assignment)

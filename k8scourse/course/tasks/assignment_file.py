@@ -28,8 +28,8 @@ MANIFEST = "assignment.json"
 ANYONE = ""
 """The learner ID of the entry that every ID opens, in a course without a roster."""
 
-HAND_IN_NAME = re.compile(r"handin_[a-z0-9-]+_(?P<learner>.+?)( ?\(\d+\))?(\.zip)?")
-"""The name of the file from Hand in, with the number that a browser adds to a second download."""
+HAND_IN_NAME = re.compile(r"[^_]+_(?P<learner>.+)\.handin.*")
+"""The name of the file from Hand in, with whatever a browser or a learner appends to it."""
 
 MAX_BYTES = 8 * 1024**2
 """The limit for the shared part, and for one learner's part."""
@@ -39,7 +39,14 @@ _NAME = r"[a-z0-9][a-z0-9-]{0,62}"
 _TIME = r"\d{4}-\d\d-\d\dT[\d:.]{8,15}[+-]\d\d:\d\d"
 _LINE = r"[^\x00-\x1f\x7f-\x9f\ud800-\udfff]{1,300}"
 _TEXT = r"[^\ud800-\udfff]*"
-_PATTERNS = {"course": _LINE, "course_id": "[0-9a-f]{16}", "name": _NAME, "issued": _TIME, "learner": _LINE}
+_PATTERNS = {
+    "course": _LINE,
+    "course_id": "[0-9a-f]{16}",
+    "name": _NAME,
+    "issued": _TIME,
+    "learner": _LINE,
+    "previous_learner": f"({_LINE})?",
+}
 _ITEM_PATTERNS = {
     "kind": "task|exercise|question|chapter|notebook",
     "id": f"{_NAME}(/{_NAME})?",
@@ -83,6 +90,8 @@ class LearnerAssignment:
     learner: str
     reading: tuple[Item, ...]
     items: tuple[Item, ...]
+    previous_learner: str = ""
+    """Another ID with which it was opened in the same working folder, whose answers are still there."""
 
     @property
     def folder(self) -> str:
@@ -93,7 +102,7 @@ class LearnerAssignment:
     def hand_in_name(self) -> str:
         """The name of the file that the learner submits."""
         learner = re.sub(r'[<>:"/\\|?*]', "-", self.learner)
-        return f"handin_{self.name}_{learner}.zip"
+        return f"{self.name}_{learner}.handin.zip"
 
     def path(self, item: Item) -> str:
         """Return where the working folder has the answer to a question, or else the notebook of an item."""

@@ -193,18 +193,20 @@ class _Grading:
         notebooks = self.files.read(self.entry.submission, self.entry.unmatched)
         attempts = [self._grade_attempts(exercise, notebooks) for exercise in self.grader.exercises]
         attempts += [[self._collect_written(question)] for question in self.grader.questions]
-        last = tuple(self._with_other_id(self._with_time(grades[-1])) for grades in attempts)
+        last = tuple(self._with_authors(self._with_time(grades[-1]), notebooks) for grades in attempts)
         earlier = tuple(grade for grades in attempts for grade in grades[:-1])
         fields = self.entry.learner.id, last, tuple(self.files.rejected_files), self.final, earlier
         excerpts = self.files.excerpts if any(grade.status in ("unread", "ambiguous") for grade in last) else {}
         return LearnerGrades(*fields, self.answers, excerpts)
 
-    def _with_other_id(self, grade: Grade) -> Grade:
-        """Note an ID in the submission that is not the learner's. The members of a group hand in one file."""
+    def _with_authors(self, grade: Grade, files: Sequence[Candidate]) -> Grade:
+        """Note the signs of somebody else's work. The members of a group hand in one file."""
         learner = self.entry.learner
         others = [name for name in self.files.learner_ids if normalized_id(name) != normalized_id(learner.id)]
         is_foreign = others and self.grader.secret and "group" not in learner.more
-        return replace(grade, other_id=others[0]) if is_foreign else grade
+        origin = next((one.origin for one in files if one.shown == grade.notebook), None)
+        logs = {one.log_digest for one in files if one.log_digest and one.origin == origin}
+        return replace(grade, other_id=others[0] if is_foreign else "", has_unrelated_logs=len(logs) > 1)
 
     def _with_time(self, grade: Grade) -> Grade:
         """Give unread work the latest submission time, so that whoever grades it by hand sees if it is late."""

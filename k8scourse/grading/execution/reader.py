@@ -81,7 +81,7 @@ class SubmissionReader:
         """Return the answers to exercises. *unmatched* names other submissions that may be this learner's."""
         for name in unmatched[:MAX_WARNINGS]:
             # The name is left out of the reason, which the learner reads, because it may be a classmate's.
-            self.unread.append(UnreadFile("", "a submission that matches nobody may be this learner's", name))
+            self.unread.append(UnreadFile("", "a submission under another name may be this learner's", name))
         if submission is None:
             if not self.unread:
                 self.rejected_files.append(RejectedFile("", "nothing was submitted"))
@@ -130,7 +130,7 @@ class SubmissionReader:
     def _read_manifest(self, path: Path) -> None:
         reply = self._call({**make_read_request(path), "manifest": True})
         if not {*self._exercises, *(question.id for question in self._questions)}.isdisjoint(reply.get("items", ())):
-            self.learner_ids.append(reply["learner"])
+            self.learner_ids += reply["ids"]
         elif "error" not in reply:
             self._other_assignments.add(path.parent)
 

@@ -63,7 +63,8 @@ def _content(request: WorkerRequest) -> bytes:
 def _read_manifest(request: WorkerRequest) -> Reply:
     if (assignment := read_manifest(_content(request))) is None:
         return {"error": "is damaged"}
-    return {"learner": assignment.learner, "items": [item.id for item in assignment.items]}
+    ids = [name for name in (assignment.learner, assignment.previous_learner) if name]
+    return {"ids": ids, "items": [item.id for item in assignment.items]}
 
 
 def _read_log(request: WorkerRequest) -> Reply:

@@ -6,16 +6,16 @@ passing a goal and all other points of a learner.
 
 from __future__ import annotations
 
-import math
 import re
 from array import array
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from statistics import correlation
 from typing import Any
 
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.course.tasks.solution import goal_id
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.exports import People
@@ -45,6 +45,7 @@ class GoalStatistics:
     passed: int
     discrimination: float | None
     """From -1 to 1, or None if there is no variance or the sample is too small."""
+    text: str = ""
 
     @property
     def success(self) -> float:
@@ -104,6 +105,7 @@ class ExerciseStatistics:
 
 @dataclass(slots=True)
 class _Tally:
+    sentences: Mapping[str, str]
     answered: int = 0
     missing: int = 0
     pending: int = 0
@@ -118,7 +120,7 @@ def class_statistics(
     records: Iterable[tuple[LearnerGrades, FinalGrades]], people: People, exercises: Sequence[GradedItem]
 ) -> list[ExerciseStatistics]:
     """Compute statistics for each exercise, keeping only a few bytes per answer in memory."""
-    tallies = {exercise.id: _Tally() for exercise in exercises}
+    tallies = {exercise.id: _Tally(_goal_sentences(exercise)) for exercise in exercises}
     passed: defaultdict[tuple[str, str], tuple[array[float], array[float]]] = defaultdict(
         lambda: (array("f"), array("f"))
     )
@@ -134,6 +136,13 @@ def class_statistics(
                 scores.append(goal["verdict"] == "passed")
                 others.append(record.earned - goal["earned"])
     return [_exercise_statistics(exercise, tallies[exercise.id], passed) for exercise in exercises]
+
+
+def _goal_sentences(item: GradedItem) -> dict[str, str]:
+    """Return each goal as its author wrote it, without a learner's values."""
+    goals = item.raw["goals"] if isinstance(item, Task) else []
+    ids = [goal_id(goals, number) for number in range(1, len(goals) + 1)]
+    return {name: goal.get("title") or goal.get("goal", name) for name, goal in zip(ids, goals, strict=True)}
 
 
 def _evaluated_goals(grade: Grade) -> Sequence[Mapping[str, Any]]:
@@ -159,7 +168,7 @@ def _count_score(tally: _Tally, grade: Grade, mark: FinalGrade, attempts: int) -
 
 def _count_misconceptions(tally: _Tally, grade: Grade, record: LearnerGrades, person: Learner) -> None:
     text = "\n".join(record.answers.get(grade.exercise, {}).values()).strip()
-    for name in dict.fromkeys(misconceptions([grade]) or _first_mistake(grade)):
+    for name in dict.fromkeys(misconceptions([grade]) or _first_mistake(grade, tally.sentences)):
         tally.shown[name] += 1
         if text and len(text) <= MAX_EXAMPLE_LENGTH:
             # The shortest answer is the clearest example, and does not depend on the order of the records.
@@ -170,8 +179,8 @@ def _count_misconceptions(tally: _Tally, grade: Grade, record: LearnerGrades, pe
             tally.examples[name] = min(known, key=lambda example: (len(example), example))
 
 
-def _first_mistake(grade: Grade) -> list[str]:
-    """Describe a wrong answer that matches no known misconception, without the values that differ between learners."""
+def _first_mistake(grade: Grade, sentences: Mapping[str, str]) -> list[str]:
+    """Describe a wrong answer that matches no known misconception."""
     if not grade.result or grade.earned in (None, grade.points) or grade.reason == UNCHANGED:
         return []
     if problem := grade.result["problem"]:
@@ -179,7 +188,7 @@ def _first_mistake(grade: Grade) -> list[str]:
     failed = [goal["id"] for goal in _evaluated_goals(grade) if goal["verdict"] == "failed"]
     if not failed:
         return ["The answer breaks a rule of the task."] if grade.result.get("penalty") else []
-    return [f"The goal `{failed[0]}` is not met."]
+    return [f"Not met: {sentences.get(failed[0], failed[0])}"]
 
 
 def anonymize(text: str, person: Learner) -> str:
@@ -194,12 +203,13 @@ def _exercise_statistics(
     exercise: GradedItem, tally: _Tally, passed: Mapping[tuple[str, str], Scores]
 ) -> ExerciseStatistics:
     goals = [
-        GoalStatistics(name, len(scores), round(sum(scores)), _correlation(scores, others))
+        GoalStatistics(
+            name, len(scores), round(sum(scores)), _correlation(scores, others), tally.sentences.get(name, name)
+        )
         for (owner, name), (scores, others) in passed.items()
         if owner == exercise.id
     ]
-    defined = exercise.instance(exercise.variant(SELF_STUDY)).goals if isinstance(exercise, Task) else []
-    order: dict[str, int] = {goal.id: index for index, goal in enumerate(defined)}
+    order = {name: index for index, name in enumerate(tally.sentences)}
     graded = tally.answered + tally.missing - tally.pending
     shown = sorted(tally.shown.items(), key=lambda item: (-item[1], item[0]))
     return ExerciseStatistics(
@@ -218,10 +228,5 @@ def _exercise_statistics(
 
 def _correlation(first: Sequence[float], second: Sequence[float]) -> float | None:
     """Return the Pearson correlation coefficient, or None if the sample is too small or has no variance."""
-    count = len(first)
-    if count < MIN_SAMPLE_SIZE:
-        return None
-    means = sum(first) / count, sum(second) / count
-    pairs = [(one - means[0], other - means[1]) for one, other in zip(first, second, strict=True)]
-    spread = math.sqrt(sum(one * one for one, _ in pairs) * sum(other * other for _, other in pairs))
-    return round(sum(one * other for one, other in pairs) / spread, 2) if spread > 1e-9 else None
+    is_meaningful = len(first) >= MIN_SAMPLE_SIZE and len(set(first)) > 1 and len(set(second)) > 1
+    return round(correlation(first, second), 2) if is_meaningful else None

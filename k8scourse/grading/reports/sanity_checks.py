@@ -29,6 +29,7 @@ _VARIANT_ADVICE = {
 """Advice for the instructor about answers to a different variant. It is not shown to learners."""
 
 _PENDING = "pending, so not exported (correct the files, or set the points)"
+_COPIES = "logs that are identical, or copied and continued (no points were deducted)"
 
 Attention = dict[str, list[str]]
 """The affected items, such as learners or files, for each kind of problem. A kind includes its remedy."""
@@ -65,15 +66,13 @@ def grading_warnings(
     marked: Iterable[tuple[LearnerGrades, FinalGrades]], people: People, rules: GradingPolicy
 ) -> Attention:
     """Return the problems with the grades of a class, starting with the pending ones."""
-    problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}})
+    problems: defaultdict[str, dict[str, None]] = defaultdict(dict, {_PENDING: {}, _COPIES: {}})
     logs = IdenticalLogs()
     for record, marks in marked:
         logs.add(record)
         for problem, item in (*_grade_warnings(record, marks), *_learner_warnings(record, marks, people, rules)):
             problems[problem][item] = None
-    problems["logs that are identical, or copied and continued (no points were deducted)"] = dict.fromkeys(
-        logs.describe()
-    )
+    problems[_COPIES] = dict.fromkeys(logs.describe())
     return {problem: list(items) for problem, items in problems.items() if items}
 
 

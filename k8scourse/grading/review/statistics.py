@@ -43,7 +43,7 @@ def _task(item: ExerciseStatistics) -> Html:
     goals = []
     for goal in item.goals:
         note = "" if goal.discrimination is None else f"Discrimination {goal.discrimination:+.2f} {goal.advice}"
-        goals.append(_row(element("code", goal.id), goal.passed, goal.graded, note or goal.advice))
+        goals.append(_row(prose(goal.text), goal.passed, goal.graded, note or goal.advice))
     caption = f"Goals that are met (with their discrimination, from {MIN_SAMPLE_SIZE} answers on)"
     return element(
         "div",

@@ -63,6 +63,8 @@ class Grade:
     """Identifies the graded log, so that a copy of it is recognized; "" for other answers."""
     other_id: str = ""
     """The ID with which the assignment was opened, if that is not the learner's."""
+    has_unrelated_logs: bool = False
+    """Whether the task was done twice, independently, as by two people who typed the same ID."""
     is_collected: bool = True
     """False for an attempt that the gradebook remembers but the current submissions lack."""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -221,8 +221,3 @@ def _source(cell: Any) -> str:
     if isinstance(source, list) and all(isinstance(line, str) for line in source):
         source = "".join(source)
     return source.replace("\r\n", "\n") if isinstance(source, str) else ""
-
-
-def answers_of(notebook: Notebook) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield (exercise ID, answer parts) pairs, sorted by ID."""
-    yield from sorted(notebook.answers.items())

@@ -63,7 +63,7 @@ def test_the_commands_accept_a_carelessly_typed_id_and_overwrite_no_submission()
     assert main(["work", "open", str(FILE), "--id", " ADA ", "--folder", "work"]) == 0
     for _ in range(2):
         assert main(["work", "hand-in", "homework", "--folder", "work"]) == 0
-    assert {path.name for path in Path().glob("*.zip")} == {"handin_homework_ada.zip", "handin_homework_ada (1).zip"}
+    assert {path.name for path in Path().glob("*.zip")} == {"homework_ada.handin.zip", "homework_ada.handin (1).zip"}
 
 
 def test_a_correction_keeps_the_work_and_no_older_file_undoes_it(course) -> None:
