@@ -16,6 +16,7 @@ from typing import Any
 
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import goal_id
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.reports.exports import People
@@ -139,8 +140,10 @@ def class_statistics(
 
 
 def _goal_sentences(item: GradedItem) -> dict[str, str]:
-    """Return each goal as its author wrote it, without a learner's values."""
-    goals = item.raw["goals"] if isinstance(item, Task) else []
+    """Return each goal without the values that differ between learners."""
+    if not isinstance(item, Task):
+        return {}
+    goals = (item.raw if item.has_notebook else item.definition(item.variant(SELF_STUDY)))["goals"]
     ids = [goal_id(goals, number) for number in range(1, len(goals) + 1)]
     return {name: goal.get("title") or goal.get("goal", name) for name, goal in zip(ids, goals, strict=True)}
 

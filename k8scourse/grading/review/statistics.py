@@ -30,7 +30,7 @@ def _mistakes(statistics: Sequence[ExerciseStatistics]) -> Html:
         facts = element("p", f"{mistake.count} of {item.answered} answers · {item.exercise.title}", class_="facts")
         example = element("details", element("summary", "Example"), element("pre", mistake.example))
         entries.append(element("li", prose(mistake.text), facts, example if mistake.example else None))
-    return element("ol", entries) if entries else element("p", "No graded answer has lost points.")
+    return element("ol", entries) if entries else element("p", "The graded answers have no mistakes.")
 
 
 def _task(item: ExerciseStatistics) -> Html:
