@@ -336,7 +336,7 @@ def _other_place(path: Path, value: Any, wanted_path: Path, surplus: Change) -> 
                 "Each `-` starts an entry: "
                 "all conditions within one entry must hold (AND), but any one entry is enough (OR)."
             )
-        return f"has {setting(path, value)}, but in the wrong entry of {section(path[:depth])}."
+        return f"has {setting(path, value)}, but in the wrong entry." if isinstance(surplus.old, dict | list) else ""
     if path[-1] != wanted_path[-1] and isinstance(wanted_path[-1], str):
         return f"has {setting(path, value)}, but this goal needs that value in another field."
     where = f" {place(path)}" if noun and "template" not in path else ""
