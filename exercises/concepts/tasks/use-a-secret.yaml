@@ -34,8 +34,12 @@ goals:
 - goal: In the container, `POSTGRES_PASSWORD` is `$(password)`.
   after: [1]
   feedback: If the new Pod does not start, its events name the Secret or key that is missing.
-  do: [{kubectl: {command: exec deploy/$(name) -- printenv POSTGRES_PASSWORD, may_fail: true}}]
-  expect: [{output: {stdout: $(password)}}]
+  do:
+  # The brackets make a newline at the end of the password count.
+  - kubectl:
+      command: exec deploy/$(name) -- sh -c 'echo "[$POSTGRES_PASSWORD]"'
+      may_fail: true
+  expect: [{output: {stdout: "[$(password)]"}}]
   hints:
   - "`kubectl describe secret $(name)` lists the keys to which a variable can refer."
   - &hint-1 Replace `value` with `valueFrom.secretKeyRef`, which has the `name` of the Secret and the `key`.

@@ -203,7 +203,10 @@ def _struct_errors(root: Struct, struct: Struct, value: dict[str, Any], path: Pa
 
 
 def _value_errors(root: Struct, field: Field, expected: str | None, value: Any, path: Path) -> Iterator[FieldError]:
-    if problem := _type_problem(expected, value):
+    if field.type == "map" and path[-1] != field.name and path[-1] in ("matchLabels", "matchExpressions"):
+        text = f"this `{field.name}` has no `{path[-1]}`: put the labels directly under `{field.name}`"
+        yield FieldError(path, text, _names(path[:-1]))
+    elif problem := _type_problem(expected, value):
         subject = f"each entry of `{field.name}`" if isinstance(path[-1], int) else f"`{path[-1]}`"
         yield FieldError(path, f"{subject} {problem}", _names(path[: path.index(field.name) + 1]))
     elif expected in ("array", "map") and path[-1] == field.name:

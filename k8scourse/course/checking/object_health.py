@@ -20,8 +20,8 @@ from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.kinds.registry import ResourceInfo, UnknownResourceError
 from k8scourse.kube.machinery.objects import Object
 
+_SUGGESTED_EDIT = re.compile(r"(?<=\.) (Write|Add|Remove) .*")
 _LAST_STEPS = 2
-_MAX_ROLE_PROBLEMS = 3
 _UNDIAGNOSED_RESOURCES = frozenset(("persistentvolumeclaims", "persistentvolumes"))
 """Not diagnosed: a pending claim reports only the last attempt, which is rarely the cause in a task."""
 _ABOUT_PREEMPTION = re.compile(r"\. (no new claims to deallocate, )?preemption: [^;]*")
@@ -84,7 +84,7 @@ def object_problems(cluster: Cluster, obj: Object, *, has_warnings: bool = True)
     if obj["kind"] == "PersistentVolumeClaim" and current["spec"].get("storageClassName") in classes:
         # A class of static volumes needs no StorageClass object, so its absence is not the problem.
         problems = [text.partition(", and there is no StorageClass")[0] for text in problems]
-    return [_ABOUT_PREEMPTION.sub("", text) for text in problems]
+    return [_SUGGESTED_EDIT.sub("", _ABOUT_PREEMPTION.sub("", text)) for text in problems]
 
 
 def _unmatched_terms(cluster: Cluster, rules: Sequence[Mapping[str, Any]]) -> Iterable[str]:

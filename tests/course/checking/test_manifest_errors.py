@@ -62,6 +62,7 @@ def test_a_syntax_error_is_found_where_it_is_and_not_where_yaml_notices_it(
         ("app: web", "app: 1", 6, "quotation marks"),
         ("app: web", "app:web", 5, "`app: web`"),
         ("nodeName", "nodename", 8, "`nodeName`"),
+        ("nodeName: n1", "nodeSelector: {matchLabels: {a: b}}", 8, "directly"),
         ("nodeName", "nodeSelector", 8, "mapping"),
         ("operator: Exists", "tolerationSeconds: 60s", 11, "`60s`"),
         ("- name", "  name", 12, "list"),

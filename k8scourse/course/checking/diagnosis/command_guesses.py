@@ -76,6 +76,8 @@ def ineffective_command(case: Case) -> Diagnosis | None:
         ):
             steps.append(change.target.key)
     command = case.answer.command_at(max(steps, default=None))
+    if command and any(later.used_files for later in case.answer.commands if later.start > command.start):
+        return None  # It only prepared for a file, as deleting an immutable object does.
     if command is None or command.used_files or command_name(command.text) in FIELD_EDITORS:
         return None
     return Diagnosis(

@@ -11,7 +11,7 @@ from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.snapshot import Case, inspect_command, shorten
 from k8scourse.course.checking.diagnosis.wording import sentence
 from k8scourse.course.checking.object_health import object_problems
-from k8scourse.course.checking.objects import RBAC_KINDS, pod_spec
+from k8scourse.course.checking.objects import RBAC_KINDS, WORKLOADS, pod_spec
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.starting_state import first_answer_index, run_steps
 from k8scourse.kube.machinery.objects import Object
@@ -39,9 +39,7 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
     """
     api_problem = case.cluster.view.api_problem
     if api_problem and api_problem != case.runner.work.checkpoint.evidence.before.view.api_problem:
-        return Diagnosis(
-            sentence(f"The API server does not respond: {api_problem}"), command="ls /etc/kubernetes/manifests"
-        )
+        return Diagnosis(sentence(f"The API server does not respond: {api_problem}"))
     has_waited = any("run" in step.value for step in case.runner.instance.do[-1:])
     for obj in list(_relevant_objects(case, suspect, has_correction=corrected is not None))[:_MAX_OBJECTS]:
         # Without a correction, nothing tells which goal a mere warning about a workload belongs to.
@@ -142,6 +140,13 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return f"The API server says: {denial[0]}."
     if (word == "output" and not result.expected) or (failure and isinstance(failure.expected, FailedAction)):
         return ""  # It comes from a step that the learner cannot see.
+    # A number means little to a learner who has not seen the load or the outage that led to it.
+    is_staged = word != "output" and any("run" not in step.value for step in case.goal.do)
+    if is_staged and word not in ("connect", "connections", "permissions") and (is_own_mistake or case.goal.feedback):
+        return ""
+    kind = case.expectation.argument.get("kind")
+    if kind in WORKLOADS and kind not in case.visible_text and result.source not in case.stored:
+        return ""  # Choosing the kind may be the task.
     if not result.found or _is_about_helper(case):
         return ""
     found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")

@@ -175,11 +175,14 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
     ):
         return (
             Rank.LEFT_OUT,
-            f"no longer sets {code(path[-1])} {place(path)}. That field needs a correction, and not a removal.",
+            f"had {code(path[-1])} {place(path)} until you removed it. That field needs a correction instead.",
         )
     rank = Rank.LEFT_OUT if subject.is_in_own_section(path) else Rank.UNTOUCHED
     if path[-1] == "kubectl.kubernetes.io/restartedAt":
         return rank, "has not replaced its Pods. Only a change to its Pod template starts a rollout."
+    if change.new is MISSING and isinstance(path[-1], int) and get_path(subject.stated, path[:-1]) is MISSING:
+        default = code(get_path(subject.value, path[:-1]))
+        return rank, f"does not set {section(path)}, so it gets {default}{NOT_NEEDED}"
     if change.new is MISSING:
         return Rank.UNTOUCHED, f"has {setting(path, change.old)} in the cluster, although your file does not."
     if isinstance(path[-1], int):

@@ -120,7 +120,10 @@ def ineffective_work(case: Case, unfinished: Target | None) -> Diagnosis | None:
             continue
         if wanted is None and written.given is None and not has_progress:
             cause = f"You created the {title(obj)}, but that is not enough for this goal."
-            if obj["kind"] in (*RBAC_KINDS, "NetworkPolicy") and case.expectation.argument.get("allowed") is False:
+            namespace = obj["metadata"].get("namespace")
+            if namespace and namespace != case.expectation.argument.get("namespace", namespace):
+                cause += f" It is in the namespace {code(namespace)}, and applies only there."
+            elif obj["kind"] in (*RBAC_KINDS, "NetworkPolicy") and case.expectation.argument.get("allowed") is False:
                 cause += f" A {obj['kind']} can only add to what others allow."
             return case.at_field(cause, written, ())
         subject = Subject.of(case, written)

@@ -35,6 +35,8 @@ from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, all_fields, get_path, parse_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
+_DERIVED_FIELDS = (("roleRef", "kind"), ("spec", "policyTypes"))
+"""These follow from the name of the role and from the rules of the policy, so those are the better causes."""
 _MAX_OWN_VALUES = 200
 _REFERENCE = re.compile(r"(Name|(Refs?|configMap|service|Secrets|subjects)\.name)$")
 
@@ -55,7 +57,7 @@ def near_misses(case: Case) -> Iterator[Guess]:
             if word := next((word for word in words if is_misspelling(value, word)), None):
                 differences.append((subject, Change(written.target, path, value, word)))
         namespace = get_path(written.obj, "metadata.namespace")
-        wanted = expected.get("namespace", namespace)
+        wanted = expected.get("namespace") or ("default" if "default" in case.stated_words else namespace)
         if namespace and wanted != namespace and written.is_new:
             differences.append((subject, Change(written.target, ("metadata", "namespace"), namespace, wanted)))
     yield from field_guesses(case, differences)
@@ -138,8 +140,7 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
             subject = Subject.of(case, written)
             differences += [(subject, change) for change in compare(written.target, written.obj, wanted)]
     # Of equally likely guesses, the one about the field that the goal has looked at comes first.
-    # The kind of a role only follows from its name.
-    differences.sort(key=lambda difference: difference[1].path[-2:] == ("roleRef", "kind"))
+    differences.sort(key=lambda difference: field_names(difference[1].path)[-2:] in _DERIVED_FIELDS)
     checked = str(case.expectation.argument.get("path", ""))
     differences.sort(key=lambda difference: str(difference[1].path[-1]) not in checked)
     return [*field_guesses(case, differences), *guesses]
@@ -278,12 +279,14 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
     creation = Change(target, (), obj or MISSING, as_manifest(wanted))
     if obj is not None:
         cause = f"You created the {title(obj)}, but this goal needs a {wanted['kind']}."
+        if pod_spec(obj) and wanted["kind"] not in case.visible_text:
+            cause = f"You created the {title(obj)}, but a {obj['kind']} is the wrong kind of workload for this goal."
         yield Guess(Rank.WRONG_VALUE, (creation,), case.at_field(cause, written, ("kind",), listing))
     elif written.given is None:
         name = wanted["metadata"]["name"]
         has_others = any(other.latest["kind"] == wanted["kind"] for other in case.objects.values())
         cause = f"This goal needs {'another' if has_others else 'a new'} {wanted['kind']}, which you have not created."
-        if name in case.stated_words and not has_others:
+        if name in case.stated_words or wanted["kind"] == "Service":
             cause = f"This goal needs the {title(wanted)}, which you have not created."
         yield Guess(Rank.UNTOUCHED, (creation,), Diagnosis(cause, command=listing))
     elif not controller_of(wanted):

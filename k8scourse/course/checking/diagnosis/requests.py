@@ -347,7 +347,7 @@ def _error_text(result: Output) -> str:
         texts = [f"`{cause['field']}`: {_DUMPED_VALUE.sub('', cause['message'].splitlines()[0])}" for cause in causes]
         is_other_field = causes[0]["field"] != causes[-1]["field"]
         text = f"{texts[0]}; {texts[-1]}" if is_other_field else texts[0]
-        text = text.partition(" (e.g. ")[0]  # The rest is a regular expression.
+        text = re.sub(r" \(e\.g\. .*regex used.*", "", text)
     elif status.get("message") and status["message"] in result.stderr:
         text = status["message"]
     else:

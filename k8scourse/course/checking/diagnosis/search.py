@@ -43,7 +43,7 @@ from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.rules.writes import OPENING, Edit
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path
 
-_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "kubectl create secret", "etcd")
+_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
 _DIRECT_COMMANDS = (
     *FIELD_EDITORS,
@@ -240,6 +240,11 @@ def _closest_reference(case: Case) -> Snapshot | None:
 
 def _with_wrong_word(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis]:
     """Add the word or the order that made a command fail, because an error such as a timeout does not name it."""
+    if obstacle.diagnosis.file.endswith("Dockerfile") and obstacle.diagnosis.line and case.reference:
+        # A build often fails in a later line than the one with the mistake.
+        guess = yield from trials.first_necessary(file_guesses(case, case.reference))
+        is_own = guess is not None and guess.rank < Rank.UNTOUCHED
+        return replace(obstacle.diagnosis, effect=guess.diagnosis.cause) if guess and is_own else obstacle.diagnosis
     if obstacle.command is None or obstacle.diagnosis.command or case.reference is None:
         return obstacle.diagnosis
     guesses = list(command_guesses(case, case.reference))
@@ -280,7 +285,8 @@ def _meaning(guess: Guess) -> str:
     """Return what the learner's field, value or command really does, if it is often misunderstood."""
     change = guess.changes[-1]
     if change.target.kind in ("command", "lines"):
-        return command_meaning(str(change.old or guess.diagnosis.quoted))
+        line = "" if guess.rank is Rank.NEAR_MISS else guess.diagnosis.quoted
+        return command_meaning(str(change.old)) or (command_meaning(line) if not change.old or " -- " in line else "")
     if change.old is MISSING or not change.path or is_misspelling(change.old, change.new):
         return ""
     if change.new is not MISSING and guess.changes[0].new != change.old:
@@ -304,6 +310,8 @@ def _in_learners_terms(case: Case, guess: Guess) -> Diagnosis:
                 return other.diagnosis
     if change.target.kind == "object":
         for other in command_guesses(case, case.reference):
+            if change.path[-1:] == (".dockerconfigjson",) and other.diagnosis.quoted == diagnosis.quoted:
+                return other.diagnosis  # Several flags are packed into this one value.
             is_left_out = other.rank is Rank.LEFT_OUT and other.diagnosis.quoted == diagnosis.quoted
             flag, value = flag_and_value(other.changes[0].new) if is_left_out else ("", "")
             if flag and value and value.rstrip("%") in [str(scalar) for _, scalar in scalars(change.new)]:

@@ -31,7 +31,9 @@ def section(path: Path) -> str:
         path = path[:-1]
     dotted = ".".join(field_names(path))
     dotted = re.sub(r"^.*spec\.(?=(initC|c)ontainers)", "", dotted)
-    return code(".".join(dotted.split(".")[-4:]))
+    names = dotted.split(".")
+    # An inner `spec` at the start would look like that of the object.
+    return code(".".join(names if names[-4:-3] == ["spec"] else names[-4:]))
 
 
 def metadata_noun(path: Path) -> str:
@@ -61,6 +63,8 @@ def judgment(case: Case, path: Path, written: Any, wanted: Any) -> str:
     """Return the end of a sentence that has quoted a wrong value."""
     is_stated = wanted in case.stated_words
     if isinstance(written, str) and isinstance(wanted, str):
+        if written == f"{wanted}\n":
+            return ", which ends with a newline. `echo` adds one, unless it has `-n`."
         if written.lower() == wanted.lower():
             return f". Upper and lower case matter: {code(written)} is not {code(wanted)}."
         if is_stated:

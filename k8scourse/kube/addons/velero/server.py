@@ -109,9 +109,14 @@ class Velero(Controller):
                 self.bucket.pop(name, None)
                 self.client.request("DELETE", f"/apis/{GROUP}/v1/namespaces/{NAMESPACE}/{BACKUPS}/{name}")
             return
+        try:
+            lives = parse_duration(spec.get("ttl") or TIME_TO_LIVE)
+        except ValueError as error:
+            # Velero cannot decode such a Backup, and says so only in its log, which is not simulated.
+            self._set_status(BACKUPS, name, {"phase": "FailedValidation", "validationErrors": [str(error)]})
+            return
         items = tuple(self._collect(spec))
         self.bucket[name] = items
-        lives = parse_duration(spec.get("ttl") or TIME_TO_LIVE)
         now = format_time(self.engine.now)
         done = {"totalItems": len(items), "itemsBackedUp": len(items)}
         times = {"startTimestamp": now, "completionTimestamp": now, "expiration": format_time(self.engine.now + lives)}

@@ -65,6 +65,8 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
         ("concepts/turn-into-a-sidecar", "replace --force", "apply", "cannot be changed", "Apply"),
         ("distroless-images/build-a-static-binary", "CGO_ENABLED=0 ", "", "CGO_ENABLED", "=0"),
         ("etcd/finish-the-recovery", "etcdctl defrag", "", "defrag", "compaction"),
+        ("etcd/schedule-backups", "48h", "2d", "ttl: 2d", "48"),
+        ("concepts/choose-a-workload", "DaemonSet", "StatefulSet", "StatefulSet", "DaemonSet"),
         ("etcd/read-an-old-value", "--rev=3", "--rev=4", "--rev=4", "3"),
         ("event-driven-scaling/keep-pods-longer", "scaleDown", "scaleUp", "scaleUp", "policies"),
         ("event-driven-scaling/keep-pods-longer", "900", "15", "15 seconds", "900"),
@@ -147,6 +149,13 @@ def test_correct_work_beside_a_mistake_is_not_blamed(name: str, script: str, nam
     cause = diagnose(find_task(name), script).cause
     assert named in cause
     assert innocent not in cause
+
+
+def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
+    task = find_task("concepts/use-a-secret")
+    password = task.variant(SELF_STUDY).values["password"]
+    script = solution_of(task).replace(f"--from-literal=password={password}", "--from-file=password")
+    assert "newline" in str(diagnose(task, f"echo {password} > password\n{script}"))
 
 
 def test_an_authors_cause_is_shown_only_under_its_condition(own_task: Task) -> None:
