@@ -4,6 +4,7 @@ milestones:
   front-page:
     url: http://web.shop
     deploy: [kubectl apply -f shop/]
+    prepare: [sleep 10]
   safe-updates: {}
   albums:
     prepare:

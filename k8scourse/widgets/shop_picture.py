@@ -95,8 +95,14 @@ class Finale:
         return FinalePicture(cluster, self, starts_playing=is_new)
 
 
+class _OpeningStage(ShopStage):
+    invitation = "This is your shop on a quiet day. Select Check to play the finale."
+
+
 class _OpeningPicture(ShopPicture):
     """The shop before the first play."""
+
+    _stage_type = _OpeningStage
 
     def _health_checks(self) -> Html:
         return _program({}, "")

@@ -77,10 +77,10 @@ solution:
       metadata:
         name: settings
       data:
-        title: Northern Light Prints
+        title: Aurora Prints
   run: kubectl apply -f shop/
 walkthrough:
 - fix: Both variables refer to a key. The title is in a file of your own, and the password stays in the cluster.
 - verify: The page has the new name.
   run: kubectl exec -n default visitor -- curl -sSi -m 3 http://shop.example
-  shows: Northern Light Prints
+  shows: Aurora Prints

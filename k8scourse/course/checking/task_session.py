@@ -168,7 +168,12 @@ class TaskSession(Session):
         terminal = cluster.terminal(guard=self._guard, programs=programs, wait_timeout=_WAIT_TIMEOUT)
         super().__init__(cluster, write_starting_files(task, self.instance, cluster), terminal)
         self.image_tag = self.instance.image_tag
+        if task.project:
+            # The shop's first start is no outage, and the goals have their own visitors.
+            cluster.control.set_visitors(None)
         self._open()
+        if task.project and is_watched:
+            cluster.control.set_visitors(cluster.view.config.visitors)
         self._texts = self.files.texts()
         self._activity_at_last_change = self._activity()
         self._state_at_last_change = super()._state()

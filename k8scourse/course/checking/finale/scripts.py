@@ -61,10 +61,13 @@ def _sale(shop: Cluster) -> Incident:
     # The autoscalers have just looked at the queue, so that no design passes by lucky timing.
     apply_phase(sale.cluster, PHASES[0])
     sale.show("The **sale** begins. Customers order 60 prints in half a minute.")
+    seconds_without_print = 0
     while sale.seconds < 30 or (sale.unprinted_orders and sale.seconds < 300):
         if sale.seconds < 30:
             sale.place_orders(10)
         sale.run(5)
+        if sale.unprinted_orders == sale.orders:
+            seconds_without_print = sale.seconds
         if sale.seconds in (5, 20, 35, 60, 90) and sale.unprinted_orders:
             waiting = pluralize(count_orders(sale.cluster).waiting, "order")
             workers = pluralize(len(sale.ready_pods("worker")), "worker")
@@ -78,7 +81,10 @@ def _sale(shop: Cluster) -> Incident:
         sale.show(f"All orders are printed. Customers waited **{sale.mean_wait} seconds** on average.")
         if sale.mean_wait > MAX_MEAN_WAIT:
             workers = pluralize(len(sale.ready_pods("worker")), "worker")
-            sale.problems.append(f"Orders waited {sale.mean_wait} seconds on average, with {workers} in the end.")
+            sale.problems.append(
+                f"Orders waited {sale.mean_wait} seconds on average. "
+                f"Nothing was printed for {seconds_without_print} seconds, and the shop grew to {workers}."
+            )
 
     while sale.seconds < 3600:
         sale.run(min(30 if sale.seconds < 600 else 300, 3600 - sale.seconds))
