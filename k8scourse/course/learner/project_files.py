@@ -87,7 +87,7 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
         names = ", ".join(path for path, text in taken.items() if text)
         which = f"these are reference files: {names}" if own else "you start with the reference files"
         notices.append(f"You have not solved every earlier milestone, so {which}.")
-    return with_starters({**own, **taken}, project.starters), notices
+    return with_starters({**own, **taken}, project.starters, task.raw["files"]), notices
 
 
 def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
 from posixpath import basename
 from typing import Any
@@ -53,7 +53,10 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
 
     content = {key: project[key] for key in _SHARED_KEYS} | dict(task)
     content["cluster"] = {**project["cluster"], "visitors": {"url": settings["url"]}}
-    content["files"] = with_starters(files, task.get("files", {}))
+    starters = task.get("files", {})
+    # The editor opens the first file, so begin with those that the learner has to change.
+    to_edit = sorted(task["solution"]["files"], key=lambda path: path not in starters)
+    content["files"] = with_starters(files, starters, [*to_edit, *starters])
     content["opening"] = opening
     content["parts"] = [{"type": "shell", "then": [{"shell": _deploy_script(settings)}]}]
     content["goals"] = _all_goals(task["goals"], list(chain.from_iterable(kept_goals.values())))
@@ -63,7 +66,7 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
     content["project"] = {
         "folders": project["folders"],
         "reference": reference,
-        "starters": task.get("files", {}),
+        "starters": starters,
         "source_folder": settings.get("source_folder", ""),
     }
     return content
@@ -81,10 +84,11 @@ def _all_goals(own: Sequence[Mapping[str, Any]], earlier: Sequence[Mapping[str, 
     return [*map(dict, own), {**_DEPLOY_GOAL, "after": own_numbers}, *inherited]
 
 
-def with_starters(files: Mapping[str, str], starters: Mapping[str, str]) -> dict[str, str]:
-    """Return the files of earlier milestones and the new ones. Those come first, so that the editor shows them."""
+def with_starters(files: Mapping[str, str], starters: Mapping[str, str], order: Iterable[str]) -> dict[str, str]:
+    """Return the files of earlier milestones and the new ones, beginning with the paths in *order*."""
     # An empty file is one that an earlier milestone has removed.
-    return {**starters, **{path: text for path, text in files.items() if text}}
+    texts = {**starters, **{path: text for path, text in files.items() if text}}
+    return {path: texts[path] for path in (*order, *texts) if path in texts}
 
 
 def _deploy_script(settings: Mapping[str, Any]) -> str:
