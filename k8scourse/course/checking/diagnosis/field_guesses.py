@@ -35,6 +35,7 @@ from k8scourse.course.checking.rules.diff import overlaps
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
 from k8scourse.scenario.comparisons import is_same_value
 
+_MAX_ENTRY_LENGTH = 80
 _NAME = ("metadata", "name")
 _NAMESPACE = ("metadata", "namespace")
 
@@ -195,22 +196,28 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
         ):
             return rank, f"lacks the {noun} {code(path[-1])} {place(path)}."
         return rank, f"lacks the {noun} that this goal needs {place(path)}."
-    predicate = f"does not set {code(path[-1])} {place(path)}"
-    if isinstance(name := get_path(subject.value, (*path[:-1], "name")), str):
+    return _missing_field(subject, change, rank)
+
+
+def _missing_field(subject: Subject, change: Change, rank: Rank) -> tuple[Rank, str]:
+    key = change.path[-1]
+    parent = change.path[:-1]
+    if key in ("matchLabels", "matchExpressions") and not get_path(subject.value, parent):
+        return rank, f"has an empty {section(parent)}, which matches everything."
+    predicate = f"does not set {code(key)} {place(change.path)}"
+    entries = get_path(subject.stated, parent[:-1])
+    entry_count = len(entries) if isinstance(entries, list) else 0
+    entry = code(get_path(subject.stated, parent))
+    if isinstance(name := get_path(subject.value, (*parent, "name")), str):
         predicate += f" for {code(name)}"
-    elif len(path) > 2 and isinstance(path[-2], int) and len(entry := code(get_path(subject.stated, path[:-1]))) < 80:
+    elif entry_count and field_names(parent) and len(entry) < _MAX_ENTRY_LENGTH:
         predicate += f" in the entry {entry}"
-    if path[-1] in ("matchLabels", "matchExpressions") and not get_path(subject.value, path[:-1]):
-        return rank, f"has an empty {section(path[:-1])}, which matches everything."
-    entries = get_path(subject.stated, path[:-2])
-    if isinstance(entries, list) and any(
-        subject.is_own((*path[:-2], index, path[-1])) for index in range(len(entries))
-    ):
+    if any(subject.is_own((*parent[:-1], index, key)) for index in range(entry_count)):
         predicate += ", unlike another entry"
         rank = Rank.WRONG_VALUE
     if change.old in (MISSING, "", {}):
         return rank, f"{predicate}, and this goal needs it."
-    return rank, f"{predicate}, so it gets {code({path[-1]: change.old})}{NOT_NEEDED}"
+    return rank, f"{predicate}, so it gets {code({key: change.old})}{NOT_NEEDED}"
 
 
 def _missing_entry(case: Case, subject: Subject, change: Change) -> str:
