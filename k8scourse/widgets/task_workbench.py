@@ -34,7 +34,7 @@ _FINALE = "Finale"
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
 
-_MILESTONE_SUBJECT = "The goals apply the folder `shop` to a new cluster, so only your files count."
+_MILESTONE_SUBJECT = "Only your files count. The general goals at the end are checked once the others are met."
 
 _PANEL_FOR_KIND = {
     "NetworkPolicy": "Connections",

@@ -9,14 +9,14 @@ goals:
 - goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]
   hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
-- goal: "Releases: once the shop survives a node failure, no request fails while `web` and `albums` are updated, or during a broken release."
+- goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release. This counts only after the goal above, whose design can block updates."
   after: [2]
   expect: [{survives: Releases}]
   hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod."]
 - goal: "Intruder: a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."
   expect: [{survives: Intruder}]
   hints: ["So far, your policies restrict only incoming connections.", "An egress policy for `web` must allow `albums`, Redis, and DNS on port 53 in `kube-system`."]
-takeaway: Your shop held. Run `course export` to save it as a folder for a real cluster.
+takeaway: Your shop passed all four incidents. Run `course export` to save it as a folder for a real cluster.
 solution:
   files:
     shop/web.yaml: |

@@ -1,6 +1,6 @@
 title: Build your image
 minutes: 20
-task: The folder `app` has the shop's source, and a Dockerfile whose image has a shell and runs as root. Move it to `gcr.io/distroless/python3-debian13`, which has `python3` but no `pip`. **Build** names the image `my-shop:1.0`.
+task: The folder `app` has the shop's source, and a Dockerfile whose image has a shell and runs as root. Move it to `gcr.io/distroless/python3-debian13`, which has `python3` but no `pip`. The **Build** button tags the image as `my-shop:1.0`.
 panels: [Shop, Layers, Cluster]
 files:
   app/Dockerfile: |

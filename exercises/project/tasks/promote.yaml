@@ -1,6 +1,6 @@
 title: Release version 2.0
 minutes: 5
-task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and **Build** now names your image `my-shop:2.0`. Try to finish the release without a failed request.
+task: Visitors like the new design. `SHOP_VERSION` in `app/Dockerfile` selects it, and the **Build** button now tags your image as `my-shop:2.0`. Try to finish the release without a failed request.
 goals:
 - goal: "`web`, `albums` and `worker` run `my-shop:2.0`, and the page shows `v2`."
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]
@@ -16,7 +16,7 @@ goals:
   - absent: {kind: Deployment, namespace: shop, name: canary}
   - traffic: {url: "https://shop.example/", gateway: shop/public, workload: web}
   hints: ["Change the route first. Then run `kubectl delete -f shop/canary.yaml` and `rm shop/canary.yaml`."]
-takeaway: Your shop is complete. The finale tests whether it holds.
+takeaway: Your shop is complete. The finale tests it with four incidents.
 solution:
   files:
     shop/web.yaml: |

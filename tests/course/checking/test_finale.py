@@ -33,11 +33,15 @@ def spread(when_unsatisfiable):
 
 
 WEAKENED = {
-    "probe": (changed("web", {f"{POD}.containers[0].readinessProbe": None}), "Releases", "Failed in the releases"),
-    "hook": (changed("web", {f"{POD}.containers[0].lifecycle": None}), "Releases", "Failed in the releases"),
-    "albums' hook": (changed("albums", {f"{POD}.containers[0].lifecycle": None}), "Releases", "Failed in the releases"),
-    "spreading": (changed("web", {f"{POD}.affinity": None}), "Node failure", "Failed in the node failure"),
-    "required spreading": (spread("ScheduleAnyway"), "Node failure", "Failed in the node failure"),
+    "probe": (changed("web", {f"{POD}.containers[0].readinessProbe": None}), "Releases", "Failed requests, releases"),
+    "hook": (changed("web", {f"{POD}.containers[0].lifecycle": None}), "Releases", "Failed requests, releases"),
+    "albums' hook": (
+        changed("albums", {f"{POD}.containers[0].lifecycle": None}),
+        "Releases",
+        "Failed requests, releases",
+    ),
+    "spreading": (changed("web", {f"{POD}.affinity": None}), "Node failure", "Failed requests, node failure"),
+    "required spreading": (spread("ScheduleAnyway"), "Node failure", "Failed requests, node failure"),
     "orders claim": (changed("redis", {f"{POD}.volumes": TEMPORARY}), "Node failure", "Orders lost"),
     "pictures claim": (changed("albums", {f"{POD}.volumes": TEMPORARY}), "Node failure", "Pictures lost"),
     "policies": ({"shop/policies.yaml": ""}, "Intruder", "The intruder reached"),

@@ -43,8 +43,8 @@ def figures(incidents: Incidents) -> dict[str, Figure]:
     lost_orders = sale.unprinted_orders + failure.unprinted_orders
     return {
         "Requests answered": Figure(f"{answered / (answered + failed):.1%}", failed),
-        "Failed in the node failure": Figure(str(failure.failed_requests), failure.failed_requests),
-        "Failed in the releases": Figure(str(failed_in_releases), failed_in_releases),
+        "Failed requests, node failure": Figure(str(failure.failed_requests), failure.failed_requests),
+        "Failed requests, releases": Figure(str(failed_in_releases), failed_in_releases),
         "Orders lost": Figure(f"{lost_orders} of {sale.orders + failure.orders}", lost_orders),
         "Pictures lost": Figure(str(failure.lost_pictures), failure.lost_pictures),
         "Average wait in the sale": Figure(f"{sale.mean_wait} s", sale.mean_wait),
@@ -58,7 +58,7 @@ def report_text(own: Incidents, reference: Incidents) -> str:
     reference_figures = figures(reference)
     lines = []
     for name, figure in figures(own).items():
-        lines.append(f"{name + ':':28}{figure.text} (reference: {reference_figures[name].text})")
+        lines.append(f"{name + ':':32}{figure.text} (reference: {reference_figures[name].text})")
     for title, incident in own.items():
         lines += [f"{title}: {problem}" for problem in incident.problems]
     return "\n".join(lines)

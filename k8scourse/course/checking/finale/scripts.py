@@ -203,9 +203,9 @@ def _intruder(shop: Cluster) -> Incident:
     attack.show("An **intruder** starts a Pod in the namespace `default`.", [INTRUDER])
     if get_path(attack.cluster.view.informers.get("pods", "intruder", "default"), "status.phase") == "Running":
         _attack_from_outside(attack)
-    _attack_from_web(attack)
     if attack.reached:
-        attack.problems.append(f"The intruder reached {', '.join(attack.reached)}.")
+        attack.problems.append(f"From the namespace `default`, the intruder reached {' and '.join(attack.reached)}.")
+    _attack_from_web(attack)
     return attack
 
 
@@ -235,6 +235,8 @@ def _attack_from_web(attack: Incident) -> None:
     if any(_connects(attack, f"{NAMESPACE}/{pod['metadata']['name']}", _INTERNET) for pod in pods):
         gains.append("the internet")
     attack.reached += gains
+    if gains:
+        attack.problems.append(f"From a Pod of `web`, the intruder reached {' and '.join(gains)}.")
     attack.run(10)
     result = f"and reaches **{' and '.join(gains)}**" if gains else "but finds no API token and no way to the internet"
     attack.show(f"Through a bug, the intruder runs code in `web`, {result}.", list(map(key_of, pods)))
