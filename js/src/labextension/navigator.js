@@ -103,7 +103,7 @@ export class Navigator {
       },
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {
-        const assignment = this.#course.assignmentAt(step.path);
+        const assignment = this.#course.assignmentAt(path);
         return assignment ? assignmentEnding(this.#app.commands, assignment) : ending(this.#course, step, this);
       },
     });
