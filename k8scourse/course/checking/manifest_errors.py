@@ -7,19 +7,21 @@ from collections.abc import Iterator
 from contextlib import suppress
 from difflib import get_close_matches
 from itertools import product
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import yaml
 
 from k8scourse.analysis.manifests.custom_fields import find_custom_kind
 from k8scourse.analysis.manifests.fields import Field, Struct, find_field
 from k8scourse.analysis.manifests.structure import structure_problems
-from k8scourse.api import Cluster
 from k8scourse.course.wording.fields import plain
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
+
+if TYPE_CHECKING:
+    from k8scourse.api import Cluster
 
 _WITHOUT_COLON = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*)(?: += +| +|=|$)([^\s#:][^#:]*?|)\s*(?:#.*)?")
 _WITHOUT_SPACE = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*):((?!//)\S+)\s*(?:#.*)?")

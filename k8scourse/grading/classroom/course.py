@@ -201,6 +201,8 @@ def _parse_assignment(
         if one not in own and (one == PROJECT or one in task_ids(chapter=one.partition("/")[0])):
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     tasks = _select(file, (*key, "tasks"), value.get("tasks", ()), task_ids(), select_tasks)
+    if value.get("tasks") == [PROJECT]:  # A milestone may already be assigned with its lesson.
+        tasks = [one for one in tasks if not any(one in other.graded_ids for other in earlier.values())]
     ids = [*tasks, *_select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own])]
     for other in earlier.values():
         if repeated := [exercise.id for exercise in other.exercises if exercise.id in ids]:

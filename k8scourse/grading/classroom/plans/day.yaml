@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=schemas/course.schema.json
 # A one-day workshop: from the first Pod to a configured application behind a Service.
-# The lessons take about four hours, which leaves time for demonstrations, questions and breaks.
+# The lessons take under five hours, which leaves time for demonstrations, questions and breaks.
 # Learners hand in at lunch and at the end, so that you see who needs help.
 title: Kubernetes in one day
 roster: false   # anyone can open the assignments, with their name as their ID
 
 assignments:
-  morning:   # chapter 1, lessons 1, 3 to 6 and 10: 105 minutes
+  morning:   # chapter 1, lessons 1, 3 to 7, 9 and 10: 130 minutes
     chapters: [concepts]
     tasks:
     - concepts/start-a-deployment
@@ -19,22 +19,23 @@ assignments:
     - concepts/fix-a-crash
     - concepts/delete-by-selector
     - concepts/relabel-a-pod
+    - concepts/find-a-lost-pod
+    - concepts/start-without-a-scheduler
     - concepts/complete-a-deployment
     - concepts/isolate-a-pod
-  afternoon:   # chapter 1, lessons 11 to 13 and 15 to 18: 140 minutes
+  afternoon:   # chapter 1, lessons 12 to 15 and 19 to 21: 145 minutes
     chapters: [concepts]
     tasks:
+    - concepts/create-a-service
+    - concepts/repair-a-service
     - concepts/set-resources
     - concepts/fix-resources
     - concepts/add-a-readiness-probe
     - concepts/protect-a-slow-start
     - concepts/release-a-version
     - concepts/roll-back
-    - concepts/create-a-service
-    - concepts/repair-a-service
     - concepts/open-a-node-port
     - concepts/write-an-ingress
     - concepts/use-a-secret
     - concepts/mount-a-configmap
-    - concepts/pull-a-private-image
     - concepts/lab-front-page

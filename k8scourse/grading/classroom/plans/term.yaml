@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=schemas/course.schema.json
-# A term of 14 weeks, with two to three hours of lessons a week. Change the dates and the time zone.
+# A term of 14 weeks, with about three hours of lessons a week. Change the dates and the time zone.
 # Homework and exams differ between learners, but the solutions of everything here are public. Supervise the exams,
 # and adapt exercises/exams/final to an application of your own if learners could look it up.
 title: Introduction to Kubernetes
@@ -12,7 +12,7 @@ late:
 
 assignments:
   # Weeks 1 and 2. `chapter/*` includes the optional lessons, and `chapter` only the core lessons.
-  concepts: {chapters: [concepts], tasks: [concepts], weight: 3, due: 2030-02-17 23:59}
+  concepts: {chapters: [concepts], tasks: [concepts/*, project/safe-updates], weight: 3, due: 2030-02-17 23:59}
   # Weeks 3 to 7
   annotations: {chapters: [annotations], tasks: [annotations/*], weight: 2, due: 2030-02-24 23:59}
   taints: {chapters: [taints], tasks: [taints/*], weight: 2, due: 2030-03-03 23:59}
