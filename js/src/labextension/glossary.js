@@ -43,8 +43,8 @@ export class Glossary {
     while (walker.nextNode()) {
       const text = /** @type {Text} */ (walker.currentNode);
       if (text.parentElement.closest(SKIPPED)) continue;
-      const isNew = ([, term]) => !marked.has(term) && (firstUses.get(term) ?? root) === root;
-      const match = [...text.data.matchAll(this.#pattern)].find(isNew);
+      const isNew = (term) => !marked.has(term) && (firstUses.get(term) ?? root) === root;
+      const match = [...text.data.matchAll(this.#pattern)].find(([, term]) => isNew(term));
       if (!match) continue;
       const [words, term] = match;
       marked.add(term);
