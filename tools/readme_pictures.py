@@ -87,6 +87,7 @@ def release(recorder: Recorder) -> None:
         recorder.type(f"kubectl set image deployment/web photo-shop=photo-shop:{version}; sleep {seconds}")
         page.keyboard.press("Enter")
         record_steps(recorder)
+        page.wait_for_timeout(1500)  # The requests of the previous step are still traveling.
         recorder.show(3000)
 
 

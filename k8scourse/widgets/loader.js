@@ -1,4 +1,4 @@
-// Fetches the bundle from the kernel once per page; where there is none, shows a plain form instead.
+// Fetches the bundle once per page, or else shows a plain form.
 const bundles = (globalThis.k8scourseBundles ??= {});
 const requests = (globalThis.k8scourseRequests ??= {});
 
@@ -11,9 +11,9 @@ function ask(model) {
     };
     const receive = (message, buffers) => message?.kind === "bundle" && finish(buffers);
     let turn = 0;
-    // A request can go unanswered on a busy computer. Its answer is large, so it is repeated only now and then.
+    // A lost request is repeated, but rarely: its answer is large.
     const send = () => {
-      if (turn === 60) return finish(); // Run All can keep the kernel busy this long.
+      if (turn === 60) return finish(); // Run All can take this long.
       try {
         model.send({ kind: turn++ % 5 ? "nudge" : "bundle" });
       } catch {

@@ -119,7 +119,7 @@ class Learner:
         self.page.keyboard.insert_text(text)
 
     def run_cell(self, text: str) -> Locator:
-        cell = self.notebook.locator(".jp-CodeCell", has_text=text)
+        cell = self.notebook.locator(".jp-CodeCell:not(.k8s-task-cell)", has_text=text)
         cell.locator(".cm-content").click()
         self.page.keyboard.press("Control+Enter")
         return cell
@@ -260,7 +260,12 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
     trap = "open('ran', 'w')"
     cells = (f"{LESSON_CELLS[0]}\n{trap}", f"%task a/{{{trap}}}", f"%handout {{{trap}}}", "# Trap")
     with running_course(tmp_path / "home") as lab:
-        write_notebook(lab.work / "notebooks/01-basics/00-overview.ipynb", cells, exercise=f"a/b {{{trap}}}")
+        overview = lab.work / "notebooks/01-basics/00-overview.ipynb"
+        metadata = json.loads(overview.read_bytes())["metadata"]
+        write_notebook(overview, cells, exercise=f"a/b {{{trap}}}")
+        # Without the present version, the trap would be replaced as an outdated lesson.
+        notebook = json.loads(overview.read_bytes())
+        overview.write_text(json.dumps({**notebook, "metadata": metadata | notebook["metadata"]}), encoding="utf-8")
         learner = Learner(page, lab)
         learner.show_panel().get_by_role("button", name="Overview").click()
         learner.expect_terminal("$")
@@ -396,7 +401,7 @@ def predict_and_run(learner: Learner) -> None:
     expect(prediction.locator("[data-chosen]")).to_have_attribute("data-right", "false")
     assert axe_findings(learner.page, prediction.or_(learner.bar)) == []
 
-    creation = learner.notebook.locator(".jp-CodeCell", has_text="kubectl create deployment web")
+    creation = learner.notebook.locator(".jp-CodeCell:not(.k8s-task-cell)", has_text="kubectl create deployment web")
     creation.get_by_role("button", name="Copy").click()
     learner.type(learner.page.evaluate("navigator.clipboard.readText()").splitlines()[0])
     learner.expect_terminal("web created")

@@ -250,7 +250,7 @@ class LossyWorkbench(widgets.Workbench):
         self.count += 1
         if self.count > 1:
             super()._receive(*message)
-LossyWorkbench(Cluster())
+LossyWorkbench(Cluster(), "pod.yaml")
 """
 
 

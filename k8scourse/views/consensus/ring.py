@@ -119,7 +119,7 @@ def _message(message: Data, start: complex, end: complex, ahead: int, data: Data
     elif message["name"] == "AppendEntries":
         label = "entry" if message["entries"] else "commit"
     else:
-        label = _LABELS.get(message["name"], message["name"])
+        label = _LABELS.get(message["name"]) or message["name"]
     tone = "good" if message["response"] else "plain"
     if message["rejected"]:
         tone = "bad"
