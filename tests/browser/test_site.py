@@ -20,6 +20,7 @@ from execute_notebooks import serialize_notebook
 from lab_in_browser import axe_findings
 from playwright.sync_api import BrowserContext, Page, expect
 from site_in_browser import Site
+from workbench_in_browser import WorkbenchPage
 
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
@@ -162,6 +163,7 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     dock.locator(".xterm-screen").click()
     page.keyboard.type("kubectl replace --force -f answer.yaml\n")
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
+    WorkbenchPage(page).choose("Pause the clock")  # The answer cell records time, and would differ from the download.
     page.get_by_role("button", name="Course", exact=True).click()
     panel = page.get_by_role("navigation", name="Course")
     panel.get_by_label("Complete course").check()

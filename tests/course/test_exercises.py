@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.authoring.help_validation import fault_variants
 from k8scourse.course.authoring.validation import validate_task, variants_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.content import content_dir
@@ -71,7 +72,7 @@ def test_the_exercise_is_validated(name: str) -> None:
     task = find_task(name)
     proof = validate_task(task, load_solution(task), variants=2, mutated=1, every=10)
     assert proof.errors == []
-    assert proof.variants == 2
+    assert proof.variants == max(2, len(fault_variants(task)))
     assert raw_material_in_feedback(task) == []
 
 

@@ -68,11 +68,11 @@ def test_a_changed_task_is_validated_and_its_lesson_is_run(root: Path) -> None:
 
 def test_a_new_lesson_enters_the_links_tables_and_sums(root: Path) -> None:
     path = root / CHAPTER / "01a-new.ipynb"
-    lesson = {"cells": [new_markdown_cell("# New")], "metadata": {"k8scourse": {"lesson": {"minutes": 7}}}}
+    lesson = {"cells": [new_markdown_cell("# New")], "metadata": {"k8scourse": {"lesson": {"minutes": 90}}}}
     path.write_text(serialize_notebook(lesson, path.name), encoding="utf-8")
     neighbors = {"01-adding-taints.ipynb", "02-dedicated-nodes.ipynb"}
-    assert update_index(root) == {"00-start.ipynb", "00-overview.ipynb", path.name, *neighbors}
-    assert "| [New](01a-new.ipynb) | 7 | Core |" in (root / CHAPTER / "00-overview.ipynb").read_text("utf-8")
+    assert update_index(root) == {"README.md", "00-start.ipynb", "00-overview.ipynb", path.name, *neighbors}
+    assert "| [New](01a-new.ipynb) | 90 | Core |" in (root / CHAPTER / "00-overview.ipynb").read_text("utf-8")
     assert update_index(root) == set()
 
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 from typing import Any
-
-from IPython.core.getipython import get_ipython
 
 import k8scourse
 from k8scourse.api import Cluster
@@ -56,7 +55,8 @@ def new_cluster(
 
 def enable_magics() -> None:
     """Enable the course's magics, such as `%%shell`, if this process is a notebook kernel."""
-    if (ipython := get_ipython()) is not None:
+    module = sys.modules.get("IPython")  # An installation for grading does not have it.
+    if module is not None and (ipython := module.get_ipython()) is not None:
         k8scourse.load_ipython_extension(ipython)
 
 
