@@ -163,7 +163,7 @@ class GradingJob:
 def run(args: argparse.Namespace, job: GradingJob, out: TextIO) -> int:
     """Grade with the options of `add_run_options` and return the exit code. Raises one of FATAL_ERRORS."""
     if not job.submissions.is_dir() and not job.submissions.is_file():
-        raise UsageError(f"{job.submissions} is not a folder or file; expected a folder or zip file of submissions")
+        raise UsageError(f"{job.submissions} is not a folder or zip file; create it and put the submissions in it")
     open_output(job.out)  # Refuse a folder that is not ours before locking it.
     try:
         with grading_lock(job.out):

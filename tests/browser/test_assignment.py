@@ -90,11 +90,13 @@ def open_and_answer(page: Page) -> None:
     bar = page.get_by_role("region", name="Course bar")
     expect(bar).to_contain_text("1 of 3")
     inspect(bar, "exercise")
-    menu(page).get_by_role("button", name="Why?").click()
-    dialog.get_by_label("Your answer").press_sequentially(ANSWER)
-    inspect(dialog, "question")
-    page.keyboard.press("Escape")
-    expect(dialog).to_be_hidden()
+    for line in ANSWER.splitlines(keepends=True):  # A reopened answer continues at its end.
+        menu(page).get_by_role("button", name="Why?").click()
+        expect(dialog.get_by_label("Your answer")).to_be_focused()
+        page.keyboard.type(line)
+        inspect(dialog, "question")
+        page.keyboard.press("Escape")
+        expect(dialog).to_be_hidden()
     expect(menu(page)).to_contain_text("2 of 3")
     inspect(menu(page), "menu")
 

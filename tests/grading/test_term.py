@@ -270,3 +270,18 @@ def test_a_working_folder_that_a_classmate_used_first_is_flagged(term: Course) -
     workbench("ada").run(solution("ada"))
     assert hand_in(term)["ada"] == "10"
     assert "ada used bob" in term.attention
+
+
+@pytest.mark.parametrize("suffixes", [("", " (1)"), (" (1)", "")])
+def test_of_two_files_that_differ_only_in_time_the_later_one_is_graded(term: Course, suffixes: tuple[str, str]) -> None:
+    attempt = workbench("ada")
+    attempt.run(solution("ada"))
+    attempt.run("kubectl set image deployment --all nginx=httpd")  # Full points would count despite a conflict.
+    files = {}
+    for suffix in suffixes:
+        attempt.do(Action("wait", seconds=30))
+        files[f"homework_ada.handin{suffix}.zip"] = archive.hand_in(Path("work/ada"), "homework").archive
+    term.submit(files)
+    assert term.grade()["ada"] == "5"
+    assert not term.attention
+    assert list(files)[-1] in Path("grades/homework/reports/ada.html").read_text("utf-8")

@@ -69,6 +69,7 @@ export function editAnswer(assignment, item, question, save) {
   let saving = Promise.resolve();
   let hasFailed = false;
   const editor = h("textarea", { rows: "10", autofocus: "" }, saved);
+  editor.setSelectionRange(saved.length, saved.length);
   const status = h("small", { role: "status" }, "Your answer is saved as you type.");
   const saveLatest = async () => {
     const text = editor.value;

@@ -32,6 +32,7 @@ from k8scourse.course.learner.assignments import (
     ItemStatus,
     assignment_files,
     attempt_key,
+    describe_update,
     find_assignment,
     item_status,
     log_name,
@@ -135,8 +136,7 @@ def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[Learner
         note = f"You already have this version of {assignment.name}, or a newer one."
     else:
         assignment = replace(assignment, previous_learner=previous.previous_learner)
-        changed = ", ".join(item.title for item in assignment.items if item not in previous.items)
-        note = f"Updated {assignment.name}. Your work is kept." + (f" Read these again: {changed}." if changed else "")
+        note = describe_update(previous, assignment)
     merge.add_assignment(assignment)
     merge.save()
     return assignment, Restored(list(merge.writes), [note])
@@ -316,6 +316,8 @@ def _check_members(members: list[zipfile.ZipInfo]) -> None:
     if len(members) > MAX_FILES or sum(member.file_size for member in members) > MAX_TOTAL_BYTES:
         raise ArchiveError(f"the archive has more than {MAX_FILES} files or {MAX_TOTAL_BYTES >> 20} MiB")
     for member in members:
+        if member.filename == MANIFEST:
+            raise ArchiveError("the file is an assignment; use Open assignment")
         is_file = stat.S_IFMT(member.external_attr >> 16) in (0, stat.S_IFREG)
         # The other methods decompress without a limit.
         is_bounded = member.compress_type in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)

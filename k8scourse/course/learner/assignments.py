@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
@@ -100,6 +101,22 @@ def assignment_files(assignment: LearnerAssignment, read: Reader) -> dict[str, b
             files[path] = serialize_notebook(notebook).encode(errors="replace")
     # This comes last, so that the Course menu never lists an assignment without its files.
     return {**files, manifest: assignment.to_json()}
+
+
+def describe_update(previous: LearnerAssignment, corrected: LearnerAssignment) -> str:
+    """Tell the learner whether a corrected file moves a deadline, and which tasks are new or different."""
+    earlier = {item.id: item for item in previous.items}
+    sentences = [f"Updated {corrected.name}. Your work is kept."]
+    if any(earlier.get(item.id, item).due != item.due for item in corrected.items):
+        sentences.append("The deadline has changed; see the Course menu.")
+    titles = []
+    for item in corrected.items:
+        before = earlier.get(item.id)
+        if before is None or replace(before, due=item.due) != item:
+            titles.append(f'"{item.title}"')
+    if titles:
+        sentences.append(f"New or changed: {', '.join(titles)}.")
+    return " ".join(sentences)
 
 
 def _notebook(item: Item) -> dict[str, Any]:

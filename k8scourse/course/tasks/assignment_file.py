@@ -155,6 +155,8 @@ def read_assignment_file(content: bytes, learner: str) -> LearnerAssignment:
         raise AssignmentError("enter the ID that your instructor gave you")
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
+            if any(name.startswith(f"{FOLDER}/") for name in archive.namelist()):
+                raise AssignmentError("the file has saved work; use Restore my work")
             shared = _read_member(archive, MANIFEST)
             if shared["format"] != FORMAT:
                 raise AssignmentError("the file is for another version of k8scourse; update your installation")

@@ -54,7 +54,11 @@ def rank_candidates(task: Task, variant: Variant, files: Sequence[Candidate]) ->
         having = [one for one in having if not is_unchanged(task, variant, one)] or having
         having = [one for one in having if not _is_other_variant(task, variant, one)] or having
         logs = [one for one in having if one.included_cells is not None]
-        having = [one for one in having if not any(_includes(task, log, one) for log in logs)] or having
+        # Logs that differ only in time include each other, so the one that ran longest goes first.
+        logs.sort(key=lambda log: _seconds_waited(log.answers[task.id]), reverse=True)
+        for log in logs:
+            if log in having:
+                having = [one for one in having if not _includes(task, log, one)]
 
     def rank(one: Candidate) -> tuple[bool, ...]:
         origin = origin_of(task, variant, one)
@@ -76,6 +80,11 @@ def without_final_wait(answers: Mapping[str, str]) -> dict[str, str]:
                 lines.pop()
             trimmed[part] = "\n".join(lines)
     return trimmed
+
+
+def _seconds_waited(answers: Mapping[str, str]) -> int:
+    waits = re.findall(r"^wait (\d{1,9})s$", "\n".join(answers.values()), re.MULTILINE)
+    return sum(map(int, waits))
 
 
 def _is_other_variant(task: Task, variant: Variant, candidate: Candidate) -> bool:

@@ -106,7 +106,10 @@ def _learner_warnings(
 ) -> Iterator[tuple[str, str]]:
     for grade in record.grades:
         if grade.other_id:
-            yield "opened with another ID (no points were deducted)", f"{record.learner} used {grade.other_id}"
+            yield (
+                "opened with another ID (no points were deducted; check who sent any file with that ID)",
+                f"{record.learner} used {grade.other_id}",
+            )
         elif grade.own_variant is False:
             yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
         is_timeless = grade.fingerprint and grade.status != "unread" and not grade.at and grade.late is None

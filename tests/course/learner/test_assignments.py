@@ -83,6 +83,25 @@ def test_a_correction_keeps_the_work_and_no_older_file_undoes_it(course) -> None
     assert (folder / "why.md").read_text() == "Because."
 
 
+def test_a_correction_reports_a_new_deadline_and_only_the_tasks_that_changed(course) -> None:
+    opened("ada", WORK)
+    course.assignment["due"] = "2030-03-05 23:59"
+    course.assignment["written"] = {"why": {**QUESTION, "question": "Why not?"}}
+    course.hand_out()
+    assignment, result = open_assignment(FILE.read_bytes(), "ada", WORK)
+    (note,) = result.notes
+    assert "deadline" in note
+    assert [item.kind for item in assignment.items if item.title in note] == ["question"]
+
+
+def test_a_file_given_to_the_wrong_button_names_the_right_one() -> None:
+    opened("ada", WORK)
+    with pytest.raises(ArchiveError, match="Open assignment"):
+        restore_work(FILE.read_bytes(), WORK)
+    with pytest.raises(AssignmentError, match="Restore my work"):
+        open_assignment(hand_in(WORK, "homework").archive, "ada", WORK)
+
+
 def test_restoring_keeps_the_answers_of_both_computers_and_the_chosen_path() -> None:
     (opened("ada", "laptop") / "why.md").write_text("Nodes fail.")
     fill_in(opened("ada", "laptop") / NOTEBOOK, "# typed by hand")
