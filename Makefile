@@ -99,8 +99,8 @@ lite-check: dev
 
 binder-check: dev
 	@tools/replay_binder.sh build/binder
-	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder" $(BIN)/python -m pytest -rP tests/browser/test_journey.py \
-		tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file $(PYTEST)
+	@CI=true K8SCOURSE_BINDER="$(CURDIR)/build/binder" $(BIN)/python -m pytest -rP \
+		tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file tests/browser/test_journey.py $(PYTEST)
 
 docs:
 	@$(START) --install test,docs

@@ -95,7 +95,7 @@ def notebook_of(cells: Sequence[str]) -> dict[str, Any]:
 def running_lab(folder: Path) -> Iterator[Lab]:
     """Start JupyterLab in an empty subdirectory of *folder*, ignoring the user's settings."""
     (folder / "work").mkdir()
-    command = [sys.executable, "-m", "jupyterlab", "--LabApp.expose_app_in_browser=True"]
+    command = [sys.executable, "-m", "jupyterlab"]
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         command.append("--allow-root")
     with _serving(folder, command, _environment(folder)) as lab:
@@ -109,7 +109,7 @@ def running_course(folder: Path, prefix: str = "") -> Iterator[Lab]:
     If K8SCOURSE_BINDER names a folder from tools/replay_binder.sh, start that one's JupyterLab as Binder does.
     """
     sync_work_folder(folder / "work")
-    options = [f"--ServerApp.base_url={prefix}/", "--LabApp.expose_app_in_browser=True"]
+    options = [f"--ServerApp.base_url={prefix}/"]
     if binder := os.environ.get("K8SCOURSE_BINDER"):
         command = [*_binder_command(binder), *options, f"--ServerApp.root_dir={folder / 'work'}"]
         environment = _binder_environment(binder, folder)
@@ -174,6 +174,7 @@ def _serving(
     port = _free_port()
     work = folder / "work"
     options = ["--no-browser", f"--port={port}", "--ServerApp.port_retries=0", f"--IdentityProvider.token={TOKEN}"]
+    options.append("--LabApp.expose_app_in_browser=True")
     with (folder / "server.log").open("wb") as log:
         server = subprocess.Popen([*command, *options], cwd=cwd or work, env=environment, stdout=log, stderr=log)
         lab = Lab(f"http://127.0.0.1:{port}{prefix}", work, server.pid)
