@@ -60,6 +60,12 @@ def task_ids(root: FilePath | None = None, chapter: str = "") -> list[str]:
     ]
 
 
+def milestone_ids(chapter: str) -> list[str]:
+    """Return the IDs of the milestones of a built-in project, without loading them."""
+    shared = _read(content_dir("exercises") / chapter / project.FILE)[1].value
+    return [f"{chapter}/{slug}" for slug in shared["milestones"]]
+
+
 def select_exercises(names: Sequence[str] | None, known: Sequence[str]) -> list[str]:
     """Return the *known* IDs that chapter or chapter/slug names select (default: all). Raises TaskNotFoundError."""
     found: set[str] = set()
@@ -115,7 +121,7 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     if is_private_exam(content):
         return _load_private_exam(path, document, identity, strict=strict)
     if not has_notebook and (chapter / project.FILE).is_file():
-        content = _read_milestone(path, chapter)
+        content = _read_milestone(path, chapter) or content
     # Handouts are made from `raw`, so the answers are kept apart from it.
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
@@ -191,12 +197,12 @@ def read_manifest(path: FilePath) -> list[dict[str, Any]]:
     return [document.value for document in documents]
 
 
-def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
+def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any] | None:
+    """Return the complete content of a milestone, or None for a task that the project does not list."""
     shared = _read(folder / project.FILE)[1].value
     slugs = list(shared.get("milestones", ()))
     if path.stem not in slugs:
-        text = f"does not list {path.stem}; expected every task of the folder"
-        raise _invalid(folder / project.FILE, 1, "", "milestones", text)
+        return None
     slugs = slugs[: slugs.index(path.stem) + 1]
     return project.milestone_content(
         shared, {f"{folder.name}/{slug}": _read(path.with_stem(slug))[1].value for slug in slugs}

@@ -47,15 +47,17 @@ from k8scourse.session.actions import Action
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 
 T = TypeVar("T")
+_Diagnoses = dict[object, dict[str, Diagnosis]]
+"""The diagnosis of each goal, under a key for the commands and files that it is about."""
 
 
 @dataclass
 class CheckedWork:
-    """The evaluation of one checkpoint, which a session keeps between checks, and its latest diagnosis."""
+    """The evaluation of one checkpoint, which a session keeps between checks, and its latest diagnoses."""
 
     runner: GoalRunner
     evaluation: Evaluation
-    diagnoses: dict[object, Diagnosis] = field(default_factory=dict)
+    diagnoses: _Diagnoses = field(default_factory=dict)
 
 
 def check_answer(
@@ -183,21 +185,22 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
     return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
 
 
-def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: dict[object, Diagnosis]) -> Steps[Evaluation]:
+def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
     """Add a diagnosis to the first failed goal, or to each one if they are independent.
 
     *known* spares the search while only time passes.
     """
+    work = len(snapshot.commands), tuple(snapshot.files.items())
+    if work not in known:
+        known.clear()
+    diagnoses = known.setdefault(work, {})
     results = list(checked.evaluation.goals)
     for index, goal in enumerate(checked.runner.instance.goals):
         if results[index].verdict == "failed" and not goal.question:
-            key = goal.id, len(snapshot.commands), tuple(snapshot.files.items())
-            if key not in known:
+            if goal.id not in diagnoses:
                 case = Case(snapshot, checked.runner, goal, results[index], checked.evaluation.earned > 0)
-                diagnosis = yield from diagnose(case)
-                known.clear()
-                known[key] = diagnosis
-            results[index] = replace(results[index], diagnosis=known[key])
+                diagnoses[goal.id] = yield from diagnose(case)
+            results[index] = replace(results[index], diagnosis=diagnoses[goal.id])
             if not (snapshot.task.has_independent_goals or snapshot.task.is_finale):
                 break
     return replace(checked.evaluation, goals=tuple(results))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8scourse.course.loader import TaskNotFoundError
+from k8scourse.course.loader import TaskNotFoundError, milestone_ids
 from k8scourse.course.outline import Page, course_outline
 from k8scourse.scenario.diagnostics import suggest
 
@@ -21,6 +21,7 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
     Raises:
         TaskNotFoundError: If a name selects nothing.
     """
+    milestones = milestone_ids(PROJECT)
     selected: list[str] = []
     for name in names:
         groups: dict[str, list[str]] = {}
@@ -29,7 +30,7 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
                 folder = task.partition("/")[0]
                 groups[task] = [task]
                 groups.setdefault(f"{folder}/*", []).append(task)
-                if page.core or folder == PROJECT:
+                if page.core or task in milestones:
                     groups.setdefault(folder, []).append(task)
         if name not in groups:
             raise TaskNotFoundError(f'there is no lesson task or chapter "{name}"; {suggest(name, groups)}')
