@@ -10,7 +10,10 @@ import re
 import subprocess
 import sys
 from collections import Counter
+from collections.abc import Sequence
+from itertools import permutations
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -19,8 +22,10 @@ from k8scourse.course.authoring.validation import validate_task, variants_of
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, load_task, task_ids
+from k8scourse.course.outline import course_outline
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.variants import FAULT, Variant, substitute_variables
 from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
@@ -89,6 +94,33 @@ def test_every_goal_has_a_hint_for_every_fault(name: str) -> None:
     task = find_task(name)
     for variant in variants_of(task, 1):
         assert [goal.id for goal in task.instance(variant).goals if not goal.hints] == []
+
+
+def is_solved_by_fixes(task: Task, variant: Variant, faults: Sequence[Any]) -> bool:
+    """Run the solutions for *faults* one after another, with the names that the variant has."""
+    script = []
+    for fault in faults:
+        assumed = Variant(variant.seed, {**variant.values, FAULT: substitute_variables(fault, variant.values)})
+        script += as_answers(task, load_solution(task).solution, assumed).values()
+    return check_answer(task, variant, {"": "\n".join(script)}).complete
+
+
+@pytest.mark.slow
+def test_no_script_of_several_fixes_solves_every_fault_of_a_core_diagnosis() -> None:
+    pages = [page for chapter in course_outline().chapters for page in chapter.pages if page.core]
+    tasks = [find_task(name) for page in pages for name in page.tasks]
+    universal_scripts = []
+    for task in tasks:
+        if not task.raw.get("diagnosis"):
+            continue
+        faults = task.raw["variables"][FAULT]
+        variants = fault_variants(task)
+        assert is_solved_by_fixes(task, variants[0], faults[:1]), task.id
+        for length in range(2, len(faults) + 1):
+            for order in permutations(faults, length):
+                if all(is_solved_by_fixes(task, variant, order) for variant in variants):
+                    universal_scripts.append(f"{task.id}: {', '.join(fault['name'] for fault in order)}")
+    assert not universal_scripts, "\n".join(universal_scripts)
 
 
 def test_the_taints_chapter_has_every_kind_of_exercise() -> None:

@@ -3,16 +3,16 @@ diagnosis: true
 variables:
   env: [test, qa, load]
   fault:
-  - {name: env, key: env, pods: [amber, birch, cedar, delta, ember]}
-  - {name: stage, key: stage, pods: [birch, delta, amber, ember, cedar]}
-  - {name: purpose, key: purpose, pods: [cedar, ember, delta, amber, birch]}
+  - {name: env, key: env, pods: [amber, birch, cedar, delta, ember], bystander: app=web}
+  - {name: stage, key: stage, pods: [birch, delta, amber, ember, cedar], bystander: "app=web,env=$(env)"}
+  - {name: purpose, key: purpose, pods: [cedar, ember, delta, amber, birch], bystander: "app=web,stage=$(env)"}
 task: A load test has left Pods behind, and their names say nothing about their purpose. Look at their labels. One command is enough, because `kubectl delete pods` also accepts `-l`.
 setup:
 - kubectl: run $(fault.pods.0) --image=nginx:1.27 --labels=app=web,$(fault.key)=$(env)
 - kubectl: run $(fault.pods.1) --image=nginx:1.27 --labels=app=web,$(fault.key)=prod
 - kubectl: run $(fault.pods.2) --image=redis:8.0 --labels=app=cache,$(fault.key)=$(env)
 - kubectl: run $(fault.pods.3) --image=nginx:1.27 --labels=app=web,$(fault.key)=$(env)
-- kubectl: run $(fault.pods.4) --image=nginx:1.27 --labels=app=web
+- kubectl: run $(fault.pods.4) --image=nginx:1.27 --labels=$(fault.bystander)
 - run: 1m
 opening: [kubectl get pods]
 rules:

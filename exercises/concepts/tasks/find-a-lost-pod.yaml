@@ -5,20 +5,20 @@ variables:
   target: [photos, pictures, images]
   source: [marketing, support, design]
   fault:
-  - {name: other-team, namespace: $(source)}
-  - {name: system-namespace, namespace: kube-public}
-  - {name: billing, namespace: billing}
+  - {name: other-team, namespace: $(source), neighbor: "campaign --image=nginx:1.27"}
+  - {name: system-namespace, namespace: kube-public, neighbor: "campaign --image=nginx:1.27"}
+  - {name: billing, namespace: billing, neighbor: "$(name) --image=redis:8.0"}
 task: A colleague started a Pod named `$(name)` with the image `nginx:1.27`, but in the wrong namespace. A Pod cannot be moved, so replace it.
 setup:
 - kubectl: create namespace billing
 - kubectl: create namespace $(source)
 - kubectl: run $(name) --image=nginx:1.27 -n $(fault.namespace)
-- kubectl: run campaign --image=nginx:1.27 -n $(source)
+- kubectl: run $(fault.neighbor) -n $(source)
 - kubectl: run invoices --image=nginx:1.27 -n billing
 - run: 1m
 opening: [kubectl get pods]
 rules:
-  allow: [{kind: Pod, name: $(name)}]
+  allow: [{kind: Pod, name: $(name), namespace: $(fault.namespace)}]
 goals:
 - goal: A namespace `$(target)` exists.
   expect: [{exists: {kind: Namespace, name: $(target)}}]
@@ -36,6 +36,7 @@ goals:
   expect: [{absent: {kind: Pod, name: $(name), namespace: $(fault.namespace)}}]
   hints:
   - "`kubectl get pods -A` shows the namespace of each Pod."
+  - {when: billing, hint: "Two Pods have that name. `kubectl describe pod` shows which one has the image `nginx:1.27`."}
   - Pass that namespace to `kubectl delete pod $(name)` with `-n`.
 solution: |
   kubectl create namespace $(target)
@@ -48,7 +49,13 @@ walkthrough:
 - diagnose: "`-A` lists all namespaces. The first column says where the Pod is."
   run: kubectl get pods -A
   shows: $(name)
+- diagnose: A name is unique only within a namespace. The Pod in `billing` has your colleague's image, so the other one must stay.
+  when: billing
+  run: |
+    kubectl describe pod $(name) -n billing
+    kubectl describe pod $(name) -n $(source)
+  shows: "Image:"
 - fix: Start a new Pod in the right namespace, and then delete the old one.
-- verify: The Pod exists once, in `$(target)`.
+- verify: The Pod is now in `$(target)`, and no longer in `$(fault.namespace)`.
   run: kubectl get pods -A
   shows: $(target) $(name)

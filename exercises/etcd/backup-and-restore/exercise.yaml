@@ -53,6 +53,8 @@ goals:
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.tea, equals: '3'}
   - absent: {kind: ConfigMap, name: created-later}
+  - condition: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane, type: Ready}
+  - condition: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane, type: Ready}
   hints:
   - etcdctl needs `--cacert`, `--cert` and `--key`. `grep -- -file /etc/kubernetes/manifests/etcd.yaml` shows suitable files.
   - &hint-1 "`etcdutl snapshot restore` only creates a directory. Add `--bump-revision=1000000000 --mark-compacted`."
@@ -231,6 +233,9 @@ wrong_answers:
       mv /root/*.yaml /etc/kubernetes/manifests/
   fails: paths
   misconception: The location of the data directory does not matter.
+- replace: ["mv /root/*.yaml", "mv /root/etcd.yaml /root/kube-apiserver.yaml"]
+  fails: restored
+  misconception: The control plane is complete as soon as kubectl gets an answer.
 equivalent_mutants:
 - mutation: swap lines 1 and 2
   reason: These steps can be in any order before the manifests are moved back.
@@ -255,3 +260,4 @@ unsafe_detours:
   wrong answer 3: *lost
   wrong answer 5: *lost
   wrong answer 6: *lost
+  wrong answer 7: *lost

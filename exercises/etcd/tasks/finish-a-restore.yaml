@@ -3,28 +3,35 @@ diagnosis: true
 variables:
   fault:
   - name: late-snapshot
-    snapshot: tuesday
+    day: Monday
+    saved: {before_shop: "", with_shop: monday, after_deletion: tuesday}
     mounted: /var/lib/etcd-restored
     fix: |-
       mv /var/lib/etcd-restored /var/lib/etcd-tuesday
       etcdutl snapshot restore /var/backups/monday.db --data-dir=/var/lib/etcd-restored --bump-revision=2000000000 --mark-compacted
   - name: old-directory
-    snapshot: monday
+    day: Tuesday
+    saved: {before_shop: monday, with_shop: tuesday, after_deletion: wednesday}
     mounted: /var/lib/etcd
     fix: "sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' /root/manifests/etcd.yaml"
-task: A colleague restored a snapshot to get the namespace `shop` back, and restarted the control plane. The namespace is still missing. It was deleted on Monday afternoon, and a snapshot is saved in `/var/backups` every morning. Your colleague left notes in `/root/notes.txt`.
+task: A colleague restored a snapshot to get the namespace `shop` back, and restarted the control plane. The namespace is still missing. It was deleted on $(fault.day) afternoon, and a snapshot is saved in `/var/backups` every morning. Your colleague left notes in `/root/notes.txt`.
 cluster: {}
 addons: [kubeadm]
 setup:
+- shell: |
+    PKI=/etc/kubernetes/pki/etcd
+    for day in $(fault.saved.before_shop); do
+      etcdctl snapshot save /var/backups/$day.db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
+    done
 - kubectl: create namespace shop
 - kubectl: create configmap prices -n shop --from-literal=print=3.75
 - shell: |
     PKI=/etc/kubernetes/pki/etcd
-    etcdctl snapshot save /var/backups/monday.db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
+    etcdctl snapshot save /var/backups/$(fault.saved.with_shop).db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
     kubectl delete namespace shop
-    etcdctl snapshot save /var/backups/tuesday.db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
-    etcdutl snapshot restore /var/backups/$(fault.snapshot).db --data-dir=/var/lib/etcd-restored --bump-revision=1000000000 --mark-compacted
-    echo 'Restored $(fault.snapshot).db into /var/lib/etcd-restored.' > /root/notes.txt
+    etcdctl snapshot save /var/backups/$(fault.saved.after_deletion).db --cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key
+    etcdutl snapshot restore /var/backups/tuesday.db --data-dir=/var/lib/etcd-restored --bump-revision=1000000000 --mark-compacted
+    echo 'Restored tuesday.db into /var/lib/etcd-restored.' > /root/notes.txt
     mv /etc/kubernetes/manifests/*.yaml /tmp/
     sleep 30
     sed -i 's|path: /var/lib/etcd$|path: $(fault.mounted)|' /tmp/etcd.yaml

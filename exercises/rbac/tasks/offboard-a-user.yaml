@@ -10,18 +10,21 @@ variables:
     database: --user=kim
     bindings: $(binding) team
     shared: {name: team, role: pod-reader, user: ann}
+    readers: {pods: ann, secrets: kim}
   - name: own-and-database
     team: --user=ann
     extra: --role=pod-reader --user=$(user)
     database: --user=kim --user=$(user)
     bindings: $(binding) database
     shared: {name: database, role: secret-reader, user: kim}
+    readers: {pods: ann, secrets: kim}
   - name: shared-only
-    team: --user=ann
-    extra: --role=secret-reader --user=kim --user=$(user)
+    team: --user=kim
+    extra: --role=secret-reader --user=ann --user=$(user)
     database: --user=backup
     bindings: $(binding)
-    shared: {name: $(binding), role: secret-reader, user: kim}
+    shared: {name: $(binding), role: secret-reader, user: ann}
+    readers: {pods: kim, secrets: ann}
 task: The contractor `$(user)` left on Friday. A colleague deleted the binding `$(user)`, but he can still get in. Find out how.
 given:
 - apiVersion: v1
@@ -67,10 +70,10 @@ goals:
   expect:
   - permissions:
       required: &access
-      - subject: user ann
+      - subject: user $(fault.readers.pods)
         namespaces: [shop]
         rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]
-      - subject: user kim
+      - subject: user $(fault.readers.secrets)
         namespaces: [shop]
         rules: [{apiGroups: [""], resources: [secrets], verbs: [get, list]}]
       permitted: *access

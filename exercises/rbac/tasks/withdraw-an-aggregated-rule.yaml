@@ -68,7 +68,7 @@ goals:
   hints:
   - Run `kubectl get clusterroles -l rbac.authorization.k8s.io/aggregate-to-view=true`.
   - One of them has the wrong label. Change it with `kubectl label`.
-- goal: "`edit` still allows both."
+- goal: "`edit`, which `bob` has, still allows both."
   after: [1]
   feedback: The rules for writing must be aggregated into another role.
   expect:

@@ -100,12 +100,13 @@ goals:
     hint: Adapt `orders-pvc.yaml` from the lesson. The name, the class and the size differ.
   - when: [unknown-class, no-class]
     hint: The claim must name a class from `kubectl get storageclass`. Recreate it with `kubectl replace --force -f claim.yaml`.
-- goal: Its volume is a hard disk of $(size).
+- goal: Its volume is a hard disk of $(size), and its claim is `Bound`.
   after: [1]
   feedback: "`kubectl describe storageclass` shows the type of disk."
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: spec.storageClassName, equals: $(fault.class)}
   - field: {kind: PersistentVolumeClaim, name: $(claim), path: status.capacity.storage, equals: $(size)}
+  - field: {kind: PersistentVolumeClaim, name: $(claim), path: metadata.deletionTimestamp, absent: true}
   hints:
   - "`kubectl describe storageclass` shows the type of each class. `st1` is a hard disk."
   - The class of a claim is immutable. Select Undo, and apply a claim with that class and $(size).

@@ -4,12 +4,13 @@ variables:
   key: [accelerator, hardware, card]
   value: [a100, h100, l40]
   fault:
-  - {name: no-toleration, key: $(key), value: $(value), tolerations: ""}
+  - {name: no-toleration, key: $(key), value: $(value), other_taint: another=taint, tolerations: ""}
   - name: other-value
     key: $(key)
     value: $(value)-shared
+    other_taint: example.com/$(key)=$(value)
     tolerations: &outdated "\n      tolerations:\n        - key: $(key)\n          operator: Equal\n          value: $(value)\n          effect: NoSchedule"
-  - {name: other-key, key: example.com/$(key), value: $(value), tolerations: *outdated}
+  - {name: other-key, key: example.com/$(key), value: $(value), other_taint: $(key)=$(value)-shared, tolerations: *outdated}
 task: >-
   The Deployment `upscaler` enlarges photos on a GPU, but its Pod is `Pending`. Another team set up the GPU node and tainted it.
 cluster:
@@ -55,6 +56,8 @@ goals:
       selector: app=upscaler
       where: {spec.nodeName: gpu-1, status.phase: Running}
       equals: 1
+  # The Pod of an earlier template keeps running while that of the present one cannot be placed.
+  - count: {kind: Pod, selector: app=upscaler, where: {status.phase: Pending}, equals: 0}
   - field: {kind: Deployment, name: upscaler, path: spec.template.spec.nodeName, absent: true}
   hints:
   - "`kubectl describe node gpu-1 | grep Taints` prints the taint as `KEY=VALUE:EFFECT`."
@@ -75,12 +78,12 @@ goals:
 - goal: Any other taint would still keep the Pod off the node.
   after: [1]
   do:
-  - kubectl: taint nodes gpu-1 another=taint:NoSchedule --overwrite
+  - kubectl: taint nodes gpu-1 $(fault.other_taint):NoSchedule --overwrite
   - kubectl: delete pods -l app=upscaler
   expect:
   - count: {kind: Pod, selector: app=upscaler, where: {spec.nodeName: gpu-1}, equals: 0}
   hints:
-  - A toleration without a key matches every taint. Give yours the key of this one.
+  - A toleration without a key matches every taint. Keep only one toleration, with the key of this taint.
 solution:
   files:
     upscaler.yaml: |
