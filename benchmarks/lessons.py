@@ -22,11 +22,12 @@ from playwright.sync_api import Page
 from site_in_browser import served_site
 
 from benchmarks.measure import Measurement, report
-from k8scourse.course.outline import START_PAGE, course_outline
+from k8scourse.course.outline import course_outline
 
 LESSON = ("notebooks/01-core-concepts/01-first-application.ipynb", "kubectl get nodes", "Ready")
 REFERENCE = ("reference.ipynb", "1 + 1", "2")
 """The path of a notebook, the text of its first command, and a part of that command's output."""
+PAGE_BEFORE = "notebooks/01-core-concepts/00-overview.ipynb"
 VISITED_LESSONS = 20
 REPEATS = 3
 READING_SECONDS = 20
@@ -102,7 +103,7 @@ def compare_next(page: Page) -> Measurement:
     lesson_times = []
     reference_times = []
     for _ in range(REPEATS):
-        page.evaluate(_OPEN, f"notebooks/{START_PAGE}")
+        page.evaluate(_OPEN, PAGE_BEFORE)
         time.sleep(READING_SECONDS)
         page.evaluate("() => opened.content.scrollToItem(1e6)")
         opening = page.get_by_role("button", name="Next:").evaluate(_NEXT, LESSON[0])
@@ -151,7 +152,7 @@ def measure_site(page: Page, folder: Path) -> list[Measurement]:
     if not built.is_dir():
         build(built)
     with served_site(built) as site:
-        site.open_notebook(page, f"notebooks/{START_PAGE}")
+        site.open_notebook(page, PAGE_BEFORE)
         return compare_waiting(page, "on the static site")
 
 

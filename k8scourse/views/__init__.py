@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from k8scourse.views.autoscaling.forecast_comparison import compare_scaling
     from k8scourse.views.deletion.consequences import what_would_be_deleted
     from k8scourse.views.storage.match_table import match_table
-    from k8scourse.views.storage.storage_map import storage_map
 
 __all__ = [
     "access",
@@ -29,7 +28,6 @@ __all__ = [
     "scale_down_blockers",
     "scaling_timeline",
     "scrape_targets",
-    "storage_map",
     "what_would_be_deleted",
 ]
 
@@ -37,7 +35,6 @@ _LAZY_IMPORTS = {
     "compare_scaling": "k8scourse.views.autoscaling.forecast_comparison",
     "scaling_timeline": "k8scourse.views.autoscaling.decision_timeline",
     "match_table": "k8scourse.views.storage.match_table",
-    "storage_map": "k8scourse.views.storage.storage_map",
     "inspect_annotations": "k8scourse.views.annotations.inspector",
     "scrape_targets": "k8scourse.views.annotations.external_consumers",
     "scale_down_blockers": "k8scourse.views.annotations.external_consumers",

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 import traitlets
 
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.drawing.markup import Glyph, Html, element, glyph
+from k8scourse.views.drawing.markup import Html
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.events import enumeration
@@ -33,7 +33,6 @@ class LivePicture(CourseWidget):
 
     Args:
         cluster: The cluster to show. If it has `visitors`, the picture also shows their requests and their page.
-        checks: Health checks to display by name, such as those of an `Incident`. They must not modify the cluster.
         has_history: Whether the last command before the picture was opened can be played.
         hides_causes: Show only symptoms, for a task in which the learner is to find their cause.
 
@@ -55,15 +54,7 @@ class LivePicture(CourseWidget):
     preview = traitlets.Dict().tag(sync=True)
     """The `scene` and `caption` for a manifest that is not applied yet, or nothing."""
 
-    def __init__(
-        self,
-        cluster: Cluster,
-        *,
-        checks: Mapping[str, Callable[[Cluster], bool]] | None = None,
-        has_history: bool = True,
-        hides_causes: bool = False,
-    ) -> None:
-        self._checks = dict(checks or {})
+    def __init__(self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False) -> None:
         self._stage = self._stage_type(hides_causes)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
@@ -107,10 +98,10 @@ class LivePicture(CourseWidget):
         self._scene = self._scene_of(objects, cluster.now)
         present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
         story += self._news_from_visitors(present)
-        self._health = self._health_checks()
+        self._heading_html = self._heading()
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**present, "health": self._health, "invitation": self._stage.invitation}
+            self.present = {**present, "heading": self._heading_html, "invitation": self._stage.invitation}
             self.html = self.static_html()
 
     def show_preview(self, path: str) -> None:
@@ -126,7 +117,7 @@ class LivePicture(CourseWidget):
         return to_text(self._scene)
 
     def static_html(self) -> str:
-        return still_html(self._scene, self._health)
+        return still_html(self._scene, self._heading_html)
 
     def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
         return {"details": self._details}
@@ -156,7 +147,7 @@ class LivePicture(CourseWidget):
         self._trouble = traffic["trouble"]
         if not self._trouble and traffic["error"]:
             return []
-        return [self._numbered(frame, self._trouble or "The **visitors** get the page again.", [])]
+        return [self._numbered(frame, self._trouble or "The **visitors** now get the page.", [])]
 
     def _numbered(self, frame: Message, caption: str, keys: Sequence[str]) -> Message:
         self._step_count += 1
@@ -191,14 +182,9 @@ class LivePicture(CourseWidget):
         drawing = Drawing(is_interactive=True, previewed={*affected, *(write.key for write in writes)})
         return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
 
-    def _health_checks(self) -> Html:
-        items = []
-        for name, check in self._checks.items():
-            if check(self.cluster):
-                items.append(element("span", glyph(Glyph("check", "good")), f" {name}: healthy"))
-            else:
-                items.append(element("span", glyph(Glyph("cross", "bad")), f" {name}: failing"))
-        return element("div", items, class_="k8s-lp-health")
+    def _heading(self) -> Html:
+        """Return what a subclass shows above the scene."""
+        return Html("")
 
 
 class ChapterPicture(LivePicture):

@@ -104,7 +104,7 @@ class _OpeningPicture(ShopPicture):
 
     _stage_type = _OpeningStage
 
-    def _health_checks(self) -> Html:
+    def _heading(self) -> Html:
         return _program({}, "")
 
 
@@ -119,8 +119,8 @@ class FinalePicture(ShopPicture):
     def refresh(self) -> None:
         incidents = self._finale.incidents
         story = list(self.story)[:-1] or self._incident_steps(incidents)
-        self._health = _program(incidents, "Report")
-        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "health": self._health}
+        self._heading_html = _program(incidents, "Report")
+        report = {"scene": _report(self._finale), "traffic": None, "flows": [], "heading": self._heading_html}
         passed = sum(not incident.problems for incident in incidents.values())
         caption = f"Your shop passed **{passed} of {len(incidents)}** incidents. Select one to see it again."
         self._step_count = len(story)
@@ -135,7 +135,7 @@ class FinalePicture(ShopPicture):
             # All scenes come first, so that each node has its final size from the start.
             scenes = [self._scene_at(moment) for moment in incident.moments]
             for moment, scene in zip(incident.moments, scenes, strict=True):
-                steps.append(self._step(moment, scene) | {"health": _program(incidents, title, moment.seconds)})
+                steps.append(self._step(moment, scene) | {"heading": _program(incidents, title, moment.seconds)})
             self._scene = scenes[-1]
         return steps
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import posixpath
+import shlex
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -133,6 +135,14 @@ class TaskWorkbench(BaseWorkbench):
     def _is_paused_by_default(self) -> bool:
         return self._starts_paused
 
+    def _file_command(self, path: str) -> tuple[str, str]:
+        label, command = super()._file_command(path)
+        folder = posixpath.dirname(path)
+        if self.attempt.task.project and label == "Apply" and folder:
+            # A milestone is checked with all its files applied, and the picture should show the same.
+            return label, shlex.join(["kubectl", "apply", "-f", f"{self.attempt.session.relative_path(folder)}/"])
+        return label, command
+
     def _panel_titles(self) -> list[str]:
         task = self.attempt.task
         if "panels" in task.raw:
@@ -167,6 +177,9 @@ class TaskWorkbench(BaseWorkbench):
         if not self._is_live:
             is_wanted = self._finale is not None or self._checked_work == self._work_signature()
             return self._live_check is not None and is_wanted
+        if attempt.task.project and self._draft()[0]:
+            # Only files count, but a milestone that is solved before Apply would end without anything to see.
+            return self._live_check is not None and self._checked_work == self._work_signature()
         if self._live_check is not None or self._checked_work != self._work_signature():
             return True
         is_solved = attempt.result is not None and attempt.result.complete

@@ -186,11 +186,15 @@ class BaseWorkbench(CourseWidget):
             return action.target, action.text
         return "", ""
 
+    def _file_command(self, path: str) -> tuple[str, str]:
+        """Return the label and the command line of the editor's button."""
+        return self.recording.session.file_command(path)
+
     def _files(self) -> list[Message]:
         session = self.recording.session
         files: list[Message] = []
         for path, text in list(session.files.texts().items())[:MAX_LISTED_FILES]:
-            action, command = session.file_command(path)
+            action, command = self._file_command(path)
             original = session.files.original(path)
             files.append({"path": path, "text": text, "original": original, "action": action, "command": command})
         return files

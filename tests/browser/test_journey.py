@@ -486,6 +486,34 @@ def test_a_reader_predicts_consults_another_lesson_resets_and_follows_a_path(pag
         follow_the_chosen_path(learner)
 
 
+def test_next_takes_over_the_kernel_that_was_started_while_the_learner_read(page: Page, tmp_path: Path) -> None:
+    find_spare = (
+        "[...jupyterapp.serviceManager.sessions.running()].find(({ path }) => path.includes('pods-and-manifests'))"
+    )
+    with running_course(tmp_path) as lab:
+        learner = open_the_first_lesson(page, lab)
+        spare = page.wait_for_function(find_spare, polling=500).json_value()
+        learner.notebook.get_by_role("button", name="Next:").press("Enter")
+        learner.expect_notebook("Pods and manifests")
+        expect(learner.run_cell("--env=SHOP_TITLE")).to_contain_text("web created")
+        kernel = page.evaluate("jupyterapp.shell.currentWidget.sessionContext.session.kernel.id")
+        assert kernel == spare["kernel"]["id"]
+
+
+def test_the_steps_are_listed_until_the_terminal_needs_the_room(page: Page, tmp_path: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    with running_course(tmp_path) as lab:
+        learner = open_the_first_lesson(page, lab)
+        learner.run_cell("kubectl create deployment web")
+        picture = page.locator(".k8s-dock .k8s-live:visible")
+        steps = picture.get_by_role("list", name="What happened")
+        steps.get_by_role("listitem").filter(has_text="ReplicaSet controller").click()
+        expect(picture.locator(".k8s-lp-tray .k8s-lp-pod")).to_have_count(2)
+        assert axe_findings(page, steps) == []
+        learner.type("kubectl get nodes")
+        expect(steps).to_be_hidden()
+
+
 def test_a_returning_learner_gets_the_corrected_lesson_and_skips_what_a_lab_covered(page: Page, tmp_path: Path) -> None:
     with running_course(tmp_path) as lab:
         lesson = lab.work / "notebooks" / FIRST_LESSON

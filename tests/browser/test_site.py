@@ -163,7 +163,6 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     dock.locator(".xterm-screen").click()
     page.keyboard.type("kubectl replace --force -f answer.yaml\n")
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
-    WorkbenchPage(page).choose("Pause the clock")  # The answer cell records time, and would differ from the download.
     page.get_by_role("button", name="Course", exact=True).click()
     panel = page.get_by_role("navigation", name="Course")
     panel.get_by_label("Complete course").check()
@@ -175,6 +174,7 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     with zipfile.ZipFile(file, "a") as archive:
         assert [name for name in archive.namelist() if name.endswith(".ipynb")] == [EXERCISE]
         archive.writestr("notebooks/files/note.txt", "my own")
+    WorkbenchPage(page).run("kubectl get nodes")  # The answer cell is now ahead of the download.
     page.get_by_role("button", name="Course", exact=True).click()
     with page.expect_file_chooser() as chooser:
         panel.get_by_role("button", name="Restore my work").click()

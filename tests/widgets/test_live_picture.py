@@ -67,13 +67,6 @@ def test_an_edited_manifest_is_previewed_until_it_is_applied(cluster):
     assert preview_after("line", "kubectl apply -f web.yaml") == {}
 
 
-def test_health_checks_are_shown(cluster):
-    checks = {"web": lambda checked: bool(checked.list("pods"))}
-    assert ": failing" in LivePicture(cluster, checks=checks).html
-    cluster.kubectl("run web --image=nginx")
-    assert ": healthy" in LivePicture(cluster, checks=checks).html
-
-
 def test_a_ready_pod_that_refuses_requests_gets_a_step_and_so_does_the_recovery(cluster):
     picture = LivePicture(cluster)
     script = "kubectl run web --image=photo-shop:2.0; kubectl expose pod web --port=80 --target-port=8080; sleep 60"
@@ -81,3 +74,13 @@ def test_a_ready_pod_that_refuses_requests_gets_a_step_and_so_does_the_recovery(
     failing, recovered = (step["traffic"] for step in picture.story[-2:])
     assert failing["requests"][0] == {"path": ("Service/default/web", "Pod/default/web"), "answered": False}
     assert "Photo shop" in recovered["page"]
+
+
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_a_selector_without_a_match_and_a_toleration_are_shown_unless_they_are_to_be_found(cluster, hides_causes):
+    picture = LivePicture(cluster, hides_causes=hides_causes)
+    tolerant = '{"spec": {"tolerations": [{"key": "gpu", "operator": "Exists"}]}}'
+    cluster.kubectl(f"run web --image=nginx --overrides='{tolerant}'")
+    story = " ".join(captions_after(picture, f"echo '{SERVICE}' | kubectl apply -f -; sleep 10"))
+    assert ("app=web" in story) != hides_causes
+    assert ("gpu" in picture.describe()) != hides_causes

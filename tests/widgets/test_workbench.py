@@ -249,3 +249,14 @@ def test_the_permissions_follow_the_namespace_of_the_last_binding() -> None:
         cluster.kubectl(f"create rolebinding ann --clusterrole=view --user=ann -n {namespace}")
         tabs.update(cluster)
         assert f"namespace {namespace}" in repr(tabs.widget)
+
+
+def test_a_milestone_waits_for_apply_which_opens_the_whole_shop(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/front-page", tmp_path)
+    view = View(TaskWorkbench(attempt))
+    manifest = Cluster().kubectl("create deployment web --image=photo-shop:1.0 --replicas=2 --dry-run=client -o yaml")
+    view.send("act", action=["write", "shop/web.yaml", manifest.stdout])
+    assert not view.wait_until_current()["solved"]
+    view.run(next(file["command"] for file in view.state["files"] if file["path"] == "shop/web.yaml"))
+    assert view.wait_until_current()["solved"]
+    assert attempt.cluster.kubectl("get service web -n shop").ok

@@ -1,3 +1,4 @@
+import { select } from "d3-selection";
 import { Channel } from "../channel.js";
 import { element, replaceHtml } from "../dom.js";
 import { Stage } from "./stage.js";
@@ -20,6 +21,7 @@ export class Picture {
   #story;
   /** The number of the step that is shown. */
   #number;
+  #listedNumber = 0;
   #timer = 0;
   /** Whether the learner has gone back. New steps then wait, until the next command. */
   #isHeld = false;
@@ -31,8 +33,11 @@ export class Picture {
     this.channel = new Channel(model);
     this.visitors = new Visitors();
     this.stage = new Stage(this.visitors.browser);
-    this.health = element("div");
+    this.heading = element("div");
     this.caption = element("div", { className: "k8s-lp-caption", role: "status" });
+    this.list = element("ol", { className: "k8s-lp-list", tabIndex: 0, "aria-label": "What happened" });
+    this.listObserver = new ResizeObserver(() => this.#scrollList());
+    this.listObserver.observe(this.list);
     this.position = element("span");
     this.back = iconButton("‹", "Previous step", () => this.#go(-1));
     this.forward = iconButton("›", "Next step", () => this.#go(1));
@@ -41,8 +46,8 @@ export class Picture {
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
-    const bar = element("div", { className: "k8s-lp-bar" }, this.caption, this.steps);
-    root.prepend(this.health, this.stage.dom, this.details, this.visitors.strip, bar);
+    const bar = element("div", { className: "k8s-lp-bar" }, this.list, this.caption, this.steps);
+    root.prepend(this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
       // The objects of a recording are not in the cluster, so they have no details.
@@ -52,7 +57,7 @@ export class Picture {
     };
     this.stage.dom.onpointerover = ({ target }) =>
       this.stage.emphasize(/** @type {Element} */ (target).closest("button")?.dataset.key ?? this.#selected);
-    this.health.onclick = ({ target }) => {
+    this.heading.onclick = ({ target }) => {
       const step = /** @type {Element} */ (target).closest("button")?.dataset.step;
       if (step) this.#playFrom(Number(step));
     };
@@ -70,6 +75,7 @@ export class Picture {
     clearTimeout(this.#timer);
     this.visitors.stop();
     this.stage.observer.disconnect();
+    this.listObserver.disconnect();
     this.channel.close();
   }
 
@@ -145,14 +151,36 @@ export class Picture {
     this.#markSelection();
 
     replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? present.invitation));
-    replaceHtml(this.health, (isPast && step.health) || present.health);
+    replaceHtml(this.heading, (isPast && step.heading) || present.heading);
     this.root.classList.toggle("k8s-lp-previewing", isPreview);
     this.root.dataset.playing = String(Boolean(this.#timer));
     this.steps.hidden = isPreview || this.#story.length < 2;
+    this.#drawList(index);
     this.position.textContent = `${index + 1} of ${this.#story.length}`;
     // A disabled button would lose the keyboard focus.
     this.back.ariaDisabled = String(index === 0);
     this.forward.ariaDisabled = String(index === this.#story.length - 1);
+  }
+
+  /** A story plays faster than it can be read, so a picture with enough room lists all its captions. */
+  #drawList(index) {
+    this.list.hidden = this.steps.hidden || Boolean(this.model.get("present").is_recording);
+    if (this.list.hidden) return;
+    select(this.list)
+      .selectAll("li")
+      .data(this.#story, (step) => step.number)
+      .join((enter) => enter.append("li").html((step) => `<span>${step.caption}</span>`))
+      .attr("aria-current", (_, position) => (position === index ? "step" : null))
+      .on("click", (_, step) => this.#go(this.#story.indexOf(step) - this.#index));
+    // A redraw of the same step must not take the list away from someone who has scrolled it.
+    if (this.#listedNumber === this.#number) return;
+    this.#listedNumber = this.#number;
+    this.#scrollList();
+  }
+
+  #scrollList() {
+    const item = /** @type {HTMLElement} */ (this.list.querySelector("[aria-current]"));
+    if (item) this.list.scrollTop = item.offsetTop - (this.list.clientHeight - item.offsetHeight) / 2;
   }
 
   /** All objects share one tab stop, and the arrow keys move between them. */

@@ -9,8 +9,9 @@ import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
 import { markSelected, tabButton } from "./layout.js";
 
 const SAVE_DELAY_MS = 250;
-/** More files than this do not fit beside the buttons, and are offered in a list. */
+/** More files than this, or longer names, do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
+const MAX_TAB_CHARACTERS = 26;
 const PLAIN_FILE_HINT = "Changes are saved as you type · Esc, Tab leaves";
 const MODAL_HINT = "This is an ordinary editor. Ctrl+S saves and returns to the terminal.";
 const VI_HINT = "vi: press i to type. Esc, then :wq and Enter saves. :q! discards.";
@@ -218,10 +219,11 @@ export class FileEditor {
 
   #showPicker() {
     const paths = [...this.#tabs.keys()];
-    this.picker.hidden = paths.length <= MAX_TABS || Boolean(this.#modal);
+    const tabsFit = paths.length === 1 || (paths.length <= MAX_TABS && paths.join("").length <= MAX_TAB_CHARACTERS);
+    this.picker.hidden = tabsFit || Boolean(this.#modal);
     for (const tab of this.#tabs.values()) {
       // A file that a command has opened must not appear twice.
-      tab.button.hidden = paths.length > MAX_TABS || tab.path === this.#modal?.path;
+      tab.button.hidden = !tabsFit || tab.path === this.#modal?.path;
     }
     // Replacing the options would close the list while it is open.
     if (paths.join() !== [...this.picker.options].map(({ value }) => value).join()) {

@@ -46,9 +46,11 @@ export class ShellTerminal {
   /**
    * @param {HTMLElement} host
    * @param {Record<string, any>} options `send(kind, request)` calls the kernel. `editor` is a FileEditor.
-   *   `onOpen()` is called once the terminal can take the focus, and `onCommand(line)` for each entered line.
+   *   `onOpen()` is called once the terminal can take the focus, `onInput()` for each key, and `onCommand(line)` for
+   *   each entered line.
    */
-  constructor(host, { libraries, send, editor, storage, onOpen, onCommand }) {
+  constructor(host, { libraries, send, editor, storage, onOpen, onInput, onCommand }) {
+    this.onInput = onInput;
     this.onCommand = onCommand;
     this.send = send;
     this.editor = editor;
@@ -134,6 +136,7 @@ export class ShellTerminal {
   }
 
   #input(data) {
+    if (data) this.onInput();
     this.#lastKeyTime = Date.now();
     if (data === "\x03") {
       this.#queue = this.#queue.filter((key) => key.screen);

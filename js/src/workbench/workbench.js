@@ -90,7 +90,10 @@ class Workbench {
       storage,
       onOpen: () => this.#announceReady(initial),
       onCommand: (line) => this.#emit("command", line),
+      onInput: () => this.panels.dom.classList.remove("k8s-wb-reading"),
     });
+    // Cells show their own output, so a lesson's terminal gives its room to the picture until someone types.
+    this.panels.dom.classList.toggle("k8s-wb-reading", isDocked && !initial.task);
     this.menu = this.#createMenu(initial, dock, send);
     const emit = (name, detail) => this.#emit(name, detail);
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;

@@ -61,7 +61,8 @@ from k8scourse.course.tasks.assignment_file import (
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
-from k8scourse.session.journal import current_actions, merge_logs
+from k8scourse.session.actions import ActionError, is_log, parse_log
+from k8scourse.session.journal import continues, current_actions, merge_logs
 
 MAX_FILES = 5000
 MAX_FILE_BYTES = 16 * 1024 * 1024
@@ -478,10 +479,10 @@ class _Merge:
             self._keep_both(name, other, f"{name}.restored", "", "you changed it here too")
 
     def _add_notebook(self, name: str, local: bytes, other: bytes) -> None:
-        if cell_sources(local) == cell_sources(other):
+        if _includes(local, other):
             return
         stem = name.rpartition(".")[0]
-        if not is_unchanged_copy(self._folder, name):
+        if not (is_unchanged_copy(self._folder, name) or _includes(other, local)):
             self._keep_both(name, other, f"{stem}.restored", ".ipynb", "you changed it here too")
         elif not _python_cells(other) <= _python_cells(local):
             reason = "the other version has different Python code, which you should read before you run it"
@@ -500,6 +501,31 @@ class _Merge:
                 self._write(copy, other)
                 self.notes.append(f"{name} is unchanged, because {reason}. The restored version is {path.name}.")
                 return
+
+
+def _includes(later: bytes, earlier: bytes) -> bool:
+    """Return whether two notebooks have the same cells, except that the logs in *later* may go further."""
+    later_cells = cell_sources(later)
+    earlier_cells = cell_sources(earlier)
+    if later_cells is None or earlier_cells is None or len(later_cells) != len(earlier_cells):
+        return False
+    for (later_kind, later_text), (earlier_kind, earlier_text) in zip(later_cells, earlier_cells, strict=True):
+        if later_kind != earlier_kind:
+            return False
+        if later_text != earlier_text and not _continues_answer(later_text, earlier_text):
+            return False
+    return True
+
+
+def _continues_answer(later: str, earlier: str) -> bool:
+    later_header, _, later_log = later.partition("\n")
+    earlier_header, _, earlier_log = earlier.partition("\n")
+    if later_header != earlier_header or not (is_log(later_log) and is_log(earlier_log)):
+        return False
+    try:
+        return continues(parse_log(later_log), parse_log(earlier_log))
+    except ActionError:
+        return False
 
 
 def _python_cells(notebook: bytes) -> set[str]:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.content import FILES_FOLDER
+from k8scourse.host.atomic import atomic_write
 
 OUTLINE_FILE = "course.json"
 """The file in the working folder from which the Course menu reads the outline."""
@@ -44,7 +45,6 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     Missing files are added, unmodified files are updated or removed with their original, and modified files are kept.
     Notebook outputs are cleared, and running a notebook does not count as modifying it. Raises OSError.
     """
-    record_file = target / HASH_RECORD_FILE
     record = _read_record(target)
     added: list[str] = []
     updated: list[str] = []
@@ -80,7 +80,8 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
         if is_withdrawn and _matches(copy.read_bytes(), record.pop(name).split()):
             copy.unlink()
     target.mkdir(parents=True, exist_ok=True)
-    record_file.write_text(json.dumps(record, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+    with atomic_write(target / HASH_RECORD_FILE) as file:
+        file.write(json.dumps(record, indent=1, sort_keys=True) + "\n")
     return CopyResult(tuple(added), tuple(updated), tuple(kept))
 
 

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _LEGEND = {"open": "allowed: no policy applies", "allowed": "allowed by a policy", "blocked": "blocked"}
+_ISOLATION = "Where a policy applies, a connection needs a rule that allows it."
 
 
 class ConnectionStage(Stage):
@@ -31,7 +32,7 @@ class ConnectionStage(Stage):
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
-        self._graph = graph = connection_graph(cluster, cluster, "", "")
+        self._graph = graph = connection_graph(cluster, cluster, "", "", shows_ranges=not self.hides_causes)
         if before is None or not graph.arrows:
             return
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
@@ -40,7 +41,8 @@ class ConnectionStage(Stage):
             if arrows := [arrow for arrow in changed if arrow.allowed == is_allowed]:
                 pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
                 keys = [key for arrow in arrows for key in _ends(arrow)]
-                yield News(f"The **network plugin** now {verb} {pairs}.", keys)
+                cause = "" if is_allowed or self.hides_causes else f" {_ISOLATION}"
+                yield News(f"The **network plugin** now {verb} {pairs}.{cause}", keys)
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
             if self._is_enforced:
                 yield News("No policy applies, so the **network plugin** allows every connection.")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from textwrap import shorten
 from typing import NamedTuple
 
@@ -9,7 +10,7 @@ from k8scourse.kube.component_helpers.pod_status import pod_condition
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
-from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.storage.well_known import SELECTED_NODE
 from k8scourse.views.live import scene
@@ -46,9 +47,10 @@ _WARNINGS = {
     "FailedMount": "cannot mount a volume of {}.",
     "FailedAttachVolume": "cannot attach a volume for {}.",
     "ProvisioningFailed": "could not create a volume for {}.",
-    "Unhealthy": "probed {}, and the probe failed.",
+    "WaitForFirstConsumer": "leaves {} pending until a Pod uses it.",
+    "Unhealthy": "probed {}, without success.",
 }
-"""The reasons of Kubernetes Events about failures that change no object."""
+"""The reasons of Kubernetes Events about failures and delays that change no object."""
 _NAMED_VALUES = {
     "spec.template.spec.containers[0].image": "the image",
     "spec.resources.requests.storage": "the requested size",
@@ -91,12 +93,16 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
         return None if old else _warning_event(actor, obj, objects)
     if obj["kind"] == "EndpointSlice":
         return _endpoints_event(old, new, objects) if new else None
+    if author and old and new and not controller_key(old) and controller_key(new):
+        return _about(obj, f"{actor} adopted {{}}.", cause="It takes over what matches the selector and has no owner.")
     if obj["kind"] == "Pod":
         event = _pod_event(author, actor, old, new, obj)
     elif obj["kind"] == "Node" and old and new:
         event = _node_event(actor, old, new)
     elif obj["kind"] == "ReplicaSet" and author == "deployment-controller" and new:
         return _rollout_event(actor, old, new, objects)
+    elif obj["kind"] == "HTTPRoute" and author and old and new:
+        return _route_event(old, new)
     elif not author or obj["kind"] in _FOLLOWED_KINDS:
         event = _object_event(actor, old, new, obj)
     else:
@@ -122,13 +128,14 @@ def _warning_event(actor: str, warning: Object, objects: Objects) -> Event | Non
     reference = warning.get("involvedObject", {})
     obj = objects.get("/".join(reference.get(part, "") for part in ("kind", "namespace", "name")))
     words = _WARNINGS.get(warning.get("reason", ""))
-    cause = _first_sentence(warning.get("message", ""))
+    cause = _first_sentence(warning.get("message", "")) if warning.get("type") == "Warning" else ""
     return _about(obj, f"{actor} {words}", 1, cause) if obj and words else None
 
 
 def _first_sentence(message: str) -> str:
     """Return the start of a message of Kubernetes, as `kubectl describe` would show it."""
-    return shorten(message.partition(". ")[0].rstrip(".") + ".", _MAX_MESSAGE_LENGTH, placeholder=" …")
+    sentence = shorten(message.partition(". ")[0].rstrip(".") + ".", _MAX_MESSAGE_LENGTH, placeholder=" …")
+    return f"Reason: {sentence}" if sentence[0].islower() else sentence
 
 
 def _is_deletion(old: Object, new: Object | None) -> bool:
@@ -150,7 +157,8 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
     if old is None:
         return _about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
-        return _about(obj, "The **API server** removed {}, because no finalizer is left.", 1)
+        reason = "it is empty" if obj["kind"] == "Namespace" else "no finalizer is left"
+        return _about(obj, f"The **API server** removed {{}}, because {reason}.", 1)
     if new is None or _is_deletion(old, new):
         return _about(obj, f"{actor} deleted {{}}.", cause=_finalizer_cause(new))
     if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
@@ -185,6 +193,8 @@ def _change(old: Object, new: Object) -> str:
     for path, name in _NAMED_VALUES.items():
         if (value := get_path(new, path)) and value != get_path(old, path):
             return f"set {name} `{value}` in "
+    if field := _changed_field(old.get("spec"), new.get("spec")):
+        return field
     parts = {
         "spec.template": "the Pod template of ",
         "spec.selector": "the selector of ",
@@ -205,6 +215,25 @@ def _change(old: Object, new: Object) -> str:
             if before.get(key) != after[key]:
                 return f"set the {noun} `{entry_text(key, after[key]).replace('{}', '{ }')}` on "
     return "changed "
+
+
+def _changed_field(old: object, new: object) -> str:
+    """Return the words for a change to only one field of a spec, or ""."""
+    changes = []
+    for path, value in all_fields(new):
+        if not isinstance(value, dict | list) and get_path(old, path) != value:
+            text = value if isinstance(value, str) else json.dumps(value)
+            changes.append(f"set `{entry_text(_field_name(path), text).replace('{}', '{ }')}` in ")
+    for path, value in all_fields(old):
+        if value is not None and get_path(new, path) is None and get_path(new, path[:-1]) is not None:
+            changes.append(f"removed `{_field_name(path)}` from ")
+    return changes[0] if len(changes) == 1 else ""
+
+
+def _field_name(path: Path) -> str:
+    """Return the end of a path, from the name before the last, such as `ports[0].port`."""
+    names = [index for index, segment in enumerate(path) if isinstance(segment, str)]
+    return format_path(path[names[-2] :] if len(names) > 1 else path)
 
 
 def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects) -> Event | None:
@@ -292,6 +321,15 @@ def _node_event(actor: str, old: Object, new: Object) -> Event | None:
             words = f"added the taint `{taint}` to" if taint in after else f"removed the taint `{taint}` from"
             return _about(new, f"{actor} {words} {{}}.")
     return None
+
+
+def _route_event(old: Object, new: Object) -> Event | None:
+    condition = scene.acceptance(new)
+    if not condition or condition["status"] == scene.acceptance(old).get("status"):
+        return None
+    if condition["status"] == "True":
+        return _about(new, "The **Gateway** accepted {}.")
+    return _about(new, "The **Gateway** rejected {}.", cause=_first_sentence(condition.get("message", "")))
 
 
 def _endpoints_event(old: Object | None, new: Object, objects: Objects) -> Event | None:

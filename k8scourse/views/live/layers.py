@@ -69,7 +69,10 @@ class LayerStage(Stage):
     def _outcome(self, build: Build) -> str:
         if build.error is not None:
             place = f" at line {build.error.line}" if build.error.line else ""
-            return f"The **builder** failed{place}, so there is no new image. The terminal has the error."
+            last_line = (build.error.log.strip() or build.error.message).splitlines()[-1]
+            # Each layer of the builder puts its own words in front, so the cause is at the end.
+            cause = shorten(": ".join(last_line.split(": ")[-2:]), 100, placeholder=" …").replace("`", "'")
+            return f"The **builder** failed{place}, so there is no new image: `{cause}`."
         sentence = f"The image **{build.tag or 'without a name'}** adds {size_text(build.size)} to its base."
         if not self.hides_causes and (wasted := hidden_bytes(build)):
             return f"{sentence} It still holds {size_text(wasted)} that later layers delete or replace."

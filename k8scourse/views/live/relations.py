@@ -117,7 +117,8 @@ class RoleStage(Stage):
         card = Card("//request", "request", "Request", f"{user}: {action}", "failing", "Forbidden", [place])
         self._request = replace(card, state="ready", status="Allowed") if check.allowed else card
         self._path = ()
-        sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} **{user}** to `{action}` {place}"
+        who = f"the user **{user}**" if user == check.user.name else f"the ServiceAccount **{user}**"
+        sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} {who} to `{action}` {place}"
         if not check.allowed:
             return f"{sentence}, because no binding grants it."
         if (match := find_grant(check.policy, check.user, info)) is None:

@@ -343,6 +343,8 @@ class Stage:
             if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
                 links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
+        if not (notes or self.hides_causes):
+            notes = list(_tolerations(pod))[:1]
         # Only a large request explains where a Pod fits.
         cpu = pod_requests(pod).get("cpu")
         if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes):
@@ -419,6 +421,16 @@ def _top_owner(pod: Object, objects: Objects) -> str:
     return above if above in objects else key
 
 
+def _tolerations(pod: Object) -> Iterator[str]:
+    """Describe the tolerations, without those that Kubernetes adds by itself."""
+    for toleration in pod["spec"].get("tolerations") or ():
+        key = toleration.get("key", "")
+        if not key.startswith("node.kubernetes.io/"):
+            name = toleration.get("value") or key.rpartition("/")[2] or toleration.get("effect") or "all"
+            seconds = toleration.get("tolerationSeconds")
+            yield f"toleration: {name}" + ("" if seconds is None else f", {seconds}s")
+
+
 def _free_capacity(node: Object, pods: list[Object]) -> str:
     allocatable = parse_resources(get_path(node, "status.allocatable") or {})
     free = defaultdict(float, {name: amount.as_float() for name, amount in allocatable.items()})
@@ -430,6 +442,7 @@ def _free_capacity(node: Object, pods: list[Object]) -> str:
 
 
 def _route(route: Object) -> Card:
+    is_rejected = acceptance(route).get("status") == "False"
     hosts = []
     links = []
     for path, value in all_fields(route.get("spec")):
@@ -438,8 +451,18 @@ def _route(route: Object) -> Card:
         elif isinstance(value, dict) and (path[-1] == "service" or path[-2:-1] in (("backendRefs",), ("parentRefs",))):
             kind = "Gateway" if path[0] == "parentRefs" else "Service"
             namespace = value.get("namespace", route["metadata"]["namespace"])
-            links.append((f"{kind}/{namespace}/{value['name']}", "route"))
+            links.append((f"{kind}/{namespace}/{value['name']}", "idle" if is_rejected else "route"))
+    if is_rejected:
+        return replace(card_of(route, "failing", "Not accepted"), links=links)
     return replace(card_of(route, "plain", hosts[0] if hosts else ""), links=links)
+
+
+def acceptance(route: Object) -> Object:
+    """Return the most favorable Accepted condition that a Gateway has given to a route, or {}."""
+    conditions = []
+    for parent in get_path(route, "status.parents") or ():
+        conditions += [condition for condition in parent.get("conditions") or () if condition["type"] == "Accepted"]
+    return max(conditions, key=lambda condition: condition["status"] == "True", default={})
 
 
 def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:

@@ -7,9 +7,10 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
 from k8scourse.views.live.events import enumeration
-from k8scourse.views.live.scene import Objects, label_of, pod_state
+from k8scourse.views.live.scene import Objects, key_beside, label_of, pod_state
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -76,7 +77,22 @@ def _trouble(visits: list[Visit], objects: Objects) -> str:
         return "The **network** drops requests, so they time out."
     if any(visit.outcome == request_trace.REFUSED for visit in failed):
         return "Some requests go to an address at which no server is running."
+    for visit in failed:
+        if visit.outcome == request_trace.NO_ENDPOINTS and visit.path[-1] in objects:
+            return _empty_selector(objects[visit.path[-1]], objects)
     return ""
+
+
+def _empty_selector(service: Object, objects: Objects) -> str:
+    """Return a caption if a Service selects none of the Pods beside it, or ""."""
+    selector = service["spec"].get("selector")
+    pods = [pod for key, pod in objects.items() if key.startswith(key_beside(service, "Pod", ""))]
+    if not (selector and pods):
+        return ""
+    if any(selector.items() <= (pod["metadata"].get("labels") or {}).items() for pod in pods):
+        return ""
+    wanted = ",".join(f"{key}={value}" for key, value in selector.items())
+    return f"The Service **{label_of(service)}** refuses visitors, because no Pod is labeled `{wanted}`."
 
 
 def _error(visit: Visit) -> str:

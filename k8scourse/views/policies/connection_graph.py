@@ -7,13 +7,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from ipaddress import IPv4Address, IPv4Network
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.manifests.lineage import reference
 from k8scourse.analysis.policies.evidence import DirectionEvidence, PolicyExplainer
 from k8scourse.analysis.snapshot import pod_key, workload_name
-from k8scourse.kube.networking.connectivity import find_endpoint
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.verdict import Connection
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 MAX_WORKLOADS = 10
+_MAX_RANGES = 2
 _WIDTH, _CLIENTS, _SERVERS, _BOX = 320, 96, 140, 20
 """The widths of the picture and its two columns, and the height of a box."""
 _EXTERNAL = "outside"
@@ -71,8 +74,12 @@ def connection_graph(
     *,
     port: int | None = None,
     namespaces: Sequence[str] = (),
+    shows_ranges: bool = False,
 ) -> ConnectionGraph:
-    """Evaluate the connections in *after*, the result of applying *text* from the file *source* to *before*."""
+    """Evaluate the connections in *after*, the result of applying *text* from the file *source* to *before*.
+
+    With *shows_ranges*, the outside address ranges that egress rules name are servers too.
+    """
     network, objects = after.view.network, after.view.informers
     workloads = [peer for peer in _workloads(after, port) if not namespaces or peer.group in namespaces]
     shown = workloads[:MAX_WORKLOADS]
@@ -80,7 +87,8 @@ def connection_graph(
     dns = [
         Peer("kube-system", "DNS", endpoint, number, "UDP") for endpoint, number in name_servers(objects, network)[:1]
     ]
-    graph = ConnectionGraph([*shown, internet], [*shown, *dns, internet], [], len(workloads) - len(shown))
+    ranges = _named_ranges(after)[:_MAX_RANGES] if shows_ranges else []
+    graph = ConnectionGraph([*shown, internet], [*shown, *dns, *ranges, internet], [], len(workloads) - len(shown))
     explainer, rows = PolicyExplainer(after), text.split("\n")
     for client in graph.clients:
         for server in shown if client is internet else graph.servers:
@@ -103,6 +111,32 @@ def connection_graph(
             )
             graph.arrows.append(arrow)
     return graph
+
+
+def _named_ranges(cluster: BaseCluster) -> list[Peer]:
+    """Return a peer for each ipBlock of an egress rule that one address outside the cluster can stand for."""
+    peers: dict[str, Peer] = {}
+    for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io"):
+        for rule in policy["spec"].get("egress") or ():
+            port = (rule.get("ports") or [{}])[0]
+            number = port["port"] if isinstance(port.get("port"), int) else 443
+            for target in rule.get("to") or ():
+                if address := _first_address(target.get("ipBlock")):
+                    endpoint = cluster.view.network.at(address)
+                    peer = Peer(_EXTERNAL, target["ipBlock"]["cidr"], endpoint, number, port.get("protocol", "TCP"))
+                    peers.setdefault(address, peer)
+    return [peer for peer in peers.values() if not peer.endpoint.namespace]
+
+
+def _first_address(block: Object | None) -> str:
+    """Return "" for a block that has exceptions, or that the peer for the internet already stands for."""
+    if block is None or block.get("except"):
+        return ""
+    try:
+        network = IPv4Network(block["cidr"], strict=False)
+    except ValueError:
+        return ""
+    return "" if IPv4Address(OUTSIDE_ADDRESS) in network else str(network[0])
 
 
 def _workloads(cluster: BaseCluster, port: int | None) -> list[Peer]:

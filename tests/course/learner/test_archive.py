@@ -102,6 +102,32 @@ def test_edits_on_both_sides_are_kept_and_a_second_restore_changes_nothing(home:
     assert restore_work(archive, home).written == []
 
 
+def work_in_notebook(folder: Path, *commands: str) -> None:
+    attempt = Attempt.open(TASK, folder)
+    for command in commands:
+        attempt.run(command)
+    (log,) = attempt.answers().values()
+    add_cell(folder, f"%%answer {TASK}\n{log}")
+
+
+@pytest.mark.parametrize("is_archive_newer", [False, True])
+def test_an_answer_that_was_continued_is_no_conflict(home: Path, binder: Path, is_archive_newer: bool) -> None:
+    newer, older = (binder, home) if is_archive_newer else (home, binder)
+    work_in_notebook(older, "kubectl create namespace first")
+    work_in_notebook(newer, "kubectl create namespace first", "kubectl create namespace second")
+    restore_work(pack_work(binder)[0], home)
+    assert "namespace second" in (home / NOTEBOOK).read_text("utf-8")
+    assert not list(home.rglob("*.restored*"))
+
+
+def test_answers_that_went_different_ways_are_both_kept(home: Path, binder: Path) -> None:
+    for folder in (home, binder):
+        work_in_notebook(folder, f"kubectl create namespace {folder.name}")
+    restore_work(pack_work(binder)[0], home)
+    assert "namespace home" in (home / NOTEBOOK).read_text("utf-8")
+    assert "namespace binder" in (home / NOTEBOOK).with_suffix(".restored.ipynb").read_text("utf-8")
+
+
 def test_restoring_never_lowers_a_score(home: Path) -> None:
     for best in (12, 3):
         entries = {TASK: {"best": best, "points": 12, "solved": best == 12}}

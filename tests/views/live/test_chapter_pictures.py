@@ -30,7 +30,7 @@ def test_a_claim_outlives_its_deletion_while_a_pod_uses_it() -> None:
 def test_a_request_travels_through_the_binding_that_allows_it() -> None:
     picture = example("RoleGraph")
     story = play(picture, "kubectl auth can-i delete pods --as=ann; kubectl get pods --as=ann")
-    assert_in_order(story, "forbids ann to delete pods", "allows ann to list pods", "support")
+    assert_in_order(story, "forbids the user ann to delete pods", "allows the user ann to list pods", "support")
     assert picture.present["flows"][0]["path"][1:] == (
         "User//ann",
         "RoleBinding/default/support",
@@ -104,3 +104,29 @@ def test_a_diagnosis_shows_no_cause(name: str, script: str, cause: str) -> None:
         picture = example(name, hides_causes=hides_causes)
         shown = play(picture, script) + picture.present["scene"]
         assert (cause in shown) != hides_causes
+
+
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_an_address_range_of_an_egress_rule_is_drawn_apart_from_the_internet(hides_causes: bool) -> None:
+    picture = example("PolicyGraph", hides_causes=hides_causes)
+    spec = "{podSelector: {}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 203.0.113.0/24}}]}]}"
+    policy = f"{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: pay}}, spec: {spec}}}"
+    play(picture, f"echo '{policy}' | kubectl apply -f -")
+    reached = {flow["path"][1] for flow in picture.present["flows"] if flow["answered"]}
+    assert reached == (set() if hides_causes else {"Server//203.0.113.0"})
+
+
+def test_a_route_is_drawn_as_rejected_until_its_gateway_accepts_it() -> None:
+    picture = widgets.LivePicture(example("TrafficSplit").cluster, has_history=False)
+    operation = '[{"path": "/spec/parentRefs/0/sectionName", %s}]'
+    patch = f"kubectl patch $(kubectl get httproute -o name) --type=json -p '{operation}'"
+    assert_in_order(play(picture, patch % '"op": "add", "value": "other"'), "sectionName=other", "rejected")
+    assert "Not accepted" in picture.describe()
+    assert_in_order(play(picture, patch % '"op": "remove"'), "removed parentRefs[0].sectionName", "accepted")
+    assert "Not accepted" not in picture.describe()
+
+
+def test_an_orphan_is_adopted() -> None:
+    picture = example("ObjectGraph")
+    play(picture, "kubectl delete deployment web --cascade=orphan")
+    assert "adopted the ReplicaSet" in play(picture, "kubectl create deployment web --image=nginx:1.27 --replicas=3")

@@ -98,24 +98,6 @@ def test_a_pod_says_that_it_waits_for_its_volumes() -> None:
     )
 
 
-def test_the_map_reports_zones_apart_and_who_is_stuck() -> None:
-    zones = [{"name": f"n{zone}", "labels": {"topology.kubernetes.io/zone": zone}} for zone in "ab"]
-    cluster = Cluster(nodes=zones, addons=["aws-ebs-csi-driver"])
-    head = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "silver"}}
-    cluster.create({**head, "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer"})
-    cluster.apply(CLAIM)
-    for name, node in (("first", "na"), ("second", "nb")):
-        volumes = [{"name": "d", "persistentVolumeClaim": {"claimName": "album"}}]
-        spec = {"nodeSelector": {"kubernetes.io/hostname": node}, "volumes": volumes}
-        spec["containers"] = [{"name": "main", "image": "nginx"}]
-        cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec})
-    data = views.storage_map(cluster).data
-    assert [(place["name"], len(place["volumes"])) for place in data["places"]] == [("a", 1), ("b", 0)]
-    [stuck] = data["waiting"]
-    assert stuck["pod"] == "second"
-    assert "didn't match PersistentVolume's node affinity" in stuck["why"]
-
-
 def test_a_pod_whose_claim_has_no_volume_yet_can_be_explained(cluster: Cluster) -> None:
     head = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "silver"}}
     cluster.create({**head, "provisioner": "nobody.example.com"})
