@@ -10,7 +10,7 @@ from k8scourse.kube.component_helpers.pod_status import pod_condition
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
-from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.storage.well_known import SELECTED_NODE
 from k8scourse.views.live import scene
@@ -224,8 +224,8 @@ def _changed_field(old: object, new: object) -> str:
         if not isinstance(value, dict | list) and get_path(old, path) != value:
             text = value if isinstance(value, str) else json.dumps(value)
             changes.append(f"set `{entry_text(_field_name(path), text).replace('{}', '{ }')}` in ")
-    for path, value in all_fields(old):
-        if value is not None and get_path(new, path) is None and get_path(new, path[:-1]) is not None:
+    for path, _ in all_fields(old):
+        if get_path(new, path) is MISSING and get_path(new, path[:-1]) is not MISSING:
             changes.append(f"removed `{_field_name(path)}` from ")
     return changes[0] if len(changes) == 1 else ""
 
