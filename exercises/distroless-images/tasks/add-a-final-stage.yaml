@@ -73,4 +73,10 @@ walkthrough:
     kubectl get pod trial
   shows: Running 0
 wrong_answers:
+- answer: |
+    echo 'COPY --from=build /app/node_modules ./node_modules' >> Dockerfile
+    echo 'COPY server.js ./' >> Dockerfile
+    docker build -t $(name):1 .
+  fails: [1]
+  misconception: The first stage is always named `build`.
 - {answer: "docker build -t $(name):1 .", fails: [1], misconception: The final stage inherits the files of earlier stages.}

@@ -41,6 +41,8 @@ class BaseImage:
     """Paths at or below which there may be files that `root` does not list."""
     origin: str = ""
     """For a built image, the reference of the registry image that it is based on."""
+    is_assumed: bool = False
+    """Whether nothing is known about the image, not even that it exists."""
 
 
 SCRATCH_IMAGE = BaseImage("scratch", SCRATCH, EMPTY, knows_programs=True)

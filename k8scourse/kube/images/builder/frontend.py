@@ -199,6 +199,7 @@ class _Planner:
                 names = [*(other.name for other in stages.all if other.name), *_COMMON_IMAGES]
                 message = suggest(f"{stage.reference}: {error}", stage.reference, names)
                 raise BuildError(message, start.line, start.end) from None
+            _reject_unknown_stage(stage)
         stage.config = stage.base.config
         stage.done = stage.is_image
 
@@ -223,6 +224,19 @@ class _Planner:
         stage.instructions = [*new, *stage.instructions]
         for instruction in new:
             stages.connect(stage, instruction)
+
+
+def _reject_unknown_stage(stage: Stage) -> None:
+    """Raise BuildError if --from has a plain name that is neither a stage nor a known image."""
+    # Assuming that such an image exists would let a wrong stage name build, which fails with a real registry.
+    is_plain_name = ":" not in stage.reference and "/" not in stage.reference
+    if stage.is_image and is_plain_name and stage.base.is_assumed:
+        message = (
+            f"{stage.reference}: failed to resolve source metadata for {stage.base.reference}: pull access denied, "
+            "repository does not exist or may require authorization "
+            f"(no stage is named {stage.reference}; if you mean an image, add its tag)"
+        )
+        raise BuildError(message, stage.text.start.line, stage.text.start.end)
 
 
 def _normalized_reference(stage: Stage) -> str:

@@ -58,7 +58,8 @@ def _unlisted_base(reference: str) -> BaseImage:
     config = Config(env={"PATH": DEFAULT_PATH}, entrypoint=entrypoint, cmd=cmd, user=image.user)
     # COPY puts a file inside its destination only if that directory exists.
     root = put(EMPTY, parts_of(image.root), Directory()) if image.root else EMPTY
-    return BaseImage(reference, config, root, has_unknown_files=True, size=image.size if image.is_described else 0)
+    size = image.size if image.is_described else 0
+    return BaseImage(reference, config, root, has_unknown_files=True, size=size, is_assumed=not image.is_described)
 
 
 def _not_found(reference: str) -> BuildError:

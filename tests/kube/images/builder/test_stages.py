@@ -63,6 +63,17 @@ def test_what_is_wrong_between_stages(dockerfile: str, line: int | None, message
     assert message in found[1]
 
 
+def test_copying_from_a_wrong_stage_name_fails():
+    line, message = failure(build("FROM scratch AS modules\nFROM scratch\nCOPY --from=build /app /app", images={}))
+    assert line == 3
+    assert "docker.io/library/build:latest" in message
+
+
+@pytest.mark.parametrize("image", ["nginx", "composer:2", "example/tools"])
+def test_copying_from_an_image_needs_no_stage(image: str):
+    assert build(f"FROM scratch\nCOPY --from={image} /etc /etc", images={}).error is None
+
+
 def test_triggers_run_first_in_the_child_and_no_further():
     images = {"b:1": {"files": {"/bin/sh": ""}, "onbuild": ["COPY a /fromimage", "ENV X=1"]}}
     found = build("FROM b:1 AS one\nONBUILD COPY a /fromone\nFROM one AS two\nFROM two", {"a": "1"}, images=images)
