@@ -196,6 +196,13 @@ def test_a_path_has_every_lesson_that_its_lessons_need(only_core: bool) -> None:
     assert not unmet_needs(pages), f"Correct `needs` or `core` in the lessons' metadata: {unmet_needs(pages)}"
 
 
+def test_the_core_path_enters_only_chapters_in_which_it_has_tasks() -> None:
+    for chapter in COURSE:
+        overview = chapter.pages[0]
+        has_core_tasks = any(page.core and page.tasks for page in chapter.pages)
+        assert overview.core == has_core_tasks, f"Correct `lesson.core` in the metadata of {overview.file}."
+
+
 def as_python(code: str) -> str:
     """Return Python that uses and defines the same names as a cell."""
     if re.search(r"^%lesson ", code, re.M):

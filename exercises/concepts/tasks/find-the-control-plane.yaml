@@ -1,7 +1,7 @@
 title: Find the control plane
 variables:
   node: [oak, birch, pine]
-task: You have just been given access to this cluster. Find out where its control plane runs.
+task: You have just been given access to this cluster. Find out where its control plane runs, and save your answer with `echo NAME > node.txt`.
 cluster: {nodes: [$(node), elm, ash]}
 addons: [minikube]
 panels: []
@@ -15,7 +15,7 @@ goals:
   expect: [{output: {stdout: the right node}}]
   hints:
   - The components of the control plane run as Pods in the namespace `kube-system`.
-  - Run `kubectl get pods -n kube-system -o wide`, and save the name with `echo NAME > node.txt`.
+  - Run `kubectl get pods -n kube-system -o wide`, and read the column `NODE`.
 solution: echo $(node) > node.txt
 walkthrough:
 - diagnose: The control plane runs as Pods in `kube-system`. The wide output has the column `NODE`.

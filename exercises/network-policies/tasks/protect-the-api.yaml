@@ -3,7 +3,7 @@ variables:
   name: [albums, catalog, library]
   client: [web, storefront, frontend]
 task: >-
-  The file in the editor is the policy that protects the database. The private API `$(name)` has none yet. Turn the file into a second
+  The file in the editor is the policy that protects the database, `orders`. The private API `$(name)` has none yet. Turn the file into a second
   policy, with another name, for `$(name)`.
 setup:
 - kubectl: run $(client) --image=nginx:1.27-alpine --labels=app=$(client) --port=80 --expose

@@ -3,7 +3,7 @@ variables:
   name: [monitor, watcher, observer]
 task: >-
   `$(name)` reads Pods and their logs. To make it work, somebody granted `view` to the ServiceAccount `default`, so the public web server
-  has that access too.
+  has that access too. The narrower Role `log-reader` exists, but nothing uses it.
 given:
 - apiVersion: rbac.authorization.k8s.io/v1
   kind: RoleBinding

@@ -85,8 +85,8 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     notices = [f"The file {path} of your earlier milestone is left out. {UNPORTABLE}" for path in left_out]
     if taken:
         names = ", ".join(path for path, text in taken.items() if text)
-        which = f"these are reference files: {names}" if own else "you start with the reference files"
-        notices.append(f"You have not solved every earlier milestone, so {which}.")
+        which = f": {names}. Your own versions stay in the milestones that you solved" if own else ""
+        notices.append(f"For optional or unsolved milestones, you get the reference files{which}.")
     return with_starters({**own, **taken}, project.starters, task.raw["files"]), notices
 
 
