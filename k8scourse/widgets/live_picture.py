@@ -9,7 +9,7 @@ import traitlets
 
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.drawing.markup import Html
+from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.events import enumeration
@@ -68,7 +68,8 @@ class LivePicture(CourseWidget):
         return f"<LivePicture {pluralize(nodes, 'node')}, {pluralize(pods, 'pod')}>"
 
     def state(self) -> object:
-        return super().state(), self.cluster.view.side_revisions, self.cluster.view.access_checks
+        view = self.cluster.view
+        return super().state(), view.side_revisions, view.access_checks, view.api_problem
 
     def refresh(self) -> None:
         cluster = self.cluster
@@ -183,8 +184,12 @@ class LivePicture(CourseWidget):
         return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
 
     def _heading(self) -> Html:
-        """Return what a subclass shows above the scene."""
-        return Html("")
+        """Return what stands above the scene. No object can record that the API server is down."""
+        problem = self.cluster.view.api_problem
+        if not problem:
+            return Html("")
+        cause = "" if self._stage.hides_causes else f": {problem}"
+        return element("div", element("b", "The API server is down"), f"{cause}.", class_="k8s-lp-outage")
 
 
 class ChapterPicture(LivePicture):

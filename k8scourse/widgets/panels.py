@@ -94,7 +94,8 @@ class PanelTabs:
 
 def _state(cluster: Cluster) -> object:
     view = cluster.view
-    return cluster, cluster.revision, view.side_revisions, view.access_checks, view.visitors and cluster.now
+    time = view.visitors and cluster.now
+    return cluster, cluster.revision, view.side_revisions, view.access_checks, view.api_problem, time
 
 
 def _namespace_of_last_binding(cluster: Cluster) -> str | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import posixpath
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from textwrap import dedent
@@ -188,7 +189,12 @@ class BaseWorkbench(CourseWidget):
 
     def _file_command(self, path: str) -> tuple[str, str]:
         """Return the label and the command line of the editor's button."""
-        return self.recording.session.file_command(path)
+        session = self.recording.session
+        label, command = session.file_command(path)
+        dockerfile = posixpath.join(posixpath.dirname(path), "Dockerfile")
+        if not label and dockerfile in session.files.texts():
+            return session.file_command(dockerfile)  # The file is a part of the build's context.
+        return label, command
 
     def _files(self) -> list[Message]:
         session = self.recording.session

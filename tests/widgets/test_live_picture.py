@@ -84,3 +84,13 @@ def test_a_selector_without_a_match_and_a_toleration_are_shown_unless_they_are_t
     story = " ".join(captions_after(picture, f"echo '{SERVICE}' | kubectl apply -f -; sleep 10"))
     assert ("app=web" in story) != hides_causes
     assert ("gpu" in picture.describe()) != hides_causes
+
+
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_an_outage_of_the_api_server_is_shown_while_it_lasts(hides_causes):
+    picture = LivePicture(Cluster(addons=["kubeadm"], workspace=MemoryWorkspace()), hides_causes=hides_causes)
+    captions_after(picture, "mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 30")
+    assert "API server" in picture.present["heading"]
+    assert ("etcd" in picture.present["heading"]) != hides_causes
+    captions_after(picture, "mv /root/etcd.yaml /etc/kubernetes/manifests/; sleep 60")
+    assert not picture.present["heading"]

@@ -260,3 +260,10 @@ def test_a_milestone_waits_for_apply_which_opens_the_whole_shop(tmp_path: Path) 
     view.run(next(file["command"] for file in view.state["files"] if file["path"] == "shop/web.yaml"))
     assert view.wait_until_current()["solved"]
     assert attempt.cluster.kubectl("get service web -n shop").ok
+
+
+def test_a_file_beside_a_dockerfile_can_start_the_build() -> None:
+    view = View(Workbench(Cluster(workspace=MemoryWorkspace())))
+    view.run("mkdir app; echo 'FROM scratch' > app/Dockerfile; echo .env > app/.dockerignore; echo hi > notes.txt")
+    buttons = {file["path"]: file["action"] for file in view.state["files"]}
+    assert buttons == {"app/Dockerfile": "Build", "app/.dockerignore": "Build", "notes.txt": ""}

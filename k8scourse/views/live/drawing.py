@@ -89,7 +89,9 @@ class Drawing:
             element("span", kind, class_="k8s-lp-kind") if kind != "Pod" or not card.badges else None,
             element("b", card.label, class_="k8s-lp-long" if len(card.label) > _LABEL_LENGTH else None),
             element("span", badges, class_="k8s-lp-badges", aria_hidden="true") if badges else None,
-            element("span", card.status, class_="k8s-lp-status") if card.status else None,
+            element("span", _breakable(card.status) if card.kind == "Pod" else card.status, class_="k8s-lp-status")
+            if card.status
+            else None,
             [element("span", tag, class_="k8s-lp-tag") for tag in card.tags],
             notes,
             element("span", card.relation, class_="k8s-lp-kind") if card.relation and not self.is_interactive else None,
@@ -117,8 +119,10 @@ class Drawing:
 
 
 def _breakable(text: str) -> list[Child]:
-    """Let a long taint or annotation wrap between its parts, and not inside a word."""
-    first, *rest = re.split(r"(?<=[:=/])(?=\w{4})", text) if len(text) > _NOTE_LENGTH else [text]
+    """Let a long taint, annotation or status wrap between its parts, and not inside a word."""
+    first, *rest = (
+        re.split(r"(?<=[:=/])(?=\w{4})|(?<=Container)(?=[A-Z])", text) if len(text) > _NOTE_LENGTH else [text]
+    )
     return [first, *((Html("<wbr>"), part) for part in rest)]
 
 

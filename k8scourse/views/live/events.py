@@ -51,6 +51,11 @@ _WARNINGS = {
     "Unhealthy": "probed {}, without success.",
 }
 """The reasons of Kubernetes Events about failures and delays that change no object."""
+_DELETION_CAUSES = {
+    "garbage-collector-controller": "It removes the dependents of a deleted owner.",
+    "taint-eviction-controller": "The node has a `NoExecute` taint that is not, or no longer, tolerated.",
+    "ttl-after-finished-controller": "The time in `ttlSecondsAfterFinished` has passed.",
+}
 _NAMED_VALUES = {
     "spec.template.spec.containers[0].image": "the image",
     "spec.resources.requests.storage": "the requested size",
@@ -107,10 +112,8 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
         event = _object_event(actor, old, new, obj)
     else:
         return None
-    if event and author == "garbage-collector-controller" and old and _is_deletion(old, new):
-        return event._replace(cause="It removes the dependents of a deleted owner.")
-    if event and author == "taint-eviction-controller" and old and _is_deletion(old, new):
-        return event._replace(cause="The node has a `NoExecute` taint that is not, or no longer, tolerated.")
+    if event and author in _DELETION_CAUSES and old and _is_deletion(old, new):
+        return event._replace(cause=_DELETION_CAUSES[author])
     # An eviction first writes only a condition.
     if event is None and not author and old and new and old.get("status") == new.get("status"):
         return _about(obj, f"{actor} {_change(old, new)}{{}}.")
@@ -146,7 +149,17 @@ def _finalizer_cause(obj: Object | None) -> str:
     finalizers = get_path(obj, "metadata.finalizers")
     if finalizers and "foregroundDeletion" in finalizers:
         return "In a foreground deletion, the owner stays until its dependents are gone."
+    if finalizers and "orphan" in finalizers:
+        return "With orphaning, its dependents stay."
     return f"The finalizer `{finalizers[0]}` delays the removal." if finalizers else ""
+
+
+def _removal_reason(obj: Object) -> str:
+    if obj["kind"] == "Namespace":
+        return "it is empty"
+    if get_path(obj, "metadata.finalizers[0]") in ("orphan", "foregroundDeletion"):
+        return "it no longer waits for any dependent"
+    return "no finalizer is left"
 
 
 def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
@@ -157,8 +170,7 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
     if old is None:
         return _about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
-        reason = "it is empty" if obj["kind"] == "Namespace" else "no finalizer is left"
-        return _about(obj, f"The **API server** removed {{}}, because {reason}.", 1)
+        return _about(obj, f"The **API server** removed {{}}, because {_removal_reason(old)}.", 1)
     if new is None or _is_deletion(old, new):
         return _about(obj, f"{actor} deleted {{}}.", cause=_finalizer_cause(new))
     if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
@@ -288,7 +300,9 @@ def _status_event(actor: str, old: Object, new: Object) -> Event | None:
     status = pod_status(new)
     if after == "failing" and status != pod_status(old):
         words = _FAILURES.get(status.removeprefix("Init:"), f"reports `{status}` for {{}}.")
-        return _about(new, f"{actor} {words}", 1 if before == "failing" else 2)
+        message = get_path(new, "status.containerStatuses[0].state.waiting.message")
+        cause = _first_sentence(message.partition(" (pod:")[0]) if message and status.startswith("Create") else ""
+        return _about(new, f"{actor} {words}", 1 if before == "failing" else 2, cause)
     if _restarts(new) > _restarts(old):
         return _about(new, f"{actor} restarted a container of {{}}.")
     if after == before:
