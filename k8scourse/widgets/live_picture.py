@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
 _MAX_PREVIEW_STEPS = 500
+_SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 
 
 class LivePicture(CourseWidget):
@@ -187,7 +188,7 @@ class LivePicture(CourseWidget):
         """Return what stands above the scene. No object can record that the API server is down."""
         problem = self.cluster.view.api_problem
         if not problem:
-            return Html("")
+            return element("div", _SYMPTOMS_ONLY, class_="k8s-lp-remark") if self._stage.hides_causes else Html("")
         cause = "" if self._stage.hides_causes else f": {problem}"
         return element("div", element("b", "The API server is down"), f"{cause}.", class_="k8s-lp-outage")
 

@@ -93,4 +93,4 @@ def test_an_outage_of_the_api_server_is_shown_while_it_lasts(hides_causes):
     assert "API server" in picture.present["heading"]
     assert ("etcd" in picture.present["heading"]) != hides_causes
     captions_after(picture, "mv /root/etcd.yaml /etc/kubernetes/manifests/; sleep 60")
-    assert not picture.present["heading"]
+    assert "API server" not in picture.present["heading"]

@@ -25,7 +25,13 @@ export function ending(course, step, navigator) {
     );
   let rows;
   let complete;
-  if (endsChapter) {
+  const overall = course.score(course.path);
+  if (endsChapter && !next && overall.solved === overall.total) {
+    const withTasks = course.path.filter(({ tasks }) => tasks.length > 0);
+    const chapters = new Set(withTasks.map((other) => course.chapterOf(other)).filter(Boolean));
+    rows = [...chapters].map(({ title }) => row(title, true));
+    complete = `You have finished the ${course.pathName.toLowerCase()}`;
+  } else if (endsChapter) {
     const steps = course.pathThrough(chapter).filter(({ tasks }) => tasks.length > 0);
     rows = steps.map((other) => row(other.title, course.isDone(other), () => navigator.moveOn(other.path)));
     complete = `Chapter complete: ${chapter.title}`;
@@ -35,7 +41,6 @@ export function ending(course, step, navigator) {
     complete = chapter?.exercises.includes(step) ? "Exercise complete" : "Lesson complete";
   }
   const incomplete = `${solved} of ${total} solved ${endsChapter ? "in this chapter" : "on this page"}`;
-  const overall = course.score(course.path);
   const onclick = () => navigator.moveOn(next.path);
   const button = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-key": "next", onclick };
   return [
