@@ -63,6 +63,11 @@ def hidden_bytes(build: Build) -> int:
     return sum(one.size for one in _layer_files(build) if one.is_hidden)
 
 
+def hidden_paths(build: Build) -> list[str]:
+    """Return the paths of the files that later layers delete or replace, largest first."""
+    return [one.path for one in sorted(_layer_files(build), key=lambda one: -one.size) if one.is_hidden]
+
+
 class _LayerFile(NamedTuple):
     line: int
     path: str

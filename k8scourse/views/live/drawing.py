@@ -25,6 +25,7 @@ _SHORT_KINDS = {
     "HorizontalPodAutoscaler": "Autoscaler",
     "PersistentVolumeClaim": "Volume claim",
     "PersistentVolume": "Volume",
+    "PodDisruptionBudget": "Disruption budget",
 }
 
 

@@ -106,14 +106,18 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
         event = _node_event(actor, old, new)
     elif obj["kind"] == "ReplicaSet" and author == "deployment-controller" and new:
         return _rollout_event(actor, old, new, objects)
+    elif obj["kind"] == scene.BUDGET and old and new and old.get("spec") == new.get("spec"):
+        return None if author else _budget_event(old, new)
     elif obj["kind"] == "HTTPRoute" and author and old and new:
         return _route_event(old, new)
     elif not author or obj["kind"] in _FOLLOWED_KINDS:
         event = _object_event(actor, old, new, obj)
     else:
         return None
-    if event and author in _DELETION_CAUSES and old and _is_deletion(old, new):
-        return event._replace(cause=_DELETION_CAUSES[author])
+    if event and author and old and _is_deletion(old, new):
+        return event._replace(cause=_deletion_cause(author, old) or event.cause)
+    if event and old is None:
+        return event._replace(cause=_creation_cause(author, obj))
     # An eviction first writes only a condition.
     if event is None and not author and old and new and old.get("status") == new.get("status"):
         return _about(obj, f"{actor} {_change(old, new)}{{}}.")
@@ -145,10 +149,30 @@ def _is_deletion(old: Object, new: Object | None) -> bool:
     return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
 
 
+def _creation_cause(author: str, obj: Object) -> str:
+    if author == "cronjob-controller":
+        return "Its schedule was due."
+    if obj["kind"] == "CustomResourceDefinition":
+        return (
+            f"Objects of the kind `{obj['spec']['names']['kind']}` can now be stored. Only a controller acts on them."
+        )
+    return ""
+
+
+def _deletion_cause(author: str, obj: Object) -> str:
+    if author == "cronjob-controller" and not get_path(obj, "status.active"):
+        return "It keeps only as many finished Jobs as its history limits allow."
+    if obj["kind"] == "PersistentVolume" and get_path(obj, "spec.persistentVolumeReclaimPolicy") == "Delete":
+        return "Its reclaim policy is `Delete`, so the data is lost."
+    return _DELETION_CAUSES.get(author, "")
+
+
 def _finalizer_cause(obj: Object | None) -> str:
     finalizers = get_path(obj, "metadata.finalizers")
     if finalizers and "foregroundDeletion" in finalizers:
         return "In a foreground deletion, the owner stays until its dependents are gone."
+    if finalizers and "kubernetes.io/pvc-protection" in finalizers:
+        return "The finalizer `kubernetes.io/pvc-protection` keeps a claim for as long as a Pod uses it."
     if finalizers and "orphan" in finalizers:
         return "With orphaning, its dependents stay."
     return f"The finalizer `{finalizers[0]}` delays the removal." if finalizers else ""
@@ -335,6 +359,12 @@ def _node_event(actor: str, old: Object, new: Object) -> Event | None:
             words = f"added the taint `{taint}` to" if taint in after else f"removed the taint `{taint}` from"
             return _about(new, f"{actor} {words} {{}}.")
     return None
+
+
+def _budget_event(old: Object, new: Object) -> Event | None:
+    if not get_path(old, "status.disruptionsAllowed") or get_path(new, "status.disruptionsAllowed"):
+        return None
+    return _about(new, "The **API server** grants the last eviction that {} allows. Others must wait for a ready Pod.")
 
 
 def _route_event(old: Object, new: Object) -> Event | None:

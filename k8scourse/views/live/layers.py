@@ -12,7 +12,8 @@ from k8scourse.kube.images.builder.report import size_text
 from k8scourse.kube.images.builder.run_step import OPAQUE
 from k8scourse.kube.images.builder.stages import Stage as BuildStage
 from k8scourse.kube.shell.tree import File, walk
-from k8scourse.views.images.layers import hidden_bytes
+from k8scourse.views.images.layers import hidden_bytes, hidden_paths
+from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
 from k8scourse.views.live.story import MAX_STEPS
 
@@ -44,6 +45,7 @@ class LayerStage(Stage):
         stages = _stages(build)
         start = f" from the base image **{stages[0].reference}**" if stages else ""
         yield News(f"**You** started a build{start}.", is_command=True)
+        follows_cached = False
         for done in build.steps[:MAX_STEPS]:
             self._steps_done += 1
             text = shorten(done.layer.step.text, 60, placeholder=" …")
@@ -53,6 +55,9 @@ class LayerStage(Stage):
                 caption = f"`{text}` is not simulated, so the size of its layer is unknown."
             else:
                 caption = f"The **builder** ran `{text}`, which added a layer of {size_text(done.layer.size)}."
+            if follows_cached and not done.cached:
+                caption += " The cache has no layer for these inputs."
+            follows_cached = done.cached
             yield News(caption, [_key(done.layer.step.line)])
         self._steps_done = len(build.steps) + 1
         yield News(self._outcome(build))
@@ -75,7 +80,8 @@ class LayerStage(Stage):
             return f"The **builder** failed{place}, so there is no new image: `{cause}`."
         sentence = f"The image **{build.tag or 'without a name'}** adds {size_text(build.size)} to its base."
         if not self.hides_causes and (wasted := hidden_bytes(build)):
-            return f"{sentence} It still holds {size_text(wasted)} that later layers delete or replace."
+            paths = enumeration([f"`{path}`" for path in hidden_paths(build)])
+            return f"{sentence} It still holds {paths} ({size_text(wasted)}), which later layers only hide."
         if any(done.layer not in build.layers for done in build.steps):
             return f"{sentence} Of the other stages, it has only what was copied."
         return sentence

@@ -39,7 +39,7 @@ class MetadataStage(OwnerStage):
         if len(levels) == 1:
             rows = max(_PER_COLUMN, ceil(len(levels[0]) / _MAX_COLUMNS))
             levels = [levels[0][start : start + rows] for start in range(0, len(levels[0]), rows)]
-        legend = {"label": "label", "annotation": "annotation"} if levels else {}
+        legend = {"none": "Legend:", "label": "a label", "annotation": "an annotation"} if levels else {}
         hint = "Objects appear here with their labels and annotations."
         return Scene(levels=levels, hint=hint, legend=legend, style="metadata")
 

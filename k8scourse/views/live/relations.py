@@ -12,7 +12,19 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.events import enumeration
-from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage, card_of, is_system, key_beside, key_of
+from k8scourse.views.live.scene import (
+    Card,
+    Flow,
+    News,
+    Objects,
+    Scene,
+    Stage,
+    batch_card,
+    card_of,
+    is_system,
+    key_beside,
+    key_of,
+)
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -52,9 +64,12 @@ class OwnerStage(Stage):
         if obj["kind"] == "Pod":
             notes = [pluralize(len(finalizers), "finalizer")] if finalizers else []
             return replace(self._pod(obj), notes=notes, links=())
+        if obj["kind"] in ("CronJob", "Job"):
+            return replace(batch_card(obj), notes=finalizers)
         replicas = get_path(obj, "spec.replicas")
         return replace(
-            card_of(obj, "plain", f"{replicas} desired" if isinstance(replicas, int) else ""), notes=finalizers
+            card_of(obj, "plain", f"{pluralize(replicas, 'replica')} desired" if isinstance(replicas, int) else ""),
+            notes=finalizers,
         )
 
 
@@ -112,7 +127,10 @@ class RoleStage(Stage):
         """Put a request into the scene, and return its caption."""
         info = check.info
         user = check.user.name.removeprefix("system:serviceaccount:")
-        action = f"{info.verb} {info.resource}/{info.subresource}".removesuffix("/")
+        resource = f"{info.resource}/{info.subresource}".removesuffix("/")
+        action = f"{info.verb} {resource}.{info.group}".removesuffix(".")
+        if info.name:
+            action += f" {info.name}"
         place = f"in {info.namespace}" if info.namespace else "cluster-wide"
         card = Card("//request", "request", "Request", f"{user}: {action}", "failing", "Forbidden", [place])
         self._request = replace(card, state="ready", status="Allowed") if check.allowed else card

@@ -33,7 +33,8 @@ ROUTES = ("Gateway", "Ingress", "HTTPRoute")
 OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "CronJob", "Job", "ReplicaSet")
 SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
 DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
-_KINDS = ("Node", "Pod", "Service", "EndpointSlice", *ROUTES, *OWNERS, *SCALERS, *DATA)
+BUDGET = "PodDisruptionBudget"
+_KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
 _SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
 _SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
 _QUEUE_PLACES = 20
@@ -219,7 +220,7 @@ class Stage:
 
     def tells_about(self, kind: str, author: str) -> bool:
         """Return whether a write by the component *author*, or by a client, gets a caption."""
-        return True
+        return kind != BUDGET or not self.hides_causes
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
@@ -283,6 +284,8 @@ class Stage:
                     scene.owners.append(_scaler(obj, queues.get(key_of(obj)), pods_by_owner.get(key_of(obj), [])))
                     if key_of(obj) in queues and reads_queue(obj):
                         scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
+        if not self.hides_causes:
+            scene.owners.extend(map(_budget, by_kind[BUDGET]))
         return scene
 
     def with_room(self, scene: Scene) -> Scene:
@@ -390,13 +393,8 @@ class Stage:
     def _owner(self, owner: Object, pods: list[Object]) -> Card:
         links = [(key_of(pod), "owns") for pod in pods]
         spec = owner["spec"]
-        if owner["kind"] == "CronJob":
-            return replace(
-                card_of(owner, "plain", "Suspended" if spec.get("suspend") else spec["schedule"]), links=links
-            )
-        if owner["kind"] == "Job":
-            status = f"{get_path(owner, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed"
-            return replace(card_of(owner, "plain", status), links=links)
+        if owner["kind"] in ("CronJob", "Job"):
+            return replace(batch_card(owner), links=links)
         # Counting the Pods keeps the card in step with them. The owner's own status follows a moment later.
         active = [pod for pod in pods if pod_state(pod) != "terminating" and not is_terminal(pod)]
         desired = spec.get("replicas", get_path(owner, "status.desiredNumberScheduled") or 0)
@@ -412,6 +410,23 @@ def card_of(obj: Object, state: State, status: str) -> Card:
     if "deletionTimestamp" in obj["metadata"]:
         return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), "terminating", "Terminating")
     return Card(key_of(obj), obj["metadata"]["uid"], obj["kind"], label_of(obj), state, status)
+
+
+def batch_card(obj: Object) -> Card:
+    """Return the card of a Job or a CronJob."""
+    spec = obj["spec"]
+    if obj["kind"] == "CronJob":
+        return card_of(obj, "plain", "Suspended" if spec.get("suspend") else spec["schedule"])
+    conditions = get_path(obj, "status.conditions") or ()
+    if any(condition["type"] == "Failed" and condition["status"] == "True" for condition in conditions):
+        return card_of(obj, "failing", "Failed")
+    return card_of(obj, "plain", f"{get_path(obj, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed")
+
+
+def _budget(budget: Object) -> Card:
+    allowed = get_path(budget, "status.disruptionsAllowed") or 0
+    card = card_of(budget, "plain" if allowed else "unready", f"allows {pluralize(allowed, 'eviction')}")
+    return replace(card, notes=[f"keeps {get_path(budget, 'status.desiredHealthy') or 0} ready"])
 
 
 def _top_owner(pod: Object, objects: Objects) -> str:

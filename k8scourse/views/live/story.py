@@ -6,10 +6,20 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.analysis.explain.containers import log_excerpt
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.views.live.events import Event, enumeration, event_of
-from k8scourse.views.live.scene import SCALERS, Objects, Stage, is_system, key_of, reads_queue, target_key
+from k8scourse.views.live.scene import (
+    SCALERS,
+    Objects,
+    Stage,
+    controller_key,
+    is_system,
+    key_of,
+    reads_queue,
+    target_key,
+)
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -17,7 +27,7 @@ if TYPE_CHECKING:
 MAX_STEPS = 12
 """The number of steps that can be played within a few seconds."""
 MAX_REVISIONS = 3_000
-_AUTOSCALERS = ("horizontal-pod-autoscaler-controller", "keda-operator")
+_AUTOSCALERS = ("horizontal-pod-autoscaler-controller", "keda-operator", "keda-operator-jobs")
 
 
 class Write(NamedTuple):
@@ -106,13 +116,17 @@ def steps_since(cluster: BaseCluster, revision: int, stage: Stage, *, told: int 
 
 
 def _cause(cluster: BaseCluster, group: _Group, objects: Objects) -> str:
-    """Return the cause that all events of a step share, or what an autoscaler had measured."""
+    """Return the one cause among the events of a step, a crash's log, or what an autoscaler had measured."""
     event = group.events[0]
+    if len(group.events) == 1 and (log := _log_after_crash(cluster, objects.get(event.key))):
+        return log
     if not any(write.key == event.key and write.author in _AUTOSCALERS for write in group.writes):
-        return event.cause if all(other.cause == event.cause for other in group.events) else ""
+        causes = {other.cause for other in group.events} - {""}
+        return causes.pop() if len(causes) == 1 else ""
     queues = queues_at(cluster, objects, group.time)
+    creator = controller_key(objects[event.key]) if event.key.startswith("Job/") and event.key in objects else ""
     for key, scaler in objects.items():
-        if scaler["kind"] not in SCALERS or target_key(scaler) != event.key:
+        if scaler["kind"] not in SCALERS or (target_key(scaler) != event.key and key != creator):
             continue
         # With several metrics, only the autoscaler's own calculation says which one decided.
         if len(scaler["spec"].get("triggers") or scaler["spec"].get("metrics") or ()) != 1:
@@ -123,6 +137,15 @@ def _cause(cluster: BaseCluster, group: _Group, objects: Objects) -> str:
         if usage and (target := get_path(scaler, "spec.metrics[0].resource.target.averageUtilization")):
             return f"The Pods use {usage}% of what they request, and the target is {target}%."
     return ""
+
+
+def _log_after_crash(cluster: BaseCluster, pod: Object | None) -> str:
+    """Quote the log of a Pod whose first container has just failed for the first time, or return ""."""
+    status = get_path(pod, "status.containerStatuses[0]")
+    if pod is None or get_path(status, "state.terminated.reason") != "Error" or "deletionTimestamp" in pod["metadata"]:
+        return ""
+    clause = "" if status.get("restartCount") else log_excerpt(cluster, pod, status)
+    return clause.replace("; it", "It", 1)
 
 
 def _put(objects: dict[str, Object], key: str, obj: Object | None) -> None:

@@ -130,3 +130,22 @@ def test_an_orphan_is_adopted() -> None:
     picture = example("ObjectGraph")
     play(picture, "kubectl delete deployment web --cascade=orphan")
     assert "adopted the ReplicaSet" in play(picture, "kubectl create deployment web --image=nginx:1.27 --replicas=3")
+
+
+@pytest.mark.parametrize(
+    ("script", "cause"),
+    [
+        ("kubectl run db --image=postgres:17; sleep 5", "superuser password"),
+        ("kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 290", "history limits"),
+        (
+            "kubectl create pdb web --selector=app=web --min-available=1; kubectl drain n1 --timeout=20s",
+            "last eviction",
+        ),
+    ],
+)
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_a_caption_gives_the_cause_unless_it_is_to_be_found(script: str, cause: str, hides_causes: bool) -> None:
+    cluster = Cluster(nodes=1, workspace=MemoryWorkspace())
+    cluster.kubectl("create deployment web --image=nginx --replicas=2")
+    picture = widgets.LivePicture(cluster, has_history=False, hides_causes=hides_causes)
+    assert (cause in play(picture, script)) != hides_causes
