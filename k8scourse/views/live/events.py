@@ -61,6 +61,7 @@ _NAMED_VALUES = {
     "spec.resources.requests.storage": "the requested size",
     "spec.persistentVolumeReclaimPolicy": "the reclaim policy",
 }
+_RESTARTED_AT = ("spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt")
 _MAX_VALUE_LENGTH = 26
 _MAX_MESSAGE_LENGTH = 150
 _FAILURES = {
@@ -229,6 +230,8 @@ def _change(old: Object, new: Object) -> str:
     for path, name in _NAMED_VALUES.items():
         if (value := get_path(new, path)) and value != get_path(old, path):
             return f"set {name} `{value}` in "
+    if get_path(new, _RESTARTED_AT) not in (MISSING, get_path(old, _RESTARTED_AT)):
+        return "requested a restart of "
     if field := _changed_field(old.get("spec"), new.get("spec")):
         return field
     parts = {
