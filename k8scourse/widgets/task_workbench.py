@@ -36,6 +36,9 @@ _FINALE = "Finale"
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
 
+_TERMINAL_CHECK_SECONDS = 1.0
+"""After this time, `course check` returns the prompt and leaves the remaining steps to the background."""
+
 _MILESTONE_SUBJECT = "Only your files count. The general goals at the end are checked once the others are met."
 
 _PANEL_FOR_KIND = {
@@ -85,6 +88,7 @@ class TaskWorkbench(BaseWorkbench):
         self._solution: Message | None = None
         self._answer: Message | None = None
         self._answer_signature: object = None
+        attempt.terminal_check = self._check_for_terminal
         if attempt.setting("solved", bool) and not self._is_timed:
             self._check({})
             self._has_feedback = False
@@ -237,6 +241,15 @@ class TaskWorkbench(BaseWorkbench):
             # The search for the cause runs between the learner's requests, so that the terminal stays usable.
             self._live_check = self.attempt.check_in_steps(diagnoses=True)
         self._show_result()
+
+    def _check_for_terminal(self) -> TaskResult | None:
+        deadline = time.monotonic() + _TERMINAL_CHECK_SECONDS
+        self._has_feedback = True
+        self._live_check = None
+        self._continue_live_check()
+        while self._live_check is not None and time.monotonic() < deadline:
+            self._continue_live_check()
+        return self.attempt.result if self._live_check is None else None
 
     def _show_result(self) -> None:
         attempt = self.attempt

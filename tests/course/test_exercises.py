@@ -17,9 +17,11 @@ from typing import Any
 
 import pytest
 
+from k8scourse.course import Attempt
 from k8scourse.course.authoring.help_validation import fault_variants
 from k8scourse.course.authoring.validation import validate_task, variants_of
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.checking.diagnosis.search import UNKNOWN
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, load_task, task_ids
 from k8scourse.course.outline import course_outline
@@ -94,6 +96,12 @@ def test_every_goal_has_a_hint_for_every_fault(name: str) -> None:
     task = find_task(name)
     for variant in variants_of(task, 1):
         assert [goal.id for goal in task.instance(variant).goals if not goal.hints] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*task_ids(), *NAMES])
+def test_the_check_of_an_untouched_task_says_where_to_look(name: str, tmp_path: Path) -> None:
+    assert UNKNOWN not in Attempt.open(name, tmp_path).run("course check").stdout
 
 
 def is_solved_by_fixes(task: Task, variant: Variant, faults: Sequence[Any]) -> bool:

@@ -13,7 +13,7 @@ from k8scourse.course.checking.answer_log import TypedCommand, TypedManifest, ac
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
-from k8scourse.widgets import TaskWorkbench, Workbench
+from k8scourse.widgets import TaskWorkbench, Workbench, task_workbench
 from k8scourse.widgets.panels import PANELS, PanelTabs
 from k8scourse.widgets.workbench import BaseWorkbench
 
@@ -74,6 +74,18 @@ def test_a_cell_or_the_pause_button_stops_the_clock_that_a_command_started() -> 
     view.send("pause", paused=True)
     view.run("kubectl get pods")
     assert view.send("tick")["clock"] == "00:00:00"
+
+
+@pytest.mark.parametrize("seconds", [0, float("inf")])
+def test_course_check_leaves_a_long_search_to_the_background(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seconds: float
+) -> None:
+    monkeypatch.setattr(task_workbench, "_TERMINAL_CHECK_SECONDS", seconds)
+    view = open_task("concepts/find-a-lost-pod", tmp_path)
+    view.run("kubectl create namespace fotos")
+    assert ("fotos" in view.run("course check")["output"]) == (seconds > 0)
+    assert "billing" in view.run("kubectl get namespaces")["output"]
+    assert "fotos" in str(view.wait_until_current()["goals"][0])
 
 
 def test_the_editor_lists_every_file_of_a_project() -> None:

@@ -21,6 +21,7 @@ rules:
   allow: [{kind: Pod, name: $(name), namespace: $(fault.namespace)}]
 goals:
 - goal: A namespace `$(target)` exists.
+  feedback: "`kubectl get namespaces` does not list it."
   expect: [{exists: {kind: Namespace, name: $(target)}}]
   hints:
   - Use `kubectl create namespace`.

@@ -37,6 +37,7 @@ rules:
   allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: The Deployment runs `nginx:1.28`.
+  feedback: "`kubectl get deployments -o wide` shows the image that runs now."
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}}]
   hints:
   - &hint-1 In the output of `kubectl diff -f $(name).yaml`, lines with `-` are in the cluster, and lines with `+` would replace them.

@@ -23,6 +23,7 @@ opening: [kubectl apply -f export.yaml, sleep 60, "kubectl get jobs,pods"]
 wait: 2m
 goals:
 - goal: The Job `export` completes.
+  feedback: "`kubectl describe pods` shows the state of each container. Which one is still running?"
   expect: [{condition: {kind: Job, name: export, type: Complete}}]
   hints:
   - A sidecar stops when the main containers have ended.

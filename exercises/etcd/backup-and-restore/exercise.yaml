@@ -50,6 +50,11 @@ goals:
   explanation: The cluster is in the state of the snapshot.
   feedback: The cluster is not running in the state of the snapshot. Check that the snapshot was saved, that etcd uses the restored directory, and
     that the manifests are in place.
+  causes:
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane}}]
+    text: The scheduler does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane}}]
+    text: The controller manager does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.tea, equals: '3'}
   - absent: {kind: ConfigMap, name: created-later}

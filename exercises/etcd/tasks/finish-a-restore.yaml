@@ -41,6 +41,11 @@ opening: [kubectl get namespaces]
 goals:
 - goal: The whole control plane runs, and `shop` is back with its contents.
   feedback: Which snapshot was restored? Which directory of the node does etcd's static Pod mount? Are all four manifests in place?
+  causes:
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane}}]
+    text: The scheduler does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
+  - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-controller-manager-controlplane}}]
+    text: The controller manager does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
   do: [{shell: "kubectl get configmap prices -n shop -o jsonpath='{.data}'; kubectl get pods -n kube-system -o jsonpath='{..name}' || true"}]
   expect:
   - output: {contains: ["3.75", kube-scheduler, kube-controller-manager]}

@@ -4,6 +4,7 @@ task: Every release of `web` leaves a ReplicaSet behind, and every `kubectl crea
 panels: [Owners, Shop]
 goals:
 - goal: Five minutes after a Job of `archive` has finished, it is gone.
+  feedback: "Start a Job with `kubectl create job trial --from=cronjob/archive`, and look at `kubectl get jobs` after `sleep 400`."
   do:
   - kubectl: create job trial -n shop --from=cronjob/archive
   - run: 5m30s

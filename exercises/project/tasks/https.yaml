@@ -3,6 +3,7 @@ minutes: 10
 task: The staff's password crosses the internet unencrypted. The Secret `shop-tls` has a certificate for `shop.example`. You have also bought the name `photos.example`.
 goals:
 - goal: "`https://shop.example` shows the gallery with that certificate, and HTTP redirects to it."
+  feedback: "`kubectl describe ingress` shows which Secret terminates TLS for which host."
   do:
   - kubectl: "get ingress -n shop -o jsonpath={..secretName}"
   - check: [{output: {contains: shop-tls}}]

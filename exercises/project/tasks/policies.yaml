@@ -6,6 +6,7 @@ files:
   shop/policies.yaml: ""
 goals:
 - goal: A new Pod in `shop` accepts no connections.
+  feedback: "`kubectl get networkpolicies` shows which Pods each policy selects. Would one select a Pod without labels?"
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}

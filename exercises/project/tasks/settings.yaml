@@ -5,6 +5,7 @@ files:
   shop/settings.yaml: ""
 goals:
 - goal: The heading is a name of your choice, from the key `title` of a ConfigMap `settings`.
+  feedback: "Compare `kubectl describe configmap settings` with `Environment` in `kubectl describe deployment web`."
   do:
   - patch: {kind: ConfigMap, namespace: shop, name: settings, patch: {data: {title: Another title}}}
   - kubectl: delete pods -n shop -l app=web

@@ -47,6 +47,7 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: "`helpdesk` can bind `$(role)`, without holding its permissions."
+  feedback: "Repeat the `kubectl create rolebinding` command with `--as=helpdesk`, and read the reply. `kubectl auth can-i --list -n shop --as=helpdesk` shows what the account may do."
   do:
   - kubectl: {command: create rolebinding goal-check -n shop --role=$(role) --user=bob --as=helpdesk, may_fail: true}
   expect:

@@ -43,6 +43,7 @@ rules:
   - {kind: Pod}
 goals:
 - goal: "`n1` accepts no new Pods."
+  feedback: "Look at the STATUS column of `kubectl get nodes`."
   expect:
   - field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}
   hints:

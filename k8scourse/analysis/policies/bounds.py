@@ -114,8 +114,10 @@ class PolicyComparison:
             groups = [part for group in groups for part in (group & sources, group & ~sources) if part]
         for group in sorted(groups, key=lambda mask: mask & -mask):
             if extra := _destinations(sides, group) & ~_destinations(bounds, group):
-                source = self._members(group)[0]
+                sources = self._members(group)
                 destinations = self._members(extra)
+                # If the first destination is also a source, another existing Pod makes the clearer example.
+                source = next((end for end in sources if end.name and end is not destinations[0]), sources[0])
                 yield source, next((end for end in destinations if end is not source), source)
 
     def _members(self, mask: int) -> list[Endpoint]:

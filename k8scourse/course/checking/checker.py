@@ -190,7 +190,7 @@ def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> S
 
     *known* spares the search while only time passes.
     """
-    work = len(snapshot.commands), tuple(snapshot.files.items())
+    work = len(snapshot.commands), snapshot.is_editing, tuple(snapshot.files.items())
     if work not in known:
         known.clear()
     diagnoses = known.setdefault(work, {})

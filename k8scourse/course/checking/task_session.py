@@ -128,6 +128,7 @@ class TaskSession(Session):
         last_result: The exit code and the errors of the last command.
         needs_replace: Whether the last command failed to change an immutable field.
         unsimulated: The programs and features that commands lacked and a real computer may have.
+        keeps_last_change: Whether to fork the cluster after each change. A caller that needs only the end clears it.
 
     Raises:
         BrokenTaskError: If the task's own steps fail.
@@ -156,6 +157,7 @@ class TaskSession(Session):
         self.last_result = Output()
         self.needs_replace = False
         self.unsimulated: list[str] = []
+        self.keeps_last_change = True
         self._is_watched = is_watched
         self._start = starting_state(task, self.instance)
         self._backend = self._start.fork()
@@ -288,7 +290,8 @@ class TaskSession(Session):
         self._record(command, result)
         messages = [_REPLACE_NOTE] if self.needs_replace else []
         # On a node, editing a file can change the cluster without any request.
-        if self._stages and (self._activity() != self._activity_at_last_change or self._is_on_node):
+        has_changed = self._activity() != self._activity_at_last_change or self._is_on_node
+        if self._stages and has_changed and (self.keeps_last_change or len(self._stages) > 1):
             known = {violation.text for violation in self.violations} if self._is_watched else ()
             self._remember_change()
             if self._is_watched:

@@ -6,9 +6,10 @@ import hashlib
 import json
 import re
 import secrets
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
+from functools import partial
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -57,6 +58,7 @@ class Attempt(Recording):
 
     Attributes:
         result: The result of the latest check, which may be out of date; see `is_result_current`.
+        terminal_check: Computes the result for `course check`. A workbench returns None if it is still at work.
 
     Raises:
         BrokenTaskError: If the task's own steps fail.
@@ -81,6 +83,7 @@ class Attempt(Recording):
         self.key = name or progress_key(task.id, variant.seed)
         self.progress = Progress(None if folder is None else Path(folder))
         self.result: TaskResult | None = None
+        self.terminal_check: Callable[[], TaskResult | None] = partial(self.check, diagnoses=True)
         self._result_signature: object = None
         self._evaluations: dict[Work, CheckedWork] = {}
         self._saved_files: object = None

@@ -49,7 +49,9 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
 
 
 def _check(attempt: Attempt) -> str:
-    result = attempt.check(diagnoses=True)
+    result = attempt.terminal_check()
+    if result is None:
+        return "This check takes longer, so it continues in the background. The task panel will show its result."
     lines: list[str] = []
     for goal in goals_of(attempt.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""

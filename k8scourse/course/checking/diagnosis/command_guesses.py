@@ -35,6 +35,8 @@ _REVEALING = {
     "raft": "raft status",
 }
 
+_TAKE_BACK = "Select Undo until that is taken back, or Start over."
+
 
 def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     """Yield the words that differ in corresponding commands, and the missing, misplaced and additional commands."""
@@ -61,7 +63,7 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     for command in typed:
         is_additional = command not in partners.values() and not _edits_file(case.answer, command)
         if is_additional and command.result.ok and not only_reads(command.text):
-            cause = f"Your command {code(command.text)} keeps this goal from being met. Select Undo."
+            cause = f"Your command {code(command.text)} keeps this goal from being met. {_TAKE_BACK}"
             yield Guess(Rank.SURPLUS, (_removal(command),), Diagnosis(cause))
 
 
@@ -155,7 +157,7 @@ def _purpose(case: Case, reference: Snapshot, command: CommandRecord) -> str:
 
 
 def _too_late(command: CommandRecord, following: CommandRecord) -> Guess:
-    cause = f"The order matters: you ran {code(following.text)} before {code(command.text)}. Select Undo."
+    cause = f"The order matters: you ran {code(following.text)} before {code(command.text)}. {_TAKE_BACK}"
     insertion = Change(Target("before", following.start), (), MISSING, command.text)
     return Guess(Rank.WRONG_VALUE, (_removal(command), insertion), Diagnosis(cause))
 

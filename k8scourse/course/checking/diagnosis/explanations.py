@@ -19,6 +19,9 @@ from k8scourse.scenario.findings import FailedAction
 from k8scourse.simulation.engine import StepLimitError
 
 _DENIAL = re.compile(r'User "\S+" cannot \w+ resource "\S+"')
+_STAGED_NOTE = "Check tried the situation of this goal on a copy of your cluster."
+_SELF_EXPLANATORY = ("connect", "connections", "permissions", "failed_requests")
+"""The expectations whose result can be understood without the steps that led to it."""
 _MAX_OBJECTS = 8
 _MAX_LENGTH = 330
 _KINDS_FOR_EXPECTATION = {
@@ -54,7 +57,10 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
                 continue
             if corrected is None or not _persists(corrected, obj, problem):
                 verb = "get" if pod_spec(obj) and "pod" not in problem else "describe"
-                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(obj, verb))
+                # Of two objects of one kind, such as the policies at both ends, show the one with the mistake.
+                mistaken = case.stored.get(suspect, obj)
+                shown = mistaken if mistaken["kind"] == obj["kind"] else obj
+                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(shown, verb))
     return None
 
 
@@ -141,18 +147,30 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     if (word == "output" and not result.expected) or (failure and isinstance(failure.expected, FailedAction)):
         return ""  # It comes from a step that the learner cannot see.
     # A number means little to a learner who has not seen the load or the outage that led to it.
-    is_staged = word != "output" and any("run" not in step.value for step in case.goal.do)
-    if is_staged and word not in ("connect", "connections", "permissions") and (is_own_mistake or case.goal.feedback):
+    is_staged = _is_staged(case)
+    if is_staged and word not in _SELF_EXPLANATORY and (is_own_mistake or case.goal.feedback):
         return ""
     kind = case.expectation.argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
     if not result.found or _is_about_helper(case):
         return ""
+    if word == "layer_bytes":
+        return ""  # The limit is the author's measure for the goal, and no requirement of its own.
     found = sentence(f"Found: {shorten(result.found, _MAX_LENGTH)}")
     waits = [step.value["run"] for step in case.goal.do if "run" in step.value]
-    when = f" after {waits[0]}" if len(waits) == 1 and failure and "check" not in failure.place else ""
-    return f"Expected{when}: {result.expected}. {found}" if result.expected else found
+    when = (
+        f" after {waits[0]}" if len(waits) == 1 and not is_staged and failure and "check" not in failure.place else ""
+    )
+    text = f"Expected{when}: {result.expected}. {found}" if result.expected else found
+    return f"{_STAGED_NOTE} {text}" if is_staged else text
+
+
+def _is_staged(case: Case) -> bool:
+    """Return whether the goal changed its fork before it looked, so that the learner's cluster shows something else."""
+    # The expectation of an output quotes the last command.
+    steps = case.goal.do[:-1] if case.expectation.word == "output" else case.goal.do
+    return any("run" not in step.value for step in steps)
 
 
 def _is_about_helper(case: Case) -> bool:

@@ -150,10 +150,8 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
         old = b64decode(change.old).decode(errors="replace")
         new = new and b64decode(new).decode(errors="replace")
     ending = ", which keeps this goal from being met." if new is MISSING else judgment(case, change.path, old, new)
-    if new is MISSING and change.path[-2:-1] in (("matchLabels",), ("nodeSelector",), ("selector",)):
-        label = ("metadata", "labels", change.path[-1])
-        if all(get_path(obj, label) != old for obj in case.stored.values()):
-            ending = ", but nothing in the cluster has that label."
+    if new is MISSING:
+        ending = _unused_label(case, change.path, old) or ending
     name = get_path(subject.value, (*change.path[:-1], "name")) if change.path[-1] in ("kind", "value") else ""
     predicate = f"has {setting(change.path, old)}{f' for {code(name)}' if name else ''}{ending}"
     if not subject.is_own(change.path):
@@ -161,6 +159,18 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
     if new is MISSING:
         return Rank.SURPLUS, predicate
     return Rank.NEAR_MISS if is_misspelling(old, new) else Rank.WRONG_VALUE, predicate
+
+
+def _unused_label(case: Case, path: Path, value: Any) -> str:
+    """Return the end of a sentence about an entry of a selector that matches no object, or ""."""
+    if path[-2:-1] not in (("matchLabels",), ("nodeSelector",), ("selector",)):
+        return ""
+    if any(get_path(obj, ("metadata", "labels", path[-1])) == value for obj in case.stored.values()):
+        return ""
+    for obj in case.stored.values():
+        if obj["kind"] == "Node" and any(taint["key"] == path[-1] for taint in get_path(obj, "spec.taints") or ()):
+            return f", but no node has that label. {code(path[-1])} is the key of a taint, which selectors ignore."
+    return ", but nothing in the cluster has that label."
 
 
 def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
@@ -305,7 +315,8 @@ def _other_key(case: Case, subject: Subject, surplus: Change, needed: Change) ->
     ending = judgment(case, (), key, wanted)
     if ending == NOT_NEEDED:
         ending = (
-            missing_label(case, (key, surplus.old), (wanted, needed.new))
+            _unused_label(case, surplus.path, surplus.old)
+            or missing_label(case, (key, surplus.old), (wanted, needed.new))
             or f", but {code(key)} is the wrong key for this goal."
         )
     if isinstance(surplus.old, dict) and len(surplus.old) > 1:

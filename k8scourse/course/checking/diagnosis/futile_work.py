@@ -57,7 +57,8 @@ def overruled_work(case: Case) -> Diagnosis | None:
             continue  # It is usual to delete a Pod so that a correction takes effect sooner.
         else:
             cause = f"You deleted the {title(obj)}, but its owner, the {owner_title}, has replaced it with a copy."
-        return case.at_field(cause, written, (), f"kubectl get {obj['kind'].lower()} -A")
+        kind = "pdb" if is_protected and written.obj is None else obj["kind"].lower()
+        return case.at_field(cause, written, (), f"kubectl get {kind} -A")
     return None
 
 
@@ -128,6 +129,9 @@ def ineffective_work(case: Case, unfinished: Target | None) -> Diagnosis | None:
             return case.at_field(cause, written, ())
         subject = Subject.of(case, written)
         for change in compare(written.target, obj, wanted or written.given) if written.given else ():
+            parent = change.path[:-1]
+            if case.has_met_goal and get_path(wanted, parent) and not get_path(written.given, parent):
+                continue  # The solution adds this section too, perhaps for the goal that is met.
             action, reason = _action(case, written, subject, change)
             if action and (reason or not (has_progress or (written.target == unfinished and written.source))):
                 cause = f"You {action}, but that is not enough for this goal. {reason}".strip()

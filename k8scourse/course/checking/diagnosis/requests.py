@@ -57,6 +57,9 @@ class Obstacle(NamedTuple):
 def obstacles(case: Case) -> Iterator[Obstacle]:
     """Yield the rejected files, the failed commands, and the files that were not applied, in this order."""
     answer = case.answer
+    if answer.is_editing:
+        cause = "An edit that you began in the terminal is still open. It counts after **Save and continue**."
+        yield Obstacle(Diagnosis(cause), is_latest=True)
     if misnamed := _misnamed_file(case):
         yield Obstacle(misnamed, is_latest=False)
     unapplied = []
@@ -187,6 +190,10 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
         reason = f"{code(field[-1])} must be a string: put its value in quotation marks"
     elif str(get_path(document.value, field)).strip("<>").lower() in ("none", "unset"):
         reason = f"{code(get_path(document.value, field))} is read as a name here. It does not mean that there is none"
+    elif limit := re.search(r"memory limit of (\d+m)\b", reason):
+        reason = f"the memory limit {code(limit[1])} is below the request, because `m` means thousandths of a byte"
+        if "resources" in field:
+            field = (*field[: field.index("resources") + 1], "limits", "memory")
     elif (result.status or {}).get("reason") == "AlreadyExists":
         reason += " `kubectl create` does not change an existing object, but `kubectl apply` does"
     command = f"kubectl apply --dry-run=server -f {shlex.quote(path)}"
@@ -314,6 +321,8 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
 
 def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
     cause = f"Your {code(command_name(command.text) or command.text)} command failed: {_error_text(command.result)}"
+    if any(word == "&&" or word.endswith(";") for word in split_words(command.text)):
+        cause = f"One of the commands in your line failed: {_error_text(command.result)}"
     if command.text.startswith("$ "):
         cause = "Your command begins with `$`, which is the shell's prompt. Type it without the `$`."
     elif command.result.is_unknown_command and is_misspelling(command.result.missing, "kubectl"):
@@ -322,6 +331,9 @@ def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
         cause += " To change such a field, delete the object and create it again."
     status = command.result.status or {}
     details = status.get("details") or {}
+    is_own = any(one.is_new and one.latest["metadata"]["name"] == details.get("name") for one in case.objects.values())
+    if status.get("reason") == "AlreadyExists" and is_own:
+        cause += " To create it differently, select Undo until the first one is gone."
     if status.get("reason") != "NotFound":
         return at_command(cause, command)
     resource = details.get("kind", "")

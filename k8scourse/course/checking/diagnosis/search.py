@@ -51,7 +51,7 @@ _DIRECT_COMMANDS = (
 )
 """Commands whose whole effect is in the objects that they write."""
 _MAX_REFERENCES = 4
-_UNKNOWN = "This goal is not met yet."
+UNKNOWN = "This goal is not met yet."
 
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
@@ -61,7 +61,7 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
         return (yield from search(case, Trials(case)))
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
-        return Diagnosis(case.goal.feedback or _UNKNOWN)
+        return Diagnosis(case.goal.feedback or UNKNOWN)
 
 
 def _search_among_problems(case: Case, trials: Trials) -> Steps[Diagnosis]:
@@ -107,29 +107,26 @@ def _unfinished(case: Case, trials: Trials, guess: Guess | None) -> Diagnosis:
     is_shown = guess is not None and (not case.hides_faults or _is_in_goal_text(case, guess))
     remaining = _with_effect(case, trials, guess) if guess and is_shown else _symptom(case)
     if overruled := overruled_work(case) or bypassed_file(case):
-        return replace(overruled, effect=remaining.cause.removeprefix(_UNKNOWN))
+        return replace(overruled, effect=remaining.cause.removeprefix(UNKNOWN))
     if futile := ineffective_work(case, guess.changes[0].target if guess and is_shown else None) or ineffective_command(
         case
     ):
         if is_shown:
             return replace(remaining, effect=futile.cause)
-        return replace(futile, effect=remaining.cause.removeprefix(_UNKNOWN), command=remaining.command)
+        return replace(futile, effect=remaining.cause.removeprefix(UNKNOWN), command=remaining.command)
     if guess is not None and not is_shown:
         target = guess.changes[0].target
         cause = "A step is still missing."
         if target.kind == "object":
-            where = (
-                f"another part of the {title(case.objects[target.key].latest)}"
-                if target.key in case.objects
-                else "an object that you have not changed"
-            )
-            cause = f"This goal needs a change to {where}."
+            cause = "This goal needs a change to an object that you have not changed."
+            if target.key in case.objects:
+                cause = f"This goal needs a further change to the {title(case.objects[target.key].latest)}."
         elif target.kind != "before":
             cause = "This goal needs a change to a line that you have left as it was."
         if not case.has_met_goal and (progress := correct_work(case)):
             cause = f"{progress} is right, but there is more than one problem. {cause}"
         return replace(
-            remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".removeprefix(_UNKNOWN).strip()
+            remaining, cause=cause, effect=f"{remaining.cause} {remaining.effect}".removeprefix(UNKNOWN).strip()
         )
     return remaining
 
@@ -325,5 +322,5 @@ def _symptom(case: Case) -> Diagnosis:
         return Diagnosis(TIMING_NOTE, observation(case))
     if explained := explanation(case, None):
         return replace(explained, effect=observation(case))
-    texts = [text for text in (observation(case), case.goal.feedback) if text] or [_UNKNOWN]
+    texts = [text for text in (observation(case), case.goal.feedback) if text] or [UNKNOWN]
     return Diagnosis(texts[0], effect="".join(texts[1:]), command=revealing_command(case))

@@ -77,6 +77,7 @@ class Snapshot:
         self.cluster = session.cluster
         self.actions = list(session.actions)
         self.commands = list(session.commands)
+        self.is_editing = session.terminal.editor is not None
         self.edits = session.edits()
         self.steps = session.cluster.view.steps - session.first_step
         self.namespace = session.cluster.control.kube_config().namespace
@@ -206,6 +207,11 @@ class Case:
         return objects
 
     @cached_property
+    def _visible_objects(self) -> dict[str, Object]:
+        # The goals of a project deploy its files, which the learner may not have done.
+        return stored_objects(self.answer.cluster) if self.answer.task.project else self.stored
+
+    @cached_property
     def visible_text(self) -> str:
         """What the learner has read."""
         instance = self.runner.instance
@@ -251,12 +257,14 @@ class Case:
 
     def at_field(self, cause: str, written: WrittenObject, path: Path, command: str = "") -> Diagnosis:
         """Return a diagnosis that points to the line or the command that set a field."""
-        if not command and written.target.key in self.stored:
+        if not command and written.target.key in self._visible_objects:
             command = inspect_command(written.latest)
         if written.source is not None:
-            line = written.source.document.positions.nearest(path or ("metadata", "name")).line
+            document = written.source.document
+            is_stated = bool(path) and path[0] in document.value
+            line = document.positions.nearest(path if is_stated else ("metadata", "name")).line
             diagnosis = self.answer.at_line(cause, written.source.file, line, command)
-            return replace(diagnosis, source=object_id(written.source.document.value), field=format_path(path))
+            return replace(diagnosis, source=object_id(document.value), field=format_path(path))
         typed = self.command_for(written, path)
         return at_command(cause, typed, command) if typed else Diagnosis(cause, command=command)
 
@@ -271,7 +279,7 @@ class Case:
 
 @lru_cache(maxsize=32)
 def _replayed(solution: Submitted) -> Snapshot | None:
-    replay = Replay(solution.task, solution.variant, solution.entries, Effort())
+    replay = Replay(solution.task, solution.variant, solution.entries, Effort(), keeps_last_change=False)
     return None if replay.is_too_long else Snapshot(replay.session)
 
 

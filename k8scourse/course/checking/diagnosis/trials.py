@@ -118,7 +118,7 @@ class Trials:
             checkpoint = session.checkpoints()[-1]
             if not _is_stuck(session, files):
                 objects = {} if moment else by_commands
-        checkpoint = self._fork(checkpoint, objects, files)
+        checkpoint = self._edited_checkpoint(checkpoint, objects, files)
         work = work._replace(checkpoint=checkpoint, dockerfile=files.get("Dockerfile", work.dockerfile))
         ignored = [obj for obj in case.runner.ignored if Target("object", object_id(obj)) not in changes]
         runner = GoalRunner(answer.task, work, case.runner.effort, ignored)
@@ -178,6 +178,7 @@ class Trials:
         """Run the edited log, and correct *objects* before the action with the index *moment*."""
         answer = self._case.answer
         session = TaskSession(answer.task, answer.variant, is_watched=False)
+        session.keeps_last_change = False
         session.max_action_steps = _MAX_REPLAYED_STEPS
         try:
             for index, entries in enumerate(self._edited_log(changes, files)):
@@ -217,8 +218,10 @@ class Trials:
                 entries += answer.actions[index : index + 1]
             yield entries
 
-    def _fork(self, checkpoint: Checkpoint, changes: Changes, files: Mapping[str, str]) -> Checkpoint:
-        backend = checkpoint.backend.fork()
+    def _edited_checkpoint(self, checkpoint: Checkpoint, changes: Changes, files: Mapping[str, str]) -> Checkpoint:
+        # The last checkpoint of a replay is already a fork that nothing else uses.
+        is_shared = checkpoint is self._case.runner.work.checkpoint
+        backend = checkpoint.backend.fork() if is_shared else checkpoint.backend
         backend.cluster.limit_steps(_MAX_REPLAYED_STEPS)
         for path, text in files.items():
             backend.cluster.workspace.write_text(path, text)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 from k8scourse.course import Attempt
+from k8scourse.course.checking import checker
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.checking.diagnosis import search, trials
 from k8scourse.course.checking.result import Diagnosis, TaskResult
@@ -16,6 +19,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import parse_handout, serialize_handout
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.session.actions import Action
 
 TASK = """\
 title: Publish the shop
@@ -59,6 +63,7 @@ def diagnose(task: Task, answer: str) -> Diagnosis:
     ("name", "right", "wrong", "named", "secret"),
     [
         ("concepts/set-resources", "250m", "250", "cpu: 250", "250m"),
+        ("taints/keep-pods-in-a-pool", "pool: secure", 'hardened: "true"', "key of a taint", "wrong key"),
         ("concepts/create-a-service", " --target-port=8080", "", "--target-port", "8080"),
         ("concepts/save-filtered-output", " > failing.txt", "", "`>`", "grep"),
         ("concepts/turn-into-a-sidecar", "restartPolicy: Always", "", "restartPolicy", "Always"),
@@ -206,6 +211,50 @@ def test_an_exam_has_a_diagnosis_only_when_it_is_graded(own_task: Task, tmp_path
     attempt.run(solution_of(own_task).replace("media", "Media"))
     assert attempt.check(diagnoses=True).goals[0].diagnosis is None
     assert "Media" in diagnose(exam, attempt.answers()[""]).cause
+
+
+def test_independent_goals_are_searched_again_only_after_new_work(
+    own_task: Task, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    task = replace(own_task, raw={**own_task.raw, "independent_goals": True, "goals": own_task.raw["goals"] * 2})
+    searches = Mock(wraps=search.diagnose)
+    monkeypatch.setattr(checker, "diagnose", searches)
+    attempt = Attempt(task, task.variant(SELF_STUDY), tmp_path)
+    attempt.check(diagnoses=True)
+    attempt.check(diagnoses=True)
+    assert searches.call_count == 2
+    attempt.run("kubectl run")
+    attempt.check(diagnoses=True)
+    assert searches.call_count == 4
+
+
+def test_a_value_that_the_goal_plants_is_not_mentioned() -> None:
+    task = find_task("project/orders")
+    copied_password = load_solution(task).wrong[1].answer
+    text = str(diagnose(task, copied_password))
+    assert "shop/orders.yaml" in text
+    assert "from-the-secret" not in text
+
+
+def test_an_open_edit_is_named_until_it_ends(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/repair-a-service", tmp_path)
+    untouched = diagnosis_of(attempt.check(diagnoses=True))
+    attempt.run("kubectl edit service web")
+    assert "Save" in diagnosis_of(attempt.check(diagnoses=True)).cause
+    attempt.do(Action("cancel"))
+    assert diagnosis_of(attempt.check(diagnoses=True)) == untouched
+
+
+def test_a_value_that_meets_another_goal_is_not_blamed() -> None:
+    task = find_task("project/safe-updates")
+    without_hook = re.sub(r" +lifecycle:\n.*\n.*\n.*\n", "", solution_of(task))
+    assert "256Mi" not in str(diagnose(task, without_hook.replace("128Mi", "256Mi")))
+
+
+def test_the_first_command_of_a_line_is_not_blamed_for_a_later_one(own_task: Task) -> None:
+    cause = diagnose(own_task, "kubectl create namespace other; kubectl delete pod nowhere").cause
+    assert "nowhere" in cause
+    assert "kubectl create" not in cause
 
 
 def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
