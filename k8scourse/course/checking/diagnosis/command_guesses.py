@@ -35,6 +35,7 @@ _REVEALING = {
     "raft": "raft status",
 }
 
+_WAITS = ("sleep", "raft run")
 _TAKE_BACK = "Select Undo until that is taken back, or Start over."
 
 
@@ -47,6 +48,10 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     position = len(case.answer.actions)
     following = None
     guesses: list[Guess] = []
+    final_wait = partners.get(needed[-1].start) if needed and command_name(needed[-1].text) in _WAITS else None
+    if final_wait and any(partner.start > final_wait.start for partner in partners.values()):
+        # If waiting once more is enough, the order of the earlier commands was no mistake.
+        yield _missing(case, reference, needed[-1], position, None)._replace(rank=Rank.NEAR_MISS)
     for command in reversed(needed):
         partner = partners.get(command.start)
         if partner is None:
@@ -153,7 +158,7 @@ def _purpose(case: Case, reference: Snapshot, command: CommandRecord) -> str:
         if step in range(command.start, command.end) and path in case.stated_words:
             return f"you have not saved {code(path)}"
     name = command_name(command.text)
-    return "the cluster needs more time" if name in ("sleep", "raft run") else f"you have not run {code(name)}"
+    return "the cluster needs more time" if name in _WAITS else f"you have not run {code(name)}"
 
 
 def _too_late(command: CommandRecord, following: CommandRecord) -> Guess:
@@ -200,6 +205,9 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
     flag, wanted = flag_and_value(change.new)
     if change.old is not MISSING:
         written = flag_and_value(change.old)[1]
+        if flag == "--data-dir" and wanted not in case.stated_words:
+            # The directory is the learner's choice, so the manifest may be what remains to be changed.
+            return Rank.WRONG_VALUE, f"restored into {code(written)}. The manifest of etcd must mount that directory."
         if "=" in written and "=" in wanted and "!=" not in written + wanted:
             differing = zip(written.split("=", 1), wanted.split("=", 1), strict=True)
             key = written.partition("=")[0]

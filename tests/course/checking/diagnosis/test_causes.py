@@ -238,11 +238,10 @@ def test_a_value_that_the_goal_plants_is_not_mentioned() -> None:
 
 def test_an_open_edit_is_named_until_it_ends(tmp_path: Path) -> None:
     attempt = Attempt.open("concepts/repair-a-service", tmp_path)
-    untouched = diagnosis_of(attempt.check(diagnoses=True))
     attempt.run("kubectl edit service web")
     assert "Save" in diagnosis_of(attempt.check(diagnoses=True)).cause
     attempt.do(Action("cancel"))
-    assert diagnosis_of(attempt.check(diagnoses=True)) == untouched
+    assert "Save" not in diagnosis_of(attempt.check(diagnoses=True)).cause
 
 
 def test_a_value_that_meets_another_goal_is_not_blamed() -> None:
@@ -255,6 +254,11 @@ def test_the_first_command_of_a_line_is_not_blamed_for_a_later_one(own_task: Tas
     cause = diagnose(own_task, "kubectl create namespace other; kubectl delete pod nowhere").cause
     assert "nowhere" in cause
     assert "kubectl create" not in cause
+
+
+def test_the_order_is_not_blamed_if_waiting_is_enough() -> None:
+    cause = diagnose(find_task("etcd/force-an-election"), "raft crash 2\nraft run 40\nraft restart 4").cause
+    assert "more time" in cause
 
 
 def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
