@@ -79,11 +79,12 @@ def test_a_ready_pod_that_refuses_requests_gets_a_step_and_so_does_the_recovery(
 @pytest.mark.parametrize("hides_causes", [False, True])
 def test_a_selector_without_a_match_and_a_toleration_are_shown_unless_they_are_to_be_found(cluster, hides_causes):
     picture = LivePicture(cluster, hides_causes=hides_causes)
+    cluster.kubectl("taint node n1 gpu:NoSchedule")
     tolerant = '{"spec": {"tolerations": [{"key": "gpu", "operator": "Exists"}]}}'
     cluster.kubectl(f"run web --image=nginx --overrides='{tolerant}'")
     story = " ".join(captions_after(picture, f"echo '{SERVICE}' | kubectl apply -f -; sleep 10"))
     assert ("app=web" in story) != hides_causes
-    assert ("gpu" in picture.describe()) != hides_causes
+    assert ("tolerates gpu" in picture.describe()) != hides_causes
 
 
 @pytest.mark.parametrize("hides_causes", [False, True])

@@ -165,10 +165,9 @@ export class Picture {
   /** A story plays faster than it can be read, so a picture with enough room lists all its captions. */
   #drawList(index) {
     this.list.hidden = this.steps.hidden || Boolean(this.model.get("present").is_recording);
-    if (this.list.hidden) return;
     select(this.list)
       .selectAll("li")
-      .data(this.#story, (step) => step.number)
+      .data(this.list.hidden ? [] : this.#story, (step) => step.number)
       .join((enter) => enter.append("li").html((step) => `<span>${step.caption}</span>`))
       .attr("aria-current", (_, position) => (position === index ? "step" : null))
       .on("click", (_, step) => this.#go(this.#story.indexOf(step) - this.#index));

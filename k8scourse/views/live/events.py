@@ -181,7 +181,7 @@ def _finalizer_cause(obj: Object | None) -> str:
 
 def _removal_reason(obj: Object) -> str:
     if obj["kind"] == "Namespace":
-        return "it is empty"
+        return "all its objects are now deleted"
     if get_path(obj, "metadata.finalizers[0]") in ("orphan", "foregroundDeletion"):
         return "it no longer waits for any dependent"
     return "no finalizer is left"

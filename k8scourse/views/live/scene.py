@@ -14,6 +14,7 @@ from k8scourse.analysis.snapshot import workload_name
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.taints import taint_text
+from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
@@ -213,6 +214,7 @@ class Stage:
     _places: dict[str, int] = field(default_factory=dict)
     _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
+    _taints: Sequence[Object] = ()
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -258,6 +260,7 @@ class Stage:
             pods_by_owner.setdefault(_top_owner(pod, objects), []).append(pod)
             self._color(pod)
 
+        self._taints = [taint for node in by_kind["Node"] for taint in get_path(node, "spec.taints") or ()]
         is_grouped = len(by_kind["Pod"]) > MAX_PODS
         scene = Scene(unscheduled=self._pod_cards(pods_by_node.get("", []), is_grouped))
         places: dict[str, int] = {}
@@ -347,7 +350,7 @@ class Stage:
                 links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
         if not (notes or self.hides_causes):
-            notes = list(_tolerations(pod))[:1]
+            notes = _tolerated(pod, self._taints)
         # Only a large request explains where a Pod fits.
         cpu = pod_requests(pod).get("cpu")
         if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes):
@@ -436,14 +439,16 @@ def _top_owner(pod: Object, objects: Objects) -> str:
     return above if above in objects else key
 
 
-def _tolerations(pod: Object) -> Iterator[str]:
-    """Describe the tolerations, without those that Kubernetes adds by itself."""
-    for toleration in pod["spec"].get("tolerations") or ():
-        key = toleration.get("key", "")
-        if not key.startswith("node.kubernetes.io/"):
-            name = toleration.get("value") or key.rpartition("/")[2] or toleration.get("effect") or "all"
-            seconds = toleration.get("tolerationSeconds")
-            yield f"toleration: {name}" + ("" if seconds is None else f", {seconds}s")
+def _tolerated(pod: Object, taints: Sequence[Object]) -> list[str]:
+    """Return a note about the taints that a Pod tolerates, if there are any."""
+    notes = set()
+    for taint in taints:
+        if matching := matching_tolerations([taint], pod["spec"].get("tolerations") or ()):
+            seconds = min_toleration_seconds(matching)
+            notes.add(taint["key"].rpartition("/")[2] + ("" if seconds is None else f" {seconds}s"))
+    if len(notes) > 1:
+        return [f"tolerates {len(notes)} taints"]
+    return [f"tolerates {note}" for note in notes]
 
 
 def _free_capacity(node: Object, pods: list[Object]) -> str:

@@ -39,8 +39,8 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
     if visitors is None:
         return None
     visits = cluster.view.visits(time if is_result else time - SECOND // visitors.config.rate)
-    # One failure among many successes is what a learner needs to notice.
-    shown = min(visits, key=lambda visit: visit.is_answered, default=None)
+    # One failure among many successes is what a learner needs to notice. A page should name a Pod that is drawn.
+    shown = min(visits, key=lambda visit: (visit.is_answered, not _reaches_ready_pod(visit, objects)), default=None)
     moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
     answered, failed = visitors.counts(time)
     seconds = (answered + failed) // visitors.config.rate
