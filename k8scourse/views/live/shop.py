@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 NAMESPACE = "shop"
 INTRUDER = "Pod/default/intruder"
 _QUEUE_PLACES = 60
+_MAX_NOTE_LENGTH = 14
+"""A longer note would cover the neighboring Pod."""
 _CLIENTS = ("Pod/default/visitor", "Pod/studio/photographer")
 
 
@@ -83,4 +85,5 @@ def _small_pod(pod: Card) -> Card:
     if pod.key == INTRUDER:
         return replace(pod, state="failing", status="default", badges=[Badge("!", 4, True)])
     status = "Starting" if pod.state == "starting" else pod.status
-    return replace(pod, label=pod.label.partition("-…")[0], status=status)
+    notes = [note for note in pod.notes if len(note) <= _MAX_NOTE_LENGTH]
+    return replace(pod, label=pod.label.partition("-…")[0], status=status, notes=notes)
