@@ -154,9 +154,8 @@ def _creation_cause(author: str, obj: Object) -> str:
     if author == "cronjob-controller":
         return "Its schedule was due."
     if obj["kind"] == "CustomResourceDefinition":
-        return (
-            f"Objects of the kind `{obj['spec']['names']['kind']}` can now be stored. Only a controller acts on them."
-        )
+        kind = obj["spec"]["names"]["kind"]
+        return f"Objects of the kind `{kind}` can now be stored. Nothing happens to them without a controller."
     return ""
 
 
@@ -331,7 +330,9 @@ def _status_event(actor: str, old: Object, new: Object) -> Event | None:
         cause = _first_sentence(message.partition(" (pod:")[0]) if message and status.startswith("Create") else ""
         return _about(new, f"{actor} {words}", 1 if before == "failing" else 2, cause)
     if _restarts(new) > _restarts(old):
-        return _about(new, f"{actor} restarted a container of {{}}.")
+        policy = f"The restart policy is `{new['spec']['restartPolicy']}`."
+        is_first = _restarts(new) == 1 and new["spec"]["restartPolicy"] != "Never"
+        return _about(new, f"{actor} restarted a container of {{}}.", cause=policy if is_first else "")
     if after == before:
         return None
     if before == "starting" and after in ("ready", "unready"):
@@ -367,7 +368,9 @@ def _node_event(actor: str, old: Object, new: Object) -> Event | None:
 def _budget_event(old: Object, new: Object) -> Event | None:
     if not get_path(old, "status.disruptionsAllowed") or get_path(new, "status.disruptionsAllowed"):
         return None
-    return _about(new, "The **API server** grants the last eviction that {} allows. Others must wait for a ready Pod.")
+    return _about(
+        new, "The **API server** grants the last eviction that {} allows for now. Others must wait for a ready Pod."
+    )
 
 
 def _route_event(old: Object, new: Object) -> Event | None:

@@ -55,6 +55,9 @@ class LayerStage(Stage):
                 caption = f"`{text}` is not simulated, so the size of its layer is unknown."
             else:
                 caption = f"The **builder** ran `{text}`, which added a layer of {size_text(done.layer.size)}."
+            paths = [f"`{path}`" for path, node in walk(done.layer.files) if isinstance(node, File)]
+            if text.startswith("COPY") and 0 < len(paths) <= _MAX_FILES and not (done.cached or self.hides_causes):
+                caption += f" It holds {', '.join(sorted(paths))}."
             if follows_cached and not done.cached:
                 caption += " The cache has no layer for these inputs."
             follows_cached = done.cached

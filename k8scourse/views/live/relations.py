@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 _BOOKKEEPING = ("Event", "Lease", "Endpoints")
 _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
 _ROLES = ("Role", "ClusterRole")
+_VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 _MAX_RULES = 4
 
 
@@ -138,7 +139,8 @@ class RoleStage(Stage):
         who = f"the user **{user}**" if user == check.user.name else f"the ServiceAccount **{user}**"
         sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} {who} to `{action}` {place}"
         if not check.allowed:
-            return f"{sentence}, because no binding grants it."
+            near_miss = "" if self.hides_causes else _near_miss(check)
+            return f"{sentence}, because no bound rule matches. {near_miss}".rstrip()
         if (match := find_grant(check.policy, check.user, info)) is None:
             return f"{sentence}."
         binding, entry, role = match.grant
@@ -188,6 +190,22 @@ def _role(key: str, objects: Objects) -> Card:
     if len(rules) > _MAX_RULES:
         return replace(named(key, objects), notes=[pluralize(len(rules), "rule")])
     return replace(named(key, objects), notes=list(map(_rule_text, rules)))
+
+
+def _near_miss(check: AccessCheck) -> str:
+    """Return a sentence about a request that differs in one part and would be allowed, or ""."""
+    info = check.info
+
+    def is_allowed(**changes: str) -> bool:
+        return find_grant(check.policy, check.user, replace(info, **changes)) is not None
+
+    if info.group and is_allowed(group=""):
+        return f"The rule for `{info.resource}` lacks the API group `{info.group}`."
+    if verbs := [f"`{verb}`" for verb in _VERBS if is_allowed(verb=verb)]:
+        return f"The rules allow {enumeration(verbs)}, but not `{info.verb}`."
+    if info.subresource and is_allowed(subresource="", verb="get"):
+        return f"A rule for `{info.resource}` does not include its subresources."
+    return ""
 
 
 def _rule_text(rule: Object) -> str:

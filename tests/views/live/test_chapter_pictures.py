@@ -30,7 +30,9 @@ def test_a_claim_outlives_its_deletion_while_a_pod_uses_it() -> None:
 def test_a_request_travels_through_the_binding_that_allows_it() -> None:
     picture = example("RoleGraph")
     story = play(picture, "kubectl auth can-i delete pods --as=ann; kubectl get pods --as=ann")
-    assert_in_order(story, "forbids the user ann to delete pods", "allows the user ann to list pods", "support")
+    assert_in_order(
+        story, "forbids the user ann to delete pods", "get and list", "allows the user ann to list pods", "support"
+    )
     assert picture.present["flows"][0]["path"][1:] == (
         "User//ann",
         "RoleBinding/default/support",
