@@ -46,8 +46,8 @@ export class ShellTerminal {
   /**
    * @param {HTMLElement} host
    * @param {Record<string, any>} options `send(kind, request)` calls the kernel. `editor` is a FileEditor.
-   *   `onOpen()` is called once the terminal can take the focus, `onInput()` for each key, and `onCommand(line)` for
-   *   each entered line.
+   *   `onOpen()` is called once the terminal can take the focus, `onInput()` for each key or restored history, and
+   *   `onCommand(line)` for each entered line.
    */
   constructor(host, { libraries, send, editor, storage, onOpen, onInput, onCommand }) {
     this.onInput = onInput;
@@ -116,7 +116,10 @@ export class ShellTerminal {
 
   /** Replaces the content, after Undo or a change in another window. */
   reset({ screen, terminal }) {
-    if (screen.history.length) this.line.history = screen.history;
+    if (screen.history.length) {
+      this.line.history = screen.history;
+      this.onInput();
+    }
     this.line.position = this.line.history.length;
     this.#status = terminal;
     if (!terminal.edit) this.editor.cancelEdit();
