@@ -23,7 +23,9 @@ KEPT_COPY = """async () => {
     const { contents } = jupyterapp.serviceManager;
     const folder = await contents.get("notebooks", { content: true });
     const copy = folder.content.find(({ name }) => name.includes("yours"));
-    return JSON.stringify((await contents.get(copy.path, { content: true })).content);
+    const { context, content } = await jupyterapp.commands.execute("docmanager:open", { path: copy.path });
+    await context.ready;
+    return content.widgets.map(({ model }) => model.sharedModel.source);
 }"""
 
 
