@@ -24,12 +24,13 @@ def atomic_write(path: Path, *, durable: bool = True) -> Iterator[TextIO]:
 
 
 @contextmanager
-def atomic_write_binary(path: Path) -> Iterator[BinaryIO]:
-    """Open a temporary binary file that atomically replaces *path* if the block succeeds."""
+def atomic_write_binary(path: Path, *, durable: bool = True) -> Iterator[BinaryIO]:
+    """Open a temporary binary file that atomically replaces *path* if the block succeeds. See `atomic_write`."""
     with _staging_path(path) as part, part.open("xb") as file:
         yield file
         file.flush()
-        os.fsync(file.fileno())
+        if durable:
+            os.fsync(file.fileno())
 
 
 @contextmanager

@@ -55,7 +55,10 @@ class ClusterMagics(Magics):
                 raise UsageError("usage: %lesson FOLDER [CONFIGURATION], for example: %lesson demo/pods {nodes: 2}")
             self.panels = list(options.get("panels", ()))
             self.hides_causes = "incident" in options
-            self._ipython.user_ns["cluster"] = lesson_cluster(folder, options)
+            cluster = lesson_cluster(folder, options)
+            if isinstance(cluster.workspace, LessonFolder):
+                cluster.workspace.begin_run()
+            self._ipython.user_ns["cluster"] = cluster
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
 

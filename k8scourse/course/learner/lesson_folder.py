@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import hashlib
+import posixpath
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from itertools import count
 from pathlib import Path, PurePosixPath
 
@@ -12,6 +13,9 @@ from k8scourse.host.workspace import HostWorkspace
 
 RECORD_SUFFIX = ".written"
 """Appended to a folder's name for the file that lists a hash of each file version that a cell wrote there."""
+
+PREVIOUS_SUFFIX = ".previous"
+"""Appended to a folder's name for the folder that receives what cells wrote in earlier runs of the lesson."""
 
 
 class LessonFolder(HostWorkspace):
@@ -24,7 +28,17 @@ class LessonFolder(HostWorkspace):
     def __init__(self, root: Path) -> None:
         super().__init__(root)
         self._record = root.with_name(root.name + RECORD_SUFFIX).absolute()
+        self._previous = root.with_name(root.name + PREVIOUS_SUFFIX).absolute()
         self._backups: dict[str, str] | None = None
+        self._has_earlier_run = False
+
+    def begin_run(self) -> None:
+        """Let the next cell start without the unedited files that cells have written so far.
+
+        They come from later cells or from an older version of the lesson, and would change what commands do.
+        Until a cell runs, they stay available to a learner who has come back to type in the terminal.
+        """
+        self._has_earlier_run = self._record.is_file()
 
     def is_edited(self, path: str) -> bool:
         """Return whether *path* is a file with content that no cell wrote."""
@@ -37,6 +51,9 @@ class LessonFolder(HostWorkspace):
     @contextmanager
     def running_cell(self) -> Iterator[dict[str, str]]:
         """Attribute all writes to a cell. Yields the name of the copy of each edited file that is overwritten."""
+        if self._has_earlier_run:
+            self._has_earlier_run = False
+            self._set_aside_written_files("/")
         self._backups = {}
         try:
             yield self._backups
@@ -53,6 +70,30 @@ class LessonFolder(HostWorkspace):
         if not self._was_written(path, content):
             with self._record.open("a", encoding="utf-8") as record:
                 record.write(f"{_version_hash(self.absolute(path), content)}\n")
+
+    def _set_aside_written_files(self, directory: str) -> None:
+        for name in self.listdir(directory):
+            path = posixpath.join(directory, name)
+            with suppress(OSError):  # A file that cannot be moved stays, which is no reason to stop the lesson.
+                kind = self.stat(path, follow_symlinks=False).kind
+                if kind == "file":
+                    self._set_aside_if_written(path)
+                elif kind == "directory" and self.listdir(path):
+                    self._set_aside_written_files(path)
+                    if not self.listdir(path):
+                        self.remove(path)
+
+    def _set_aside_if_written(self, path: str) -> None:
+        content = self.read_bytes(path)
+        if not self._was_written(path, content):
+            return
+        # The cell may have been the learner's own, and may be gone, so the file is not simply deleted.
+        self._previous.mkdir(exist_ok=True)
+        previous = LessonFolder(self._previous)
+        with previous.running_cell():
+            previous.makedirs(previous.parent(path))
+            previous.write_bytes(path, content)
+        self.remove(path)
 
     def _back_up(self, path: str) -> str:
         # `kubectl apply -f FOLDER` ignores this extension.

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.course.content import FILES_FOLDER
-from k8scourse.host.atomic import atomic_write
+from k8scourse.host.atomic import atomic_write, atomic_write_binary
 
 OUTLINE_FILE = "course.json"
 """The file in the working folder from which the Course menu reads the outline."""
@@ -72,7 +72,8 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
             kept.append(name)
             continue
         copy.parent.mkdir(parents=True, exist_ok=True)
-        copy.write_bytes(content)
+        with atomic_write_binary(copy, durable=False) as staged:
+            staged.write(content)
         record[name] = version
     for copy in target.glob(pattern):
         name = copy.relative_to(target).as_posix()

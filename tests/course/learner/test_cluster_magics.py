@@ -89,3 +89,26 @@ def test_a_cell_with_new_content_keeps_a_copy_of_an_edited_file(cell: str) -> No
 def test_changes_by_the_lessons_own_commands_are_not_edits() -> None:
     assert errors(LESSON, MANIFEST, "%%shell\nsed -i s/first/second/ a.yaml", MANIFEST) == []
     assert {path.name: path.read_text() for path in FILE.parent.iterdir()} == {"a.yaml": "first\n"}
+
+
+def test_a_new_run_starts_with_only_the_learners_files() -> None:
+    errors(LESSON, MANIFEST, "%%manifest app/.dockerignore\n.env", "%%shell\necho line >> log")
+    FILE.write_text("edited")
+    FILE.with_name("own.yaml").write_text("created")
+    FILE.with_name("empty").mkdir()
+    assert errors(LESSON, "%%shell\necho line >> log", "%%shell\nls") == []
+    assert {path.name for path in FILE.parent.iterdir()} == {"a.yaml", "own.yaml", "empty", "log"}
+    assert FILE.read_text() == "edited"
+    assert FILE.with_name("log").read_text() == "line\n"
+
+
+def test_only_opening_a_lesson_leaves_its_files_for_the_terminal() -> None:
+    errors(LESSON, MANIFEST)
+    assert errors(LESSON) == []
+    assert FILE.read_text() == "first\n"
+
+
+def test_a_file_from_the_learners_own_cell_survives_later_runs() -> None:
+    errors(LESSON, "%%manifest notes/own.txt\nmine")
+    assert errors(LESSON, MANIFEST, LESSON, MANIFEST) == []
+    assert Path("files/demo/pods.previous/notes/own.txt").read_text() == "mine\n"

@@ -3,6 +3,8 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from k8scourse.course.learner.work_folder import HASH_RECORD_FILE, clear_outputs, copy_course
 
 
@@ -40,6 +42,22 @@ def test_an_untouched_copy_follows_the_course(tmp_path: Path) -> None:
     write(course, a="2")
     assert copy_course(course, work).updated == ("a.ipynb",)
     assert read(work, "a") == "2"
+
+
+def test_an_update_on_a_full_disk_leaves_the_old_lesson_and_can_be_repeated(tmp_path: Path) -> None:
+    resource = pytest.importorskip("resource")
+    course, work = write(tmp_path / "course", a="1"), tmp_path / "work"
+    copy_course(course, work)
+    write(course, a="2" * 2000)
+    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (1000, limits[1]))
+    try:
+        with pytest.raises(OSError, match="too large"):
+            copy_course(course, work)
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
+    assert read(work, "a") == "1"
+    assert copy_course(course, work).updated == ("a.ipynb",)
 
 
 def test_a_notebook_that_was_only_run_follows_the_course(tmp_path: Path) -> None:
