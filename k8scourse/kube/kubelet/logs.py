@@ -91,7 +91,7 @@ class Logs:
         state = runtime.containers.get(container["name"]) if runtime is not None else None
         self.check_executable(pod, container, runtime, command)
         result = (
-            self._tools.processes.execute_and_persist(pod, container, runtime, state, command, may_assume=False)
+            self._tools.processes.execute_and_persist(pod, container, runtime, state, command, for_client=True)
             if runtime and state
             else None
         )

@@ -68,6 +68,8 @@ class PodNetwork:
         self._is_recorded = is_recorded
         self._sent: Counter[tuple[str, int]] = Counter()
         """The number of requests, by URL and by the time from which their responses apply."""
+        self.exec_requests: Counter[str] = Counter()
+        """The number of requests by URL, if responses are not recorded."""
         self._cycle_lengths: dict[str, int] = {}
         self._pod = pod
         self._runtime = runtime
@@ -90,7 +92,8 @@ class PodNetwork:
                 # A main process is replayed, so it has no single moment at which its request could take effect.
                 return NetworkReply(OPEN, missing="a request that changes data, outside of a terminal or kubectl exec")
         else:
-            reply = self.reply(url, self._count(url, 0))
+            reply = self.reply(url, self.exec_requests[url])
+            self.exec_requests[url] += 1
         if reply.served_by is not None or reply.effects:
             self.logged_requests.append(ObservedResponse(url, at, reply))
         return reply

@@ -708,22 +708,30 @@ class Processes:
         state: ContainerRuntime,
         command: Sequence[str],
         *,
-        may_assume: bool = True,
+        for_client: bool = False,
     ) -> ExecResult | None:
-        """Run *command* in the container without persisting writes. Return None if it is not simulated."""
+        """Run *command* in the container without persisting writes. Return None if it is not simulated.
+
+        Unlike a probe or a hook, a command *for_client* assumes no results, and its requests go to the next backend.
+        """
         name = command[0].rpartition("/")[2]
         if name not in KNOWN_PROGRAMS and name not in SHELLS and name not in COMMAND_RUNNERS:
             # Unknown commands are reported to users as not simulated, and succeed as probes.
             return None
-        network = self._network_now(pod, runtime, state)
+        network = self._network_now(pod, runtime, state, for_client=for_client)
         machine = self.machine_now(pod, container, runtime, state, network)
-        machine.may_assume = may_assume
+        machine.may_assume = not for_client
         found = exec_command(command, machine)
         return found and found._replace(uses_network=network.was_asked)
 
-    def _network_now(self, pod: Object, runtime: PodRuntime, state: ContainerRuntime) -> PodNetwork:
+    def _network_now(
+        self, pod: Object, runtime: PodRuntime, state: ContainerRuntime, *, for_client: bool = False
+    ) -> PodNetwork:
         """Return a network interface for an exec command, separate from the main process's request history."""
-        return PodNetwork(pod, runtime, state, self._context, self.servers, is_recorded=False)
+        network = PodNetwork(pod, runtime, state, self._context, self.servers, is_recorded=False)
+        if for_client:
+            network.exec_requests.update(state.exec_requests)
+        return network
 
     def machine_now(
         self,
@@ -918,15 +926,17 @@ class Processes:
         state: ContainerRuntime,
         command: Sequence[str],
         *,
-        may_assume: bool = True,
+        for_client: bool = False,
     ) -> ExecResult | None:
         """Run *command* like `execute`, and persist its writes."""
-        found = self.execute(pod, container, runtime, state, command, may_assume=may_assume)
+        found = self.execute(pod, container, runtime, state, command, for_client=for_client)
         if found is not None:
             # Replay the command to collect its file changes.
-            network = self._network_now(pod, runtime, state)
+            network = self._network_now(pod, runtime, state, for_client=for_client)
             machine = self.machine_now(pod, container, runtime, state, network)
             after = replace(machine, files=history(command, machine, found.duration).files)
+            if for_client:
+                state.exec_requests = network.exec_requests
             for request in network.logged_requests:
                 self.deliver(request.url, request.reply, runtime.ip)
             self.persist(pod, container, runtime, state, machine.files, after)

@@ -54,6 +54,18 @@ def test_output_and_success_come_through_their_channels(served: ServedCluster, p
     assert (stdout, text, error, json.loads(status)["status"]) == (1, "hello\n", 3, "Success")
 
 
+def test_repeated_commands_reach_every_backend_of_a_service(cluster: Cluster, served: ServedCluster) -> None:
+    cluster.kubectl("create deployment shop --image=photo-shop:1.0 --replicas=3")
+    cluster.kubectl("expose deployment shop --port=80 --target-port=8080")
+    cluster.run("1m")
+    pages = ""
+    for _ in range(3):
+        (_, page), _ = frames(connect(served, "command=curl&command=-s&command=http://shop", [NEWEST]))
+        pages += page
+    backends = cluster.kubectl("get pods -l app=shop -o jsonpath={.items[*].metadata.name}").stdout.split()
+    assert [name in pages for name in backends] == [True] * 3
+
+
 def test_an_exit_code_comes_back(served: ServedCluster) -> None:
     *_, (channel, text) = frames(connect(served, "command=sh&command=-c&command=exit+3", [NEWEST, OLDER]))
     status = json.loads(text)
