@@ -55,7 +55,7 @@ class RealShell:
             subprocess.Popen("bash", cwd=work, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
         )
         self._send(f"export HOME={shlex.quote(str(self._home))}; export KUBECONFIG=~/config; exec 3>&1 4<&0")
-        self._send('sleep() { echo "$1" >&3; read -r _ <&4; }; kubectl() { timeout 60 kubectl "$@"; }')
+        self._send('sleep() { echo "$1" >&3; read -r _ <&4; }; kubectl() { timeout 20 kubectl "$@"; }')
 
     def _send(self, line: str) -> None:
         self._bash.stdin.write(f"{line}\n")
@@ -97,8 +97,7 @@ def _run_python(source: str, variables: dict[str, Any]) -> None:
 
 
 def compare_shells(notebook: Path) -> Iterator[str]:
-    """Run a notebook in both shells. Yield the outcome of each shell cell, and print unexpected differences."""
-    known = yaml.safe_load(DIFFERENCES.read_text(encoding="utf-8")).get(notebook.parent.name, {})
+    """Run a notebook in both shells. Yield the outcome of each shell cell, and print the differences."""
     built_in: dict[str, Any] = {}
     served: dict[str, Any] = {}
     shell = None
@@ -128,13 +127,22 @@ def compare_shells(notebook: Path) -> Iterator[str]:
             results = normalize(f"{output.stdout}\n{output.stderr}"), normalize(shell.run(body))
             for cluster in clusters:
                 cluster.control.run(max(other.now for other in clusters) - cluster.now)
-            if results[0] == results[1]:
-                yield "identical"
-            elif any(command in body for command in known):
-                yield "known difference"
-            else:
-                print(body, *unified_diff(*results, "built-in", "real", n=0, lineterm=""), "", sep="\n")
-                yield "FAILED"
+            yield compare_outputs(notebook.parent.name, body, *results)
+
+
+def compare_outputs(chapter: str, cell: str, built_in: list[str], real: list[str]) -> str:
+    """Return the outcome of a cell. A listed difference is printed too, so that its reason can be checked."""
+    if built_in == real:
+        return "identical"
+    listed = yaml.safe_load(DIFFERENCES.read_text(encoding="utf-8"))
+    if sorted(built_in) == sorted(real) and any(command in cell for command in listed["order"]):
+        return "same lines in another order"
+    print(cell.strip(), *unified_diff(built_in, real, "built-in", "real", n=0, lineterm=""), sep="\n")
+    for command, reason in listed["text"].get(chapter, {}).items():
+        if command in cell:
+            print(f"Known difference: {reason}\n")
+            return "known difference"
+    return "FAILED"
 
 
 def submit_manifests(notebook: Path, kubeconfig: Path) -> Iterator[str]:

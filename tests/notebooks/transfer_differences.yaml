@@ -1,17 +1,26 @@
-# Shell cells whose output may differ in `make transfer`. For each chapter: a command in the cell, and the reason.
-01-core-concepts:
-  kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
-  kubectl config get-contexts: The kubeconfig of a served cluster names its context k8scourse.
-  kubectl describe pod web: kubectl 1.34 does not name the container in events.
-  kubectl logs -l job-name=resize: A real kubectl prints the logs of several Pods in no fixed order.
+# Shell cells whose output may differ in `make transfer`: a command in the cell, and the reason.
+
+# Only the order of the lines may differ.
+order:
+  kubectl logs -l: A real kubectl prints the logs of several Pods in no fixed order.
   kubectl events: A real kubectl sorts events with the same timestamp in no fixed order.
-02-annotations:
-  kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
-03-taints-and-tolerations:
-  kubectl drain n2: A real kubectl retries evictions by the wall clock, while virtual time stands still.
-06-rbac:
-  kubectl exec deploy/web --as=ann: kubectl 1.34 starts the error with "Error from server (Forbidden)".
-07-garbage-collection:
-  kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
-10-distroless-images:
-  kubectl debug prints -it: Without a terminal, a real kubectl warns, and it cannot attach to a command that has already ended.
+  kubectl drain: A real kubectl evicts the Pods concurrently.
+
+# The text may differ, in these chapters.
+text:
+  01-core-concepts:
+    kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
+    kubectl config get-contexts: The kubeconfig of a served cluster names its context k8scourse.
+    kubectl describe pod web: kubectl 1.34 does not name the container in events.
+  02-annotations:
+    kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
+  03-taints-and-tolerations:
+    kubectl drain n2: A real kubectl retries evictions by the wall clock, while virtual time stands still.
+  06-rbac:
+    kubectl exec deploy/web --as=ann: kubectl 1.34 starts the error with "Error from server (Forbidden)".
+  07-garbage-collection:
+    kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
+  09-etcd:
+    kubectl scale deployment web --replicas=3: kubectl 1.34 starts a failed lookup with "no objects passed to scale".
+  10-distroless-images:
+    kubectl debug prints -it: Without a terminal, a real kubectl warns, and it cannot attach to a command that has already ended.
