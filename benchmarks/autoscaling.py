@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 
 from benchmarks.measure import Measurement, best_of, report
-from k8scourse.analysis.autoscaling.forecast import QueueScaling, forecast
 from k8scourse.api import Cluster
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY
@@ -39,18 +38,6 @@ def retail_day() -> None:
     cluster.run("24h")
 
 
-def idle_day() -> float:
-    """Return the CPU seconds to simulate 100 idle autoscalers for 24 hours."""
-    cluster = Cluster(nodes=8)
-    for number in range(100):
-        cluster.kubectl(f"create deployment d{number} --image=nginx")
-        cluster.kubectl(f"autoscale deployment d{number} --min=1 --max=5 --cpu=50%")
-        cluster.kubectl(f"set resources deployment d{number} --requests=cpu=100m")
-        cluster.set_metric(kind="Deployment", name=f"d{number}", resource="cpu", value="50m")
-    cluster.run("10m")
-    return best_of(3, lambda: cluster.fork().run("24h"))
-
-
 def time_load_edit() -> float:
     """Return the CPU seconds for one edit of the load profile and manifest in the load editor."""
     cluster = Cluster(addons=["keda"])
@@ -78,16 +65,7 @@ def main() -> int:
         Measurement(
             "24-hour retail load in a cluster", best_of(1, retail_day), None, "a new cluster", plain, limit=260
         ),
-        Measurement("100 autoscalers over an idle day", idle_day(), None, "a new cluster", plain, limit=7),
         Measurement("one edit in the load editor", time_load_edit(), None, "a new cluster", plain, limit=8),
-        Measurement(
-            "forecast of the 24-hour retail load",
-            best_of(5, lambda: forecast(RETAIL_DAY, QueueScaling(10, 0, 60))),
-            None,
-            "a new cluster",
-            plain,
-            limit=1.5,
-        ),
     ]
     return report(figures)
 

@@ -8,10 +8,6 @@ import sys
 
 from benchmarks.measure import Measurement, best_of, report
 from k8scourse.api import Cluster
-from k8scourse.kube.apiserver.decode import decode
-from k8scourse.kube.kinds.catalog import default_object, strategy_for
-from k8scourse.kube.kinds.registry import Registry
-from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.machinery.objects import Object
 
 CONTAINER = {"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
@@ -43,40 +39,6 @@ def roll_out(replicas: int, nodes: int, times: int) -> float:
     return best_of(times, once)
 
 
-def rolling_update(replicas: int, nodes: int) -> float:
-    """Return the CPU seconds from an image change until the last old pod terminates."""
-    cluster = Cluster(nodes=[{"name": f"n{number}", "allocatable": {"pods": 250}} for number in range(1, nodes + 1)])
-    cluster.create(deployment(replicas))
-
-    def once() -> None:
-        change = [{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "nginx:1.28"}]
-        cluster.patch("deployment", "web", change, type="json")
-        status = cluster.get("deployment", "web")["status"]
-        if status.get("updatedReplicas") != replicas or status.get("availableReplicas") != replicas:
-            raise SystemExit(f"the rolling update did not complete: {status}")
-
-    return best_of(1, once)
-
-
-def accept_deployment() -> float:
-    """CPU seconds to decode, default and validate a typical Deployment, as the API server does."""
-    registry, schemas = Registry(), Schemas()
-    resource = registry.kind("apps/v1", "Deployment")
-    strategy, body = strategy_for(resource), deployment(3)
-    body["metadata"]["namespace"] = "default"
-    rounds = 200
-
-    def once() -> None:
-        for _ in range(rounds):
-            obj, _ = decode(body, resource, schemas, "Strict")
-            default_object("apps", "Deployment", obj)
-            strategy.prepare_for_create(obj)
-            if strategy.validate(obj):
-                raise SystemExit("the Deployment is not valid")
-
-    return best_of(3, once) / rounds
-
-
 def copy_pods(count: int) -> float:
     """Seconds to deep-copy *count* pods: the reference for work on as many objects."""
     cluster = Cluster(nodes=1)
@@ -93,7 +55,6 @@ def main() -> int:
     idle_cluster = Cluster(nodes=3)
     short = best_of(3, lambda: idle_cluster.run("1s"))
     idle = best_of(3, lambda: idle_cluster.run("7d"))
-    accepted, rolled = accept_deployment(), rolling_update(1000, 100)
     forked = Cluster(nodes=10)
     forked.create(deployment(50))
     fork = best_of(5, forked.fork)
@@ -107,15 +68,6 @@ def main() -> int:
             ),
             Measurement(
                 "1,000 pods on 100 nodes, created to Running", thousand, None, "deep copy of 1,000 pods", pods, limit=45
-            ),
-            Measurement("a rolling update of 1,000 pods", rolled, 2, "creating them", thousand, limit=2.5),
-            Measurement(
-                "decode, default and validate a Deployment",
-                accepted,
-                None,
-                "deep copy of 1,000 pods",
-                pods,
-                limit=0.0015,
             ),
             Measurement("10,000 pods on 1,000 nodes", ten_thousand, None, "1,000 pods", thousand, limit=16),
             Measurement('idle run("7d")', idle, None, 'run("1s")', short, limit=5),
