@@ -73,10 +73,10 @@ class Lab:
 
 _SETTINGS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
 _METADATA = {"kernelspec": {"name": "python3", "display_name": "Python 3", "language": "python"}}
-_RESET_KERNEL = "import ipywidgets; ipywidgets.Widget.close_all(); get_ipython().reset()"
+RESET_KERNEL = "import ipywidgets; ipywidgets.Widget.close_all(); get_ipython().reset()"
 _REPLACE = f"""(notebook) => {{
     const open = window.jupyterapp.shell.currentWidget;
-    open.sessionContext.session.kernel.requestExecute({{code: {_RESET_KERNEL!r}, store_history: false}});
+    open.sessionContext.session.kernel.requestExecute({{code: {RESET_KERNEL!r}, store_history: false}});
     open.content.model.sharedModel.fromJSON(notebook);
 }}"""
 _KERNEL_IS_IDLE = "() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'"

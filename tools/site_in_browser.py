@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from lab_in_browser import RESET_KERNEL
 from playwright.sync_api import Page, Request
 
 BASE_PATH = "some/folder"
@@ -25,6 +26,23 @@ _SWITCH = """async (path) => {
     }
     await commands.execute('docmanager:open', { path });
 }"""
+_PASS_KERNEL_ON = """async ([path, code]) => {
+    const { commands, shell } = window.jupyterapp;
+    const notebook = [...shell.widgets('main')].find(({ context }) => context);
+    const { sessionContext } = notebook;
+    await sessionContext.session.kernel.requestExecute({ code, store_history: false }).done;
+    const { model } = sessionContext.session;
+    sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shutdownOnDispose: false };
+    const closed = new Promise((resolve) => sessionContext.disposed.connect(resolve));
+    notebook.dispose();
+    await closed;
+    const session = sessionContext.sessionManager.connectTo({ model, kernelConnectionOptions: { handleComms: false } });
+    await session.setPath(path);
+    session.dispose();
+    await sessionContext.sessionManager.refreshRunning();
+    await commands.execute('docmanager:open', { path });
+}"""
+_OPEN_PATH = "() => [...window.jupyterapp.shell.widgets('main')].find(({ context }) => context)?.context.path ?? ''"
 _OUTPUTS = """() => window.jupyterapp.shell.currentWidget.content.model.sharedModel.cells
     .filter((cell) => cell.cell_type === 'code').map((cell) => [cell.id, cell.toJSON().outputs])"""
 
@@ -49,13 +67,19 @@ class Site:
         """The server URL without the base path. The service worker also handles requests at the root."""
         return self.url.removesuffix(f"{BASE_PATH}/")
 
-    def open_notebook(self, page: Page, path: str) -> None:
-        """Open the notebook at *path* in place of the current one, and wait for its kernel."""
-        if page.url.startswith(f"{self.url}lab/"):
-            page.evaluate(_SWITCH, path)
-        else:
+    def open_notebook(self, page: Page, path: str, *, shares_kernel: bool = False) -> None:
+        """Open the notebook at *path* in place of the current one, and wait for its kernel.
+
+        Starting Python takes longer than running a lesson. With *shares_kernel*, a notebook in the same folder takes
+        over the current kernel, without its variables and widgets.
+        """
+        if not page.url.startswith(f"{self.url}lab/"):
             self.watch(page)
             page.goto(f"{self.url}lab/index.html?path={path}")
+        elif shares_kernel and Path(page.evaluate(_OPEN_PATH)).parent == Path(path).parent:
+            page.evaluate(_PASS_KERNEL_ON, [path, RESET_KERNEL])
+        else:
+            page.evaluate(_SWITCH, path)
         # JupyterLab first restores the previous workspace.
         page.wait_for_function(_IS_CURRENT, arg=path)
         page.wait_for_selector(".jp-Notebook .jp-Cell:visible")

@@ -127,15 +127,17 @@ def run_cell(page: Page, text: str) -> None:
 def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, path: Path) -> None:
     stored: Any = nbformat.read(path, as_version=4)
     page = learner
-    site.open_notebook(page, path.relative_to(ROOT).as_posix())
+    site.open_notebook(page, path.relative_to(ROOT).as_posix(), shares_kernel=True)
     # The extension shows these when the notebook opens, and gives them buttons.
     cards = {cell["id"] for cell in stored["cells"] if re.search(r"^%(task |review$)", cell["source"], re.MULTILINE)}
     assert not any(shown for name, shown in site.outputs(page).items() if name not in cards), "a learner predicts first"
     site.run_all(page)
     shown = site.outputs(page)
     played = {**stored, "cells": [{**cell, "outputs": shown.get(cell["id"], [])} for cell in stored["cells"]]}
-    differing = {name for name, output in outputs(played).items() if output != outputs(stored)[name]}
-    assert differing <= cards
+    expected = outputs(stored)
+    for name, output in outputs(played).items():
+        if name not in cards:
+            assert output == expected[name]
     assert site.external_requests == []
 
 
@@ -272,3 +274,17 @@ def test_cells_work_in_jupyterlite(site: Site, learner: Page) -> None:
     run_cell(page, "%%manifest app/name.txt\nweb")
     run_cell(page, "%%shell\nkubectl run $(cat app/name.txt) --image=nginx")
     assert "pod/web created" in str(site.outputs(page))
+
+
+@pytest.mark.long
+def test_a_new_run_of_a_lesson_starts_with_only_the_learners_files(site: Site, learner: Page) -> None:
+    site.open_notebook(learner, "notebooks/glossary.ipynb")
+    run_cell(learner, "%lesson repeated")
+    run_cell(learner, "%%manifest app/.dockerignore\n.env")
+    run_cell(learner, "%%manifest old/pod.yaml\nkind: Pod")
+    run_cell(learner, "cluster.workspace.write_text('app/own.txt', 'mine')")
+    run_cell(learner, "%lesson repeated")
+    run_cell(learner, "%%manifest new.yaml\nkind: Pod")
+    run_cell(learner, "[cluster.workspace.kind(path) for path in ('app/.dockerignore', 'old', 'app/own.txt')]")
+    *_, shown = site.outputs(learner).values()
+    assert "[None, None, 'file']" in str(shown)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import os
 import stat
+import sys
 from pathlib import Path
 
 from k8scourse.host.workspace.base import (
@@ -25,6 +26,9 @@ _KINDS: dict[int, FileKind] = {stat.S_IFREG: "file", stat.S_IFDIR: "directory", 
 
 def _resolve(path: Path) -> Path:
     """Resolve the links in a path that need not exist."""
+    if sys.platform == "emscripten":
+        # A browser's storage has no links, and asking about each parent takes a round trip to the page.
+        return path
     try:
         # Without `strict`, links are silently left unresolved once the result exceeds PATH_MAX.
         return Path(os.path.realpath(path, strict=True))
