@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from k8scourse.cluster.components import COMPONENT_NAMES, create_components
 from k8scourse.cluster.config import ClusterConfig
-from k8scourse.cluster.interfaces import ComponentT
+from k8scourse.cluster.interfaces import CLIENT_ACTION, ComponentT
 from k8scourse.cluster.origins import Origins, Reference
 from k8scourse.cluster.write_limit import WriteLimit
 from k8scourse.host.workspace import Workspace
@@ -40,13 +40,14 @@ from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.kinds.shapes import Shape
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery import unstructured
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError, bad_request
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
-from k8scourse.simulation.journal import DecisionJournal
+from k8scourse.simulation.journal import Decision, DecisionJournal
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
@@ -62,6 +63,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.terminal.workstation import Workstation
 
 DEFAULT_NAMESPACE = "default"
+_REJECTIONS = ("BadRequest", "Conflict", "Forbidden", "Invalid", "TooManyRequests")
 
 
 @synchronized
@@ -490,6 +492,8 @@ class ControlPlane:
         if self.visitors is not None and request.path.endswith("/exec"):
             self.visitors.note_change()
         response = self.server.handle(request)
+        if not (response.ok or self.engine.running):
+            self._record_rejection(request, response)
         if (
             response.code == HTTPStatus.CREATED
             and "dryRun" not in request.query
@@ -503,6 +507,17 @@ class ControlPlane:
         if request.method != "GET" or "authorization" in request.headers:  # using a legacy token updates its Secret
             self.settle()
         return response
+
+    def _record_rejection(self, request: Request, response: Response) -> None:
+        # Clients provoke other errors on purpose, for example to learn whether an object exists.
+        is_write = request.method != "GET" and "dryRun" not in request.query
+        if is_write and get_path(response.body, "reason") in _REJECTIONS:
+            self.record_client_action(request.path, "Rejected", response.body.get("message", ""), request.info)
+
+    def record_client_action(self, name: str, verdict: str, message: str = "", detail: object = None) -> None:
+        """Add to the journal what a client did, or tried to do, without changing an object."""
+        subject = (CLIENT_ACTION, "", name)
+        self.journal.record(Decision(self.now, self.revision, "", subject, verdict, message, None, detail))
 
     def _adopt(self, workload: Object) -> None:
         """Start an addon's controllers if *workload* is the real project's. Its permissions come from the user."""
@@ -537,6 +552,7 @@ class ControlPlane:
         what, reading = read_metric(entry)
         self.enable_metrics_api(what)
         self._measurements.set(what, reading)
+        self.record_client_action(entry.get("external") or entry.get("name", ""), "MetricSet", detail=reading)
         for follower in self._measurements.followers:
             self.engine.call_soon(follower, "metrics_changed")
         self.settle()

@@ -36,6 +36,8 @@ if TYPE_CHECKING:
     from k8scourse.simulation.locking import YieldingLock
 
 ComponentT = TypeVar("ComponentT", bound="Component")
+CLIENT_ACTION = "client action"
+"""The kind under which the journal has what a client did without changing an object, such as a rejected request."""
 
 
 class ClusterView(Protocol):

@@ -98,6 +98,7 @@ class ClusterLoad:
             >>> cluster.load.deliver("invoices", 3)
         """
         self._generator.deliver(JobQueue(namespace, scaled_job, trigger), messages)
+        self._cluster.record_client_action(scaled_job, "Delivered", detail=messages)
         self._cluster.settle()
 
     def statistics(self, target: str, *, namespace: str = "default") -> LoadStatistics:

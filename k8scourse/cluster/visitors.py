@@ -41,6 +41,8 @@ class Visit(NamedTuple):
     path: tuple[str, ...] = ()
     """The objects that the request reached, in order, as Kind/namespace/name."""
     page: str = ""
+    reason: str = ""
+    """Why the request ended as it did."""
 
     @property
     def is_answered(self) -> bool:
@@ -172,4 +174,4 @@ class Visitors:
                 path.append(f"{hop.kind}/{name}")
             elif hop.kind == request_trace.ENDPOINT and (endpoint := cluster.network.at(name)).namespace:
                 path.append(f"Pod/{endpoint.namespace}/{endpoint.name}")
-        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, servers).page)
+        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, servers).page, trace.reason)

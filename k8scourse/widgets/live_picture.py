@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 import traitlets
 
+from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.drawing.markup import Html, element
+from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.relations import OwnerStage, RoleStage
-from k8scourse.views.live.scene import Objects, Scene, Stage
+from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
@@ -26,7 +27,14 @@ if TYPE_CHECKING:
 MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
 _MAX_PREVIEW_STEPS = 500
+_NOTICEABLE_DELAY = 5 * SECOND
 _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
+
+
+def unstored_state(cluster: Cluster) -> object:
+    """Return a value that changes when a picture has news although no object was written."""
+    view = cluster.view
+    return view.side_revisions, view.access_checks, view.api_problem, view.journal.end
 
 
 class LivePicture(CourseWidget):
@@ -59,7 +67,9 @@ class LivePicture(CourseWidget):
         self._stage = self._stage_type(hides_causes)
         self._store = cluster.view.store
         self._revision = before_last_command(cluster) if has_history else cluster.revision
+        self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
         self._step_count = 0
+        self._step_time: int | None = None
         self._trouble = ""
         self._has_looked = False
         super().__init__(cluster)
@@ -69,8 +79,7 @@ class LivePicture(CourseWidget):
         return f"<LivePicture {pluralize(nodes, 'node')}, {pluralize(pods, 'pod')}>"
 
     def state(self) -> object:
-        view = self.cluster.view
-        return super().state(), view.side_revisions, view.access_checks, view.api_problem
+        return super().state(), unstored_state(self.cluster)
 
     def refresh(self) -> None:
         cluster = self.cluster
@@ -79,14 +88,19 @@ class LivePicture(CourseWidget):
         if not (is_continued and self._has_looked):
             list(self._stage.observe(cluster))  # What is already there is no news.
         self._has_looked = True
-        steps = steps_since(cluster, self._revision, self._stage, told=len(self.story)) if is_continued else []
+        steps = []
+        if is_continued:
+            told = [step["cause"] for step in self.story]
+            steps = steps_since(cluster, self._revision, self._stage, first_decision=self._next_decision, told=told)
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
             self._stage.begin_story()
+            self._step_time = None
         first_new = len(story)
         story += self._frames(steps)
         self._store = cluster.view.store
         self._revision = cluster.revision
+        self._next_decision = cluster.view.journal.end
         objects = self._stage.objects_of(cluster)
         was_empty = bool(steps) and not self._scene_of(objects, cluster.now).cards
         for news in self._stage.observe(cluster):
@@ -95,8 +109,10 @@ class LivePicture(CourseWidget):
                 was_empty = False
             if news.is_command:
                 story = []
-            frame = self._frame(self._scene_of(objects, cluster.now), None)
-            story.append(self._numbered(frame, news.caption, news.keys))
+            frame = self._frame(
+                self._scene_of(objects, cluster.now), self._traffic(objects, cluster.now, is_result=True)
+            )
+            story.append(self._numbered(frame, news))
         self._scene = self._scene_of(objects, cluster.now)
         present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
         story += self._news_from_visitors(present)
@@ -133,7 +149,9 @@ class LivePicture(CourseWidget):
         for index, step in enumerate(steps):
             is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
             frame = self._frame(scenes[index], self._traffic(step.objects, step.time, is_result=is_result))
-            frames.append(self._numbered(frame, step.caption, step.keys))
+            news = News(step.caption, step.keys, step.is_command, step.cause)
+            frames.append(self._numbered(frame, news, step.time - (self._step_time or step.time)))
+            self._step_time = step.time
             if is_result:
                 frames += self._news_from_visitors(frame)
         return frames
@@ -144,16 +162,30 @@ class LivePicture(CourseWidget):
     def _news_from_visitors(self, frame: Message) -> list[Message]:
         """Return a step if requests have begun to fail, or work again, for a reason that no object shows."""
         traffic = frame["traffic"]
-        if traffic is None or traffic["trouble"] == self._trouble or self._stage.hides_causes:
+        if traffic is None or traffic["trouble"][0] == self._trouble or self._stage.hides_causes:
             return []
-        self._trouble = traffic["trouble"]
+        self._trouble, cause = traffic["trouble"]
         if not self._trouble and traffic["error"]:
             return []
-        return [self._numbered(frame, self._trouble or "The **visitors** now get the page.", [])]
+        step = self._numbered(frame, News(self._trouble or "The **visitors** now get the page.", cause=cause))
+        return [step | {"is_main": True}]
 
-    def _numbered(self, frame: Message, caption: str, keys: Sequence[str]) -> Message:
+    def _numbered(self, frame: Message, news: News, delay: int = 0) -> Message:
+        """Return a step of the story. *delay* is the virtual time since the step before it, in nanoseconds."""
         self._step_count += 1
-        return {**frame, "number": self._step_count, "caption": caption_html(caption), "keys": list(keys)}
+        cause = "" if self._stage.hides_causes else news.cause
+        caption = caption_html(news.caption)
+        if cause:
+            caption = fragment(caption, " ", element("span", caption_html(cause), class_="k8s-lp-cause"))
+        return {
+            **frame,
+            "number": self._step_count,
+            "caption": caption,
+            "cause": cause,
+            "keys": list(news.keys),
+            "delay": f"{human_duration(delay)} later" if delay >= _NOTICEABLE_DELAY else "",
+            "is_main": news.is_command or bool(cause),
+        }
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
         return self._stage.scene(objects, queues_at(self.cluster, objects, time))

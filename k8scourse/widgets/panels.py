@@ -13,7 +13,7 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import element
 from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
-from k8scourse.widgets.live_picture import LivePicture
+from k8scourse.widgets.live_picture import LivePicture, unstored_state
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -93,9 +93,7 @@ class PanelTabs:
 
 
 def _state(cluster: Cluster) -> object:
-    view = cluster.view
-    time = view.visitors and cluster.now
-    return cluster, cluster.revision, view.side_revisions, view.access_checks, view.api_problem, time
+    return cluster, cluster.revision, unstored_state(cluster), cluster.view.visitors and cluster.now
 
 
 def _namespace_of_last_binding(cluster: Cluster) -> str | None:

@@ -14,7 +14,7 @@ from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
 from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
-from k8scourse.views.live.scene import Scene
+from k8scourse.views.live.scene import News, Scene
 from k8scourse.views.live.shop import ShopStage
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import Message
@@ -125,7 +125,7 @@ class FinalePicture(ShopPicture):
         caption = f"Your shop passed **{passed} of {len(incidents)}** incidents. Select one to see it again."
         self._step_count = len(story)
         with self.hold_sync():
-            self.story = [*story, self._numbered(report, caption, ())]
+            self.story = [*story, self._numbered(report, News(caption))]
             self.present = {**report, "is_recording": True, "starts_playing": self._starts_playing}
 
     def _incident_steps(self, incidents: Incidents) -> list[Message]:
@@ -149,7 +149,7 @@ class FinalePicture(ShopPicture):
 
     def _step(self, moment: Moment, scene: Scene) -> Message:
         traffic = traffic_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
-        step = self._numbered(self._frame(scene, traffic), moment.caption, moment.keys)
+        step = self._numbered(self._frame(scene, traffic), News(moment.caption, moment.keys))
         return step | {"duration": _MS_PER_CHARACTER * len(moment.caption)}
 
 

@@ -21,11 +21,13 @@ export class Picture {
   #story;
   /** The number of the step that is shown. */
   #number;
-  #listedNumber = 0;
+  #listed = "";
   #timer = 0;
   /** Whether the learner has gone back. New steps then wait, until the next command. */
   #isHeld = false;
   #selected = "";
+  /** Whether the learner has asked for the steps that a finished story leaves out. */
+  #showsAll = false;
 
   constructor(model, root) {
     this.model = model;
@@ -36,8 +38,9 @@ export class Picture {
     this.heading = element("div");
     this.caption = element("div", { className: "k8s-lp-caption", role: "status" });
     this.list = element("ol", { className: "k8s-lp-list", tabIndex: 0, "aria-label": "What happened" });
-    this.listObserver = new ResizeObserver(() => this.#scrollList());
-    this.listObserver.observe(this.list);
+    this.listObserver = new ResizeObserver(() => this.#fitList());
+    this.listObserver.observe(root);
+    this.more = element("button", { type: "button", className: "k8s-lp-more", onclick: () => this.#showAll() });
     this.position = element("span");
     this.back = iconButton("‹", "Previous step", () => this.#go(-1));
     this.forward = iconButton("›", "Next step", () => this.#go(1));
@@ -46,7 +49,7 @@ export class Picture {
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
-    const bar = element("div", { className: "k8s-lp-bar" }, this.list, this.caption, this.steps);
+    const bar = element("div", { className: "k8s-lp-bar" }, this.list, this.caption, this.more, this.steps);
     root.prepend(this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
@@ -104,6 +107,7 @@ export class Picture {
   }
 
   #playFrom(index) {
+    this.#showsAll = false;
     this.#isHeld = false;
     this.#play(index);
   }
@@ -125,6 +129,7 @@ export class Picture {
     clearTimeout(this.#timer);
     this.#timer = 0;
     this.#number = step.number;
+    this.#showsAll = true;
     this.#isHeld = step !== this.#story.at(-1);
     this.#draw();
   }
@@ -168,16 +173,32 @@ export class Picture {
     select(this.list)
       .selectAll("li")
       .data(this.list.hidden ? [] : this.#story, (step) => step.number)
-      .join((enter) => enter.append("li").html((step) => `<span>${step.caption}</span>`))
+      .join((enter) => enter.append("li").html((step) => `<span><small>${step.delay}</small>${step.caption}</span>`))
+      .attr("data-position", (_, position) => position + 1)
       .attr("aria-current", (_, position) => (position === index ? "step" : null))
       .on("click", (_, step) => this.#go(this.#story.indexOf(step) - this.#index));
     // A redraw of the same step must not take the list away from someone who has scrolled it.
-    if (this.#listedNumber === this.#number) return;
-    this.#listedNumber = this.#number;
-    this.#scrollList();
+    const listed = `${this.#number} ${Boolean(this.#timer)} ${this.#showsAll}`;
+    if (this.#listed === listed) return;
+    this.#listed = listed;
+    this.#fitList();
   }
 
-  #scrollList() {
+  #showAll() {
+    this.#showsAll = true;
+    this.list.focus();
+    this.#draw();
+  }
+
+  /** Once a story has played, routine steps give way, so that the command and the causes stay in view. */
+  #fitList() {
+    const items = [...this.list.querySelectorAll("li")];
+    for (const item of items) item.hidden = false;
+    const isSummary = !this.#timer && !this.#showsAll && this.#story.some((step) => step.cause);
+    const routine = isSummary ? items.slice(0, -1).filter((_, position) => !this.#story[position].is_main) : [];
+    for (const item of routine) item.hidden = this.list.scrollHeight > this.list.clientHeight;
+    this.more.hidden = !routine.some((item) => item.hidden);
+    this.more.textContent = `Show all ${items.length} steps`;
     const item = /** @type {HTMLElement} */ (this.list.querySelector("[aria-current]"));
     if (item) this.list.scrollTop = item.offsetTop - (this.list.clientHeight - item.offsetHeight) / 2;
   }

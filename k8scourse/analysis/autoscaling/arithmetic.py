@@ -33,7 +33,7 @@ def calculation_lines(sync: ReconcileResult) -> tuple[str, ...]:
     if normalized is None:
         return tuple(lines)
     if normalized.stabilized != sync.desired:
-        seconds = _stabilization_window(sync, is_down=normalized.stabilized > sync.desired)
+        seconds = stabilization_window(sync, is_down=normalized.stabilized > sync.desired)
         which = "highest" if normalized.stabilized > sync.desired else "lowest"
         lines.append(
             f"the {which} recommendation in the {seconds} s stabilization window is used: {normalized.stabilized}"
@@ -43,7 +43,8 @@ def calculation_lines(sync: ReconcileResult) -> tuple[str, ...]:
     return tuple(lines)
 
 
-def _stabilization_window(sync: ReconcileResult, *, is_down: bool) -> int:
+def stabilization_window(sync: ReconcileResult, *, is_down: bool) -> int:
+    """Return for how many seconds an HPA remembers recommendations in one direction."""
     if sync.behavior is None:
         return rates.STABILIZATION_WINDOW
     return rates.window(sync.behavior["scaleDown" if is_down else "scaleUp"])

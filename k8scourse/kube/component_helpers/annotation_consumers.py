@@ -16,6 +16,7 @@ from k8scourse.kube.component_helpers.annotation_consumer import (
     is_true,
 )
 from k8scourse.kube.component_helpers.third_party_annotations import THIRD_PARTY_CONSUMERS
+from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 _PODS = ("Pod",)
@@ -34,7 +35,7 @@ _KUBECTL = (
         (*_WORKLOADS, "ControllerRevision"),
     ),
     Consumer(
-        "kubectl.kubernetes.io/restartedAt",
+        RESTARTED_AT_ANNOTATION,
         "the controller of the workload",
         "changes the pod template, which replaces the pods; the value itself is not used",
         (TEMPLATE,),

@@ -84,6 +84,7 @@ class Kubectl:
         groups: tuple[str, ...] | None = None,
         schemas: Schemas | None = None,
         on_read: ReadListener = ignore_read,
+        on_failure: Callable[[str], None] | None = None,
         config: KubeConfig | None = None,
     ) -> None:
         """Create a client.
@@ -96,6 +97,7 @@ class Kubectl:
             groups: The user's groups, or None for the defaults.
             schemas: The schemas used by apply and explain.
             on_read: Called when a command reads an annotation.
+            on_failure: Called with the error message when a command fails.
             config: The kubeconfig that `kubectl config` modifies.
         """
         self._handler = handler
@@ -105,6 +107,7 @@ class Kubectl:
         self._user = user
         self._groups = groups
         self._on_read = on_read
+        self._on_failure = on_failure
         self._discovery = Discovery()
         self._namespace = ""
         self._token = ""
@@ -165,6 +168,8 @@ class Kubectl:
             raise
         except (KubectlError, ApiError, AggregateError, PreformattedError, SilentExitError) as error:
             terminal.err(terminal_text(error))
+            if self._on_failure is not None:
+                self._on_failure(terminal_text(error))
             code, missing = exit_code(error), missing_feature(error)
             console.notes += (*unsimulated_kind_notes(error), *api.failure_notes)
             failures = tuple(map(_as_failure, flatten(error)))

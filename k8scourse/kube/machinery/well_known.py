@@ -25,6 +25,7 @@ MIRROR_POD_ANNOTATION = "kubernetes.io/config.mirror"
 JOB_TRACKING_FINALIZER = "batch.kubernetes.io/job-tracking"
 
 # kubectl
+RESTARTED_AT_ANNOTATION = "kubectl.kubernetes.io/restartedAt"
 LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
 
 # Services and Ingresses

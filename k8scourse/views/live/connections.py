@@ -6,6 +6,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.labels import selector_from
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, RuleMatch
 from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
@@ -14,7 +18,7 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _LEGEND = {"open": "allowed: no policy applies", "allowed": "allowed by a policy", "blocked": "blocked"}
-_ISOLATION = "Where a policy applies, a connection needs a rule that allows it."
+_MAX_STEPS = 4
 
 
 class ConnectionStage(Stage):
@@ -37,17 +41,19 @@ class ConnectionStage(Stage):
             return
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
         changed = [arrow for arrow in graph.arrows if earlier.get(_ends(arrow), True) != arrow.allowed]
-        for verb, is_allowed in (("blocks", False), ("allows", True)):
-            if arrows := [arrow for arrow in changed if arrow.allowed == is_allowed]:
-                pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
-                keys = [key for arrow in arrows for key in _ends(arrow)]
-                cause = "" if is_allowed or self.hides_causes else f" {_ISOLATION}"
-                yield News(f"The **network plugin** now {verb} {pairs}.{cause}", keys)
+        by_cause: dict[tuple[bool, str], list[Arrow]] = {}
+        has_causes = not self.hides_causes and len(set(map(_cause, changed))) <= _MAX_STEPS
+        for arrow in sorted(changed, key=lambda arrow: arrow.allowed):
+            by_cause.setdefault((arrow.allowed, _cause(arrow) if has_causes else ""), []).append(arrow)
+        for (is_allowed, cause), arrows in by_cause.items():
+            pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
+            keys = [key for arrow in arrows for key in _ends(arrow)]
+            yield News(f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.", keys, cause=cause)
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
             if self._is_enforced:
                 yield News("No policy applies, so the **network plugin** allows every connection.")
             else:
-                yield News("The **network plugin** allows every connection.")
+                yield News("The **network plugin** allows every connection.", cause="It ignores NetworkPolicies.")
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         graph = self._graph
@@ -95,9 +101,7 @@ class ConnectionStage(Stage):
             reason = "" if self.hides_causes or arrow.is_unrestricted else arrow.explanation.partition("\n")[0]
             result = "allowed" if arrow.allowed else "blocked"
             details.append(f"{arrow.client.name} → {arrow.server.name} is {result}. {reason}")
-        policies = {
-            name for arrow in arrows for name in (arrow.egress_policies if is_client else arrow.ingress_policies)
-        }
+        policies = {policy.name for arrow in arrows for policy in arrow.sides[0 if is_client else 1].policies}
         blocked = [arrow.server.name for arrow in arrows if is_client and not arrow.allowed]
         scope = f"-n {peer.group}" if peer.endpoint.namespace else "-A"
         return Card(
@@ -114,6 +118,52 @@ class ConnectionStage(Stage):
             details=details,
             command=f"kubectl describe networkpolicies {scope}",
         )
+
+
+def _cause(arrow: Arrow) -> str:
+    """Name the policies that decide a connection."""
+    sentences = []
+    for side in arrow.sides:
+        if side.allowed != arrow.allowed or side.reason not in (RULE, NO_RULE):
+            continue
+        direction = side.direction.lower()
+        if side.matching_rules:
+            match = side.matching_rules[0]
+            sentences.append(f"**{match.policy.name}** allows {direction} {_rule_text(match)}.")
+        else:
+            names = enumeration([f"**{policy.name}**" for policy in side.policies])
+            if len(side.findings) == 1:
+                return f"With {names}, {direction} is allowed only {_rule_text(side.findings[0])}."
+            rules = "none of the rules matches" if side.findings else f"there is no {direction} rule to allow anything"
+            return f"{direction.capitalize()} is restricted by {names}, and {rules}."
+    return "No policy applies any more." if arrow.is_unrestricted else " ".join(sentences)
+
+
+def _rule_text(match: RuleMatch) -> str:
+    """Describe a rule's peers, or only the one that matched, and its ports."""
+    rule = get_path(match.policy.source, match.rule.path)
+    preposition = "from" if "ingress" in match.rule.path else "to"
+    peers = rule.get(preposition)
+    if match.fits and match.peer:
+        # The path of an address range leads into its peer.
+        peers = [get_path(match.policy.source, match.peer.path[: len(match.rule.path) + 2])]
+    text = f"{preposition} {enumeration(list(map(_peer_text, peers)), 'or') if peers else 'anywhere'}"
+    ports = []
+    for port in rule.get("ports") or ():
+        number = "–".join(str(port[name]) for name in ("port", "endPort") if name in port)
+        ports.append(f"{number}/{port['protocol']}".lstrip("/"))
+    return f"{text} on {enumeration(ports, 'or')}" if ports else text
+
+
+def _peer_text(peer: Object) -> str:
+    if block := peer.get("ipBlock"):
+        return f"`{block['cidr']}`" + (f" except `{', '.join(block['except'])}`" if block.get("except") else "")
+    labels = str(selector_from(peer.get("podSelector") or {}))
+    pods = f"Pods with `{labels}`" if labels else "all Pods"
+    if "namespaceSelector" not in peer:
+        return f"{pods} in the same namespace"
+    labels = str(selector_from(peer["namespaceSelector"]))
+    return f"{pods} in namespaces with `{labels}`" if labels else f"{pods} in any namespace"
 
 
 def _key(side: str, peer: Peer) -> str:

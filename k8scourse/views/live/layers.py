@@ -49,19 +49,22 @@ class LayerStage(Stage):
         for done in build.steps[:MAX_STEPS]:
             self._steps_done += 1
             text = shorten(done.layer.step.text, 60, placeholder=" …")
+            cause = ""
             if done.cached:
-                caption = f"The **builder** took `{text}` from the cache, because its inputs have not changed."
+                caption = f"The **builder** took `{text}` from the cache."
+                cause = "" if follows_cached else "Its inputs are the same as in an earlier build."
             elif done.layer.outcome.kind == OPAQUE:
                 caption = f"`{text}` is not simulated, so the size of its layer is unknown."
             else:
                 caption = f"The **builder** ran `{text}`, which added a layer of {size_text(done.layer.size)}."
-            paths = [f"`{path}`" for path, node in walk(done.layer.files) if isinstance(node, File)]
-            if text.startswith("COPY") and 0 < len(paths) <= _MAX_FILES and not (done.cached or self.hides_causes):
-                caption += f" It holds {', '.join(sorted(paths))}."
+            if text.startswith("COPY") and not (done.cached or self.hides_causes):
+                paths = [f"`{path}`" for path, node in walk(done.layer.files) if isinstance(node, File)]
+                if 0 < len(paths) <= _MAX_FILES:
+                    caption += f" It holds {', '.join(sorted(paths))}."
             if follows_cached and not done.cached:
-                caption += " The cache has no layer for these inputs."
+                cause = "The cache has no layer for these inputs, so the rest of the stage runs too."
             follows_cached = done.cached
-            yield News(caption, [_key(done.layer.step.line)])
+            yield News(caption, [_key(done.layer.step.line)], cause=cause)
         self._steps_done = len(build.steps) + 1
         yield News(self._outcome(build))
 
@@ -72,7 +75,8 @@ class LayerStage(Stage):
         stages = _stages(build)
         largest = max([1, *(done.layer.size for done in build.steps), *(stage.base.size for stage in stages)])
         columns = [[self._stage(build, stage, largest)] for stage in stages]
-        return Scene(levels=columns, hint="The build failed before its first step.", style="layers")
+        legend = {"size": "size of the layer"} if columns else {}
+        return Scene(levels=columns, legend=legend, hint="The build failed before its first step.", style="layers")
 
     def _outcome(self, build: Build) -> str:
         if build.error is not None:

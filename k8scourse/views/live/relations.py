@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -11,6 +12,7 @@ from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.views.live.decisions import unwritten_event
 from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import (
     Card,
@@ -34,6 +36,7 @@ _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
 _ROLES = ("Role", "ClusterRole")
 _VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 _MAX_RULES = 4
+_DENIAL = re.compile(r" cannot \w+ resource ")
 
 
 class OwnerStage(Stage):
@@ -100,6 +103,7 @@ class RoleStage(Stage):
     """Shows the chain that RBAC follows: from a subject through a binding to the rules of a role."""
 
     _seen = 0
+    _next_decision = 0
     _request: Card | None = None
     _path: tuple[str, ...] = ()
 
@@ -120,9 +124,16 @@ class RoleStage(Stage):
             if check.number > self._seen and check.policy is cluster.view.policy:
                 caption = self._show(check)
                 if caption not in told:
-                    yield News(caption, self._path)
+                    yield News(caption, self._path, cause="" if check.allowed else _denial_cause(check))
                 told.add(caption)
         self._seen = checks[-1].number if checks else 0
+        # Admission, and the check against escalation, can still refuse a request that RBAC allows.
+        for decision in cluster.view.journal.since(self._next_decision):
+            is_refusal = decision.verdict == "Rejected" and not _DENIAL.search(decision.rule)
+            if is_refusal and (event := unwritten_event(decision, {})):
+                self.begin_story()
+                yield News(event.sentence.replace("{}", event.subject), cause=event.cause)
+        self._next_decision = cluster.view.journal.end
 
     def _show(self, check: AccessCheck) -> str:
         """Put a request into the scene, and return its caption."""
@@ -138,10 +149,7 @@ class RoleStage(Stage):
         self._path = ()
         who = f"the user **{user}**" if user == check.user.name else f"the ServiceAccount **{user}**"
         sentence = f"The **API server** {'allows' if check.allowed else 'forbids'} {who} to `{action}` {place}"
-        if not check.allowed:
-            near_miss = "" if self.hides_causes else _near_miss(check)
-            return f"{sentence}, because no bound rule matches. {near_miss}".rstrip()
-        if (match := find_grant(check.policy, check.user, info)) is None:
+        if not check.allowed or (match := find_grant(check.policy, check.user, info)) is None:
             return f"{sentence}."
         binding, entry, role = match.grant
         subject = subject_of(entry, match.grant.namespace)
@@ -192,8 +200,8 @@ def _role(key: str, objects: Objects) -> Card:
     return replace(named(key, objects), notes=list(map(_rule_text, rules)))
 
 
-def _near_miss(check: AccessCheck) -> str:
-    """Return a sentence about a request that differs in one part and would be allowed, or ""."""
+def _denial_cause(check: AccessCheck) -> str:
+    """Say why no rule matches, if possible with a request that differs in one part and would be allowed."""
     info = check.info
 
     def is_allowed(**changes: str) -> bool:
@@ -205,7 +213,18 @@ def _near_miss(check: AccessCheck) -> str:
         return f"The rules allow {enumeration(verbs)}, but not `{info.verb}`."
     if info.subresource and is_allowed(subresource="", verb="get"):
         return f"A rule for `{info.resource}` does not include its subresources."
-    return ""
+    grants = [grant for grant in check.policy.grants(check.user) if _is_from_a_user(grant.binding)]
+    for grant in grants:
+        name = f"{grant.binding['kind']} **{grant.binding['metadata']['name']}**"
+        if grant.namespace and is_allowed(namespace=grant.namespace):
+            return f"The {name} applies only inside the namespace {grant.namespace}."
+        for rule in grant.rules:
+            names = rule.get("resourceNames")
+            if names and is_allowed(name=names[0]):
+                return f"The rule covers only the name {enumeration([f'`{name}`' for name in names], 'or')}."
+    if grants:
+        return f"No role that is bound here has a rule for this request on `{info.resource}`."
+    return "No binding gives this subject a role for it, and what no rule allows is forbidden."
 
 
 def _rule_text(rule: Object) -> str:

@@ -17,6 +17,8 @@ from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.usage import UsageSample, limit_of
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
@@ -39,8 +41,11 @@ _KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *
 _SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
 _SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
 _QUEUE_PLACES = 20
+_BUSY_MILLICORES = 50
+_MAX_POD_NAME = 18
+_MAX_LEGEND_LENGTH = 50
 _STARTING = ("ContainerCreating", "PodInitializing", "Pending")
-_DATA_REFERENCES: dict[Path, str] = {
+DATA_REFERENCES: dict[Path, str] = {
     ("persistentVolumeClaim", "claimName"): "PersistentVolumeClaim",
     ("secret", "secretName"): "Secret",
     **{(source, "name"): "Secret" for source in ("secretRef", "secretKeyRef")},
@@ -107,6 +112,7 @@ class News(NamedTuple):
     caption: str
     keys: Sequence[str] = ()
     is_command: bool = False
+    cause: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,11 +151,19 @@ def key_of(obj: Object) -> str:
 
 
 def label_of(obj: Object) -> str:
-    """Return an object's name, without a Pod's template hash or most of the UID in a volume's name."""
-    template = get_path(obj, "metadata.labels.pod-template-hash") if obj["kind"] == "Pod" else ""
-    if obj["kind"] == "PersistentVolume" and re.fullmatch("pvc-[0-9a-f-]{36}", obj["metadata"]["name"]):
-        return "pvc-…" + obj["metadata"]["name"][-5:]
-    return obj["metadata"]["name"].replace(f"-{template}-", "-…") if template else obj["metadata"]["name"]
+    """Return an object's name, without the middle of a Pod's generated name or most of the UID in a volume's name."""
+    name = obj["metadata"]["name"]
+    if obj["kind"] == "PersistentVolume" and re.fullmatch("pvc-[0-9a-f-]{36}", name):
+        return f"pvc-…{name[-5:]}"
+    if obj["kind"] != "Pod":
+        return name
+    if template := get_path(obj, "metadata.labels.pod-template-hash"):
+        name = name.replace(f"-{template}-", "-…")
+    # Only the end tells the Pods of one owner apart.
+    if len(name) > _MAX_POD_NAME and obj["metadata"].get("generateName"):
+        start = re.sub(r"-\d*…?$", "", name[: _MAX_POD_NAME - 7])
+        return f"{start}…{name[-5:]}"
+    return name
 
 
 def is_system(obj: Object) -> bool:
@@ -215,6 +229,8 @@ class Stage:
     _room: dict[str, int] = field(default_factory=dict)
     _colors: dict[str, int] = field(default_factory=dict)
     _taints: Sequence[Object] = ()
+    _busy: Mapping[str, int] = field(default_factory=dict)
+    _throttled: frozenset[str] = frozenset()
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -226,7 +242,20 @@ class Stage:
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
-        return iter(())
+        kubelet = cluster.view.find_component(Kubelet)
+        pods = [pod for pod in cluster.view.informers.list("pods") if not is_system(pod)]
+        if kubelet is None or self.hides_causes or len(pods) > MAX_PODS:
+            self._busy = {}
+            return
+        sample = UsageSample(kubelet.tools)
+        used = {key_of(pod): sum(usage.cpu for usage in sample(pod).values()) for pod in pods}
+        self._busy = {key: cpu for key, cpu in used.items() if cpu >= _BUSY_MILLICORES}
+        throttled = [pod for pod in pods if key_of(pod) in self._busy and used[key_of(pod)] == _cpu_limit(pod)]
+        newly = [pod for pod in throttled if key_of(pod) not in self._throttled]
+        self._throttled = frozenset(map(key_of, throttled))
+        if newly:
+            cause = f"It has more work than its CPU limit of `{_cpu_limit(newly[0])}m` allows."
+            yield News(f"The **node** slows **{label_of(newly[0])}** down.", [key_of(newly[0])], cause=cause)
 
     def fork(self) -> Self:
         """Return a copy, whose Pods take no places or colors from this stage."""
@@ -289,6 +318,7 @@ class Stage:
                         scene.routes.append(_queue(obj, queues[key_of(obj)], pods_by_owner))
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
+            scene = replace(scene, legend=_image_legend(by_kind["Pod"]))
         return scene
 
     def with_room(self, scene: Scene) -> Scene:
@@ -303,6 +333,7 @@ class Stage:
     def begin_story(self) -> None:
         """Forget what belonged to the previous command, so that the nodes can shrink."""
         self._room = {}
+        self._busy = {}  # Usage has no history, so the steps of a command cannot show it.
 
     def _color(self, pod: Object) -> int:
         labels = pod["metadata"].get("labels") or {}
@@ -340,15 +371,16 @@ class Stage:
         sidecars = [container for container in pod["spec"].get("initContainers", ()) if container.get("restartPolicy")]
         badges = []
         for container in (*pod["spec"]["containers"], *sidecars):
-            tag = container["image"].rpartition("/")[2].partition(":")[2].partition("-")[0]
-            text = tag if 0 < len(tag) <= 4 and not self.hides_causes else container["name"][0]
+            text = container["name"][0] if self.hides_causes else _badge_text(container["image"])
             badges.append(Badge(text, self._color(pod), container["name"] in ready))
         restarts = sum(container.get("restartCount", 0) for container in statuses)
         links = []
         for path, name in all_fields(pod["spec"]):
-            if (kind := _DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
+            if (kind := DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
                 links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
+        if not notes and key_of(pod) in self._busy:
+            notes = [f"uses {self._busy[key_of(pod)]}m CPU"]
         if not (notes or self.hides_causes):
             notes = _tolerated(pod, self._taints)
         # Only a large request explains where a Pod fits.
@@ -426,6 +458,25 @@ def batch_card(obj: Object) -> Card:
     return card_of(obj, "plain", f"{get_path(obj, 'status.succeeded') or 0} of {spec.get('completions', 1)} completed")
 
 
+def _badge_text(image: str) -> str:
+    name, _, tag = image.rpartition("/")[2].partition(":")
+    version = tag.partition("-")[0]
+    return version if 0 < len(version) <= 4 else name[:1]
+
+
+def _image_legend(pods: list[Object]) -> dict[str, str]:
+    """Say what the squares in the Pods stand for."""
+    images = {container["image"].rpartition("/")[2] for pod in pods for container in pod["spec"]["containers"]}
+    names = ", ".join(sorted(images))
+    if len(names) > _MAX_LEGEND_LENGTH:
+        return {"container": "Container, with the version of its image"}
+    return {"container": f"Container of {names}"} if names else {}
+
+
+def _cpu_limit(pod: Object) -> int:
+    return sum(limit_of(pod, container, "cpu").milli_value() for container in pod["spec"]["containers"])
+
+
 def _budget(budget: Object) -> Card:
     allowed = get_path(budget, "status.disruptionsAllowed") or 0
     card = card_of(budget, "plain" if allowed else "unready", f"allows {pluralize(allowed, 'eviction')}")
@@ -493,7 +544,15 @@ def _scaler(scaler: Object, queue: float | None, pods: list[Object]) -> Card:
     if target := target_key(scaler):
         links.append((target, "owns"))
     notes = list(_readings(scaler, queue))
-    return replace(card_of(scaler, "plain", f"{minimum} to {maximum} Pods"), notes=notes, links=links)
+    unit = "Jobs" if scaler["kind"] == "ScaledJob" else "Pods"
+    if unit == "Jobs":
+        notes.append(_job_count(pods))
+    return replace(card_of(scaler, "plain", f"{minimum} to {maximum} {unit}"), notes=notes, links=links)
+
+
+def _job_count(pods: list[Object]) -> str:
+    """Count the Jobs between an owner and its Pods, which have no cards of their own."""
+    return f"{pluralize(len({controller_key(pod) for pod in pods if not is_terminal(pod)}), 'Job')} active"
 
 
 def target_key(scaler: Object) -> str:

@@ -86,4 +86,4 @@ def _small_pod(pod: Card) -> Card:
         return replace(pod, state="failing", status="default", badges=[Badge("!", 4, True)])
     status = "Starting" if pod.state == "starting" else pod.status
     notes = [note for note in pod.notes if len(note) <= _MAX_NOTE_LENGTH]
-    return replace(pod, label=pod.label.partition("-…")[0], status=status, notes=notes)
+    return replace(pod, label=pod.label.partition("…")[0].rstrip("-"), status=status, notes=notes)

@@ -51,7 +51,7 @@ class StorageStage(Stage):
     def _place(self, name: str, pods: list[Card], objects: Objects) -> Card:
         node = objects.get(f"Node//{name}")
         if node is None:
-            return Card(f"//{name}", f"waiting {name}", "", "Waiting for a node", members=pods)
+            return Card(f"//{name}", f"waiting {name}", "", "Not scheduled yet", members=pods)
         zone = get_path(node, ("metadata", "labels", ZONE_LABEL)) or ""
         return replace(card_of(node, "plain", "" if self.hides_causes else zone), members=pods)
 

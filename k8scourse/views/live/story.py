@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.explain.containers import log_excerpt
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.simulation.journal import Decision
+from k8scourse.views.live import decisions
 from k8scourse.views.live.events import Event, enumeration, event_of
-from k8scourse.views.live.scene import (
-    SCALERS,
-    Objects,
-    Stage,
-    controller_key,
-    is_system,
-    key_of,
-    reads_queue,
-    target_key,
-)
+from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -27,7 +22,6 @@ if TYPE_CHECKING:
 MAX_STEPS = 12
 """The number of steps that can be played within a few seconds."""
 MAX_REVISIONS = 3_000
-_AUTOSCALERS = ("horizontal-pod-autoscaler-controller", "keda-operator", "keda-operator-jobs")
 
 
 class Write(NamedTuple):
@@ -49,6 +43,7 @@ class Step(NamedTuple):
     time: int
     objects: Objects
     is_command: bool
+    cause: str
 
 
 @dataclass
@@ -59,6 +54,16 @@ class _Group:
     events: list[Event]
     is_command: bool
     writes: list[Write] = field(default_factory=list)
+    cause: str = ""
+
+    @property
+    def caption(self) -> str:
+        subjects = list(dict.fromkeys(event.subject for event in self.events))
+        return self.events[0].sentence.replace("{}", enumeration(subjects))
+
+    @property
+    def is_essential(self) -> bool:
+        return self.is_command or bool(self.cause)
 
 
 def writes_since(cluster: BaseCluster, revision: int) -> Iterator[Write]:
@@ -91,52 +96,85 @@ def before_last_command(cluster: BaseCluster) -> int:
     return revision
 
 
-def steps_since(cluster: BaseCluster, revision: int, stage: Stage, *, told: int = 0) -> list[Step]:
+def steps_since(
+    cluster: BaseCluster, revision: int, stage: Stage, *, first_decision: int = 0, told: Sequence[str] = ()
+) -> list[Step]:
     """Return what has happened after a revision, in at most `MAX_STEPS` steps.
 
-    *told* is the number of steps that the story already has. A long one omits details, to keep up with the clock.
+    Args:
+        cluster: The cluster whose history is told.
+        revision: The last revision that is not news.
+        stage: The picture, which chooses what gets a caption.
+        first_decision: The index of the journal's first entry that is news.
+        told: The cause, or "", of each step that the story already has. A cause is given only once, and a long story
+            omits details, to keep up with the clock.
     """
     writes = []
     for write in writes_since(cluster, revision):
         if stage.tells_about(write.key.partition("/")[0], write.author):
             writes.append(write)
+    journal = cluster.view.journal
+    recent = []
+    for decision in journal.since(max(first_decision, journal.end - MAX_REVISIONS)):
+        if stage.tells_about(decision.subject[0], decision.component) and _is_after(decision, revision, cluster):
+            recent.append(decision)
     objects = stage.objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)
+
+    groups = _grouped(_with_events(cluster, writes, recent, dict(objects), stage))
+    if any(group.is_command for group in groups):
+        told = ()
+    if not stage.hides_causes:
+        _assign_causes(groups, told)
     steps = []
-    for group in _shortened(_grouped(writes, dict(objects)), told):
+    for group in _shortened(groups, len(told)):
         for write in group.writes:
             _put(objects, write.key, write.new)
-        subjects = list(dict.fromkeys(event.subject for event in group.events))
-        caption = group.events[0].sentence.replace("{}", enumeration(subjects))
-        if not stage.hides_causes:
-            caption = f"{caption} {_cause(cluster, group, objects)}".rstrip()
-        steps.append(Step(caption, [event.key for event in group.events], group.time, dict(objects), group.is_command))
+        keys = [event.key for event in group.events]
+        steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause))
     return steps
 
 
-def _cause(cluster: BaseCluster, group: _Group, objects: Objects) -> str:
-    """Return the one cause among the events of a step, a crash's log, or what an autoscaler had measured."""
-    event = group.events[0]
-    if len(group.events) == 1 and (log := _log_after_crash(cluster, objects.get(event.key))):
-        return log
-    if not any(write.key == event.key and write.author in _AUTOSCALERS for write in group.writes):
-        causes = {other.cause for other in group.events} - {""}
-        return causes.pop() if len(causes) == 1 else ""
-    queues = queues_at(cluster, objects, group.time)
-    creator = controller_key(objects[event.key]) if event.key.startswith("Job/") and event.key in objects else ""
-    for key, scaler in objects.items():
-        if scaler["kind"] not in SCALERS or (target_key(scaler) != event.key and key != creator):
+def _is_after(decision: Decision, revision: int, cluster: BaseCluster) -> bool:
+    return decision.revision >= revision if decision.revision else decision.time >= cluster.view.time_of(revision)
+
+
+def _with_events(
+    cluster: BaseCluster, writes: list[Write], recent: list[Decision], objects: dict[str, Object], stage: Stage
+) -> list[tuple[Write, Event | None]]:
+    """Pair each write with its event. A decision that wrote nothing joins them as an empty write."""
+    by_moment: dict[tuple[str, int], list[Decision]] = {}
+    for decision in recent:
+        by_moment.setdefault((decision.component, decision.time), []).append(decision)
+    known = dict(objects)
+    pairs = []
+    for write in writes:
+        event = event_of(write.author, write.old, write.new, objects)
+        obj = known[write.key] = write.new or write.old or {}
+        if event and write.author and not stage.hides_causes:
+            cause = decisions.cause_of(obj, by_moment.get((write.author, write.time), ()), objects)
+            event = event._replace(cause=cause or _log_after_crash(cluster, write.new) or event.cause)
+        _put(objects, write.key, write.new)
+        pairs.append((write, event))
+    for decision, event in decisions.unwritten_events(cluster.view.journal, recent, known):
+        # What a component is waiting for would give a cause away.
+        if decision.component and stage.hides_causes:
             continue
-        # With several metrics, only the autoscaler's own calculation says which one decided.
-        if len(scaler["spec"].get("triggers") or scaler["spec"].get("metrics") or ()) != 1:
-            continue
-        if key in queues and reads_queue(scaler):
-            return f"Messages in the queue at the last successful poll: {queues[key]:g}."
-        usage = get_path(scaler, "status.currentMetrics[0].resource.current.averageUtilization")
-        if usage and (target := get_path(scaler, "spec.metrics[0].resource.target.averageUtilization")):
-            return f"The Pods use {usage}% of what they request, and the target is {target}%."
-    return ""
+        author = "" if decisions.is_command(decision) else decision.component or "kube-apiserver"
+        # Most components record no revision, so their decisions follow the writes of the same moment.
+        pairs.append((Write(decision.revision or cluster.revision, decision.time, author, "", None, None), event))
+    return sorted(pairs, key=lambda pair: (pair[0].time, pair[0].revision))
+
+
+def _assign_causes(groups: list[_Group], told: Collection[str]) -> None:
+    """Give each step the one cause among its events, unless the same was said before."""
+    seen = {"", *told}
+    for group in groups:
+        causes = {event.cause for event in group.events if event.cause or not group.is_command}
+        if len(causes) == 1 and not causes <= seen:
+            group.cause = causes.pop()
+            seen.add(group.cause)
 
 
 def _log_after_crash(cluster: BaseCluster, pod: Object | None) -> str:
@@ -155,7 +193,7 @@ def _put(objects: dict[str, Object], key: str, obj: Object | None) -> None:
         objects[key] = obj
 
 
-def _grouped(writes: list[Write], objects: dict[str, Object]) -> list[_Group]:
+def _grouped(pairs: list[tuple[Write, Event | None]]) -> list[_Group]:
     """Put equal events of the same moment together.
 
     The simulator takes one Pod through all stages before the next, although real components work on them side by
@@ -166,9 +204,7 @@ def _grouped(writes: list[Write], objects: dict[str, Object]) -> list[_Group]:
     last_group: dict[str, int] = {}
     cause = 0
     previous_time = None
-    for write in writes:
-        event = event_of(write.author, write.old, write.new, objects)
-        _put(objects, write.key, write.new)
+    for write, event in pairs:
         if event is None and not groups:
             unmentioned.append(write)
             continue
@@ -201,7 +237,9 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
         first = groups[index].events[0]
         # A controller's work on another kind of object is a consequence, and gets its own step.
         is_alike = not write.author or first.key.partition("/")[0] == event.key.partition("/")[0]
-        if groups[index].time == write.time and first.sentence == event.sentence and is_alike:
+        # Failures with different causes are different news. Where Pods land is not.
+        has_other_cause = event.cause != first.cause and write.author not in ("", "kube-scheduler")
+        if groups[index].time == write.time and first.sentence == event.sentence and is_alike and not has_other_cause:
             groups[index].events.append(event)
             return index
     groups.append(_Group(write.time, [event], not write.author))
@@ -209,25 +247,52 @@ def _group_for(groups: list[_Group], event: Event, write: Write, earliest: int) 
 
 
 def _shortened(groups: list[_Group], told: int) -> list[_Group]:
-    """Fold details into the step before them, and then skip the middle, until few enough steps remain."""
-    room = MAX_STEPS if any(group.is_command for group in groups) else MAX_STEPS - 2 * told
+    """Fold repetitions and details, and at last skip the middle, until few enough steps remain."""
+    groups = _without_repetitions(groups, lambda group: group.caption)
     for rank in (0, 1):
-        if len(groups) <= max(room, 2):
-            return groups
-        kept = groups[:1]
-        for group in groups[1:]:
-            if group.events[0].rank > rank or group.is_command:
-                kept.append(group)
-            else:
-                kept[-1].writes += group.writes
-        groups = kept
+        if len(groups) > max(MAX_STEPS - 2 * told, 2):
+            groups = _without_details(groups, rank, len(groups))
+    if len(groups) > MAX_STEPS:
+        groups = _without_repetitions(groups, lambda group: re.sub(r"\d+ Pods?", "", group.events[0].sentence))
+    # A long command begins with its preparations, and ends with its result.
+    groups = [*_without_details(groups[:-3], 2, len(groups) - MAX_STEPS), *groups[-3:]]
     if len(groups) <= MAX_STEPS:
         return groups
-    skipped = groups[MAX_STEPS - 4 : -3]
-    gap = _Group(skipped[-1].time, [Event("{} more steps are skipped here.", str(len(skipped)), "")], False)
-    for group in skipped:
-        gap.writes += group.writes
-    return [*groups[: MAX_STEPS - 4], gap, *groups[-3:]]
+    skipped = groups[3 : 4 - MAX_STEPS]
+    return [*groups[:3], _merged(skipped, f"{len(skipped)} more steps are skipped here."), *groups[4 - MAX_STEPS :]]
+
+
+def _without_details(groups: list[_Group], rank: int, limit: int) -> list[_Group]:
+    """Fold the first *limit* steps up to a rank into the step before them. Commands and causes stay."""
+    kept = groups[:1]
+    for group in groups[1:]:
+        if limit > 0 and group.events[0].rank <= rank and not group.is_essential:
+            kept[-1].writes += group.writes
+            limit -= 1
+        else:
+            kept.append(group)
+    return kept
+
+
+def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], str]) -> list[_Group]:
+    """Make one step of each run of steps that were told since the last command. The last step stays, as the result."""
+    seen: set[str] = set()
+    marked = []
+    for group in groups[:-1]:
+        if group.is_command:
+            seen.clear()
+        marked.append((gist(group) in seen and not group.is_essential, group))
+        seen.add(gist(group))
+    kept = []
+    for is_repeated, pairs in groupby(marked, key=lambda pair: pair[0]):
+        run = [group for _, group in pairs]
+        kept += [_merged(run, "These steps repeat.")] if is_repeated and len(run) > 2 else run
+    return [*kept, *groups[-1:]]
+
+
+def _merged(groups: list[_Group], caption: str) -> _Group:
+    writes = [write for group in groups for write in group.writes]
+    return _Group(groups[-1].time, [Event(caption, "", "", rank=3)], False, writes)
 
 
 def queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, float]:

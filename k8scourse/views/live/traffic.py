@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from http import HTTPStatus
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
-from k8scourse.views.live.events import enumeration
+from k8scourse.views.live.events import as_sentence, enumeration
 from k8scourse.views.live.scene import Objects, key_beside, label_of, pod_state
 
 if TYPE_CHECKING:
@@ -18,6 +20,10 @@ if TYPE_CHECKING:
 
 MAX_BARS = 80
 MAX_PAGE_LENGTH = 50_000
+_LOSSES = {
+    request_trace.TIMED_OUT: "The **network** drops requests, so they time out.",
+    request_trace.REFUSED: "Some requests go to an address at which no server is running.",
+}
 _BAR_SECONDS = (1, 2, 5, 10)
 _PHRASES = {status.value: status.phrase for status in HTTPStatus}
 _ERRORS = {
@@ -64,23 +70,33 @@ def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:
     return last is not None and last["kind"] == "Pod" and pod_state(last) == "ready"
 
 
-def _trouble(visits: list[Visit], objects: Objects) -> str:
-    """Return a caption for failed requests that no change of an object explains, or ""."""
+def _trouble(visits: list[Visit], objects: Objects) -> tuple[str, str]:
+    """Return a caption and a cause for failed requests that no change of an object explains. Both can be empty."""
     failed = [visit for visit in visits if not visit.is_answered and visit.path]
     at_pods = [visit for visit in failed if _reaches_ready_pod(visit, objects)]
     if at_pods:
         pods = sorted({f"**{label_of(objects[visit.path[-1]])}**" for visit in at_pods})
         verb = "counts" if len(pods) == 1 else "count"
-        result = "nothing listens on the port" if at_pods[0].code is None else f"visitors get `{_error(at_pods[0])}`"
-        return f"{enumeration(pods)} {verb} as ready, but {result}."
-    if any(visit.outcome == request_trace.TIMED_OUT for visit in failed):
-        return "The **network** drops requests, so they time out."
-    if any(visit.outcome == request_trace.REFUSED for visit in failed):
-        return "Some requests go to an address at which no server is running."
+        visit = at_pods[0]
+        result = "requests get no answer" if visit.code is None else f"visitors get `{_error(visit)}`"
+        cause = _reason(visit)
+        if "no open ports" in cause and not get_path(objects[visit.path[-1]], "spec.containers[0].readinessProbe"):
+            cause = "Its program is not listening, and it has no readiness probe that would notice."
+        return f"{enumeration(pods)} {verb} as ready, but {result}.", cause
+    for outcome, caption in _LOSSES.items():
+        if visit := next((visit for visit in failed if visit.outcome == outcome), None):
+            return caption, _reason(visit)
     for visit in failed:
         if visit.outcome == request_trace.NO_ENDPOINTS and visit.path[-1] in objects:
-            return _empty_selector(objects[visit.path[-1]], objects)
-    return ""
+            return _empty_selector(objects[visit.path[-1]], objects), ""
+    return "", ""
+
+
+def _reason(visit: Visit) -> str:
+    """Return why a request got no response from a Pod, or "" if it got one."""
+    if visit.outcome == request_trace.REACHED or not visit.reason:
+        return ""
+    return as_sentence(re.sub(r"pod \S+/[\w.-]+", "the Pod", visit.reason))
 
 
 def _empty_selector(service: Object, objects: Objects) -> str:

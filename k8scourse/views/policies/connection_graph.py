@@ -18,7 +18,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
-from k8scourse.kube.networking.policies.verdict import Connection
+from k8scourse.kube.networking.policies.verdict import Connection, DirectionVerdict
 from k8scourse.views.drawing.markup import Html, collapsible_table, element, muted_paragraph, table, view
 
 if TYPE_CHECKING:
@@ -52,9 +52,8 @@ class Arrow(NamedTuple):
     lines: list[int]
     is_unrestricted: bool
     """Whether no policy applies to either side."""
-    egress_policies: list[str]
-    ingress_policies: list[str]
-    """The names of the policies that isolate the client and the server."""
+    sides: Sequence[DirectionVerdict]
+    """The decisions about the client's egress and the server's ingress."""
 
 
 class ConnectionGraph(NamedTuple):
@@ -105,10 +104,7 @@ def connection_graph(
             )
             lines = sorted(set(_deciding_lines(after, sides, rows, source)))
             is_unrestricted = verdict.allowed and not any(side.policies or side.findings for side in verdict.sides)
-            egress, ingress = ([policy.name for policy in side.policies] for side in verdict.sides)
-            arrow = Arrow(
-                client, server, verdict.allowed, changed, explanation, lines, is_unrestricted, egress, ingress
-            )
+            arrow = Arrow(client, server, verdict.allowed, changed, explanation, lines, is_unrestricted, verdict.sides)
             graph.arrows.append(arrow)
     return graph
 

@@ -141,7 +141,7 @@ def test_an_orphan_is_adopted() -> None:
         ("kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 290", "history limits"),
         (
             "kubectl create pdb web --selector=app=web --min-available=1; kubectl drain n1 --timeout=20s",
-            "last eviction",
+            "violate the pod's disruption budget",
         ),
     ],
 )

@@ -11,6 +11,7 @@ from typing import Any, Literal, NamedTuple
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
 from k8scourse.kube.machinery.text import edit_distance
+from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 from k8scourse.scenario.comparisons import is_same_value
 
 MAX_ENTRIES = 40
@@ -99,7 +100,7 @@ def compare(target: Target, old: Any, new: Any, path: Path = ()) -> Iterator[Cha
 def _is_assigned(path: Path, old: Any, new: Any) -> bool:
     if path[-1:] == ("clusterIP",):
         return "None" not in (old, new)
-    if path[-1:] == ("kubectl.kubernetes.io/restartedAt",):
+    if path[-1:] == (RESTARTED_AT_ANNOTATION,):
         return bool(old and new)
     is_token_volume = str(get_path(old or new, "name")).startswith("kube-api-access-")
     return is_token_volume or _ASSIGNED.fullmatch(".".join(field_names(path))) is not None

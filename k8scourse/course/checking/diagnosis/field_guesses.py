@@ -33,6 +33,7 @@ from k8scourse.course.checking.diagnosis.wording import (
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.rules.diff import overlaps
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path, get_path
+from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 from k8scourse.scenario.comparisons import is_same_value
 
 _MAX_ENTRY_LENGTH = 80
@@ -189,7 +190,7 @@ def _omission(case: Case, subject: Subject, change: Change) -> tuple[Rank, str]:
             f"had {code(path[-1])} {place(path)} until you removed it. That field needs a correction instead.",
         )
     rank = Rank.LEFT_OUT if subject.is_in_own_section(path) else Rank.UNTOUCHED
-    if path[-1] == "kubectl.kubernetes.io/restartedAt":
+    if path[-1] == RESTARTED_AT_ANNOTATION:
         return rank, "has not replaced its Pods. Only a change to its Pod template starts a rollout."
     if change.new is MISSING and isinstance(path[-1], int) and get_path(subject.stated, path[:-1]) is MISSING:
         default = code(get_path(subject.value, path[:-1]))

@@ -25,6 +25,7 @@ from k8scourse.course.checking.result import Diagnosis
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 
 
 def overruled_work(case: Case) -> Diagnosis | None:
@@ -147,7 +148,7 @@ def _action(case: Case, written: WrittenObject, subject: Subject, change: Change
         return f"removed {setting(path, removal.new)} from the {name}", ""
     if change.old is MISSING or not subject.is_own(path):
         return "", ""
-    if path[-1] == "kubectl.kubernetes.io/restartedAt" and "template" in path:
+    if path[-1] == RESTARTED_AT_ANNOTATION and "template" in path:
         return ("", "") if correct_work(case) else (f"restarted the {name}", command_meaning("rollout restart"))
     reason = "" if isinstance(path[-1], int) else field_meaning(path, change.old)
     if (

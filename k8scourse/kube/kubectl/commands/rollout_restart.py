@@ -11,8 +11,7 @@ from k8scourse.kube.kubectl.resource_builder import Info
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_time
-
-ANNOTATION = "kubectl.kubernetes.io/restartedAt"
+from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 
 _KINDS = ("DaemonSet", "Deployment", "StatefulSet")
 
@@ -40,6 +39,6 @@ def _with_restart_annotation(obj: Object, instant: str) -> Object:
         raise KubectlError("can't restart paused deployment (run rollout resume first)")
     template = obj["spec"].get("template") or {}
     metadata = template.get("metadata") or {}
-    annotations = {**(metadata.get("annotations") or {}), ANNOTATION: instant}
+    annotations = {**(metadata.get("annotations") or {}), RESTARTED_AT_ANNOTATION: instant}
     changed = {**template, "metadata": {**metadata, "annotations": annotations}}
     return {**obj, "spec": {**obj["spec"], "template": changed}}

@@ -1,0 +1,107 @@
+"""A story gives the reasons that the components recorded, also when they decided to change nothing."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from k8scourse import Cluster, MemoryWorkspace, widgets
+from tests.views.live.playing import assert_in_order, play
+
+TRIGGER = {"type": "rabbitmq", "metadata": {"host": "amqp://mq", "queueName": "q", "mode": "QueueLength", "value": "1"}}
+
+
+def shop(kind: type[widgets.LivePicture] = widgets.LivePicture, *, hides_causes: bool = False) -> widgets.LivePicture:
+    cluster = Cluster(nodes=2, addons=["keda"], workspace=MemoryWorkspace())
+    cluster.shell("kubectl create deployment web --image=nginx --replicas=2")
+    cluster.shell("kubectl set resources deployment web --requests=cpu=200m; sleep 600")
+    return kind(cluster, has_history=False, hides_causes=hides_causes)
+
+
+def apply(version: str, kind: str, spec: object) -> str:
+    manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": "work"}, "spec": spec}
+    return f"echo '{json.dumps(manifest)}' | kubectl apply -f -"
+
+
+@pytest.mark.parametrize(
+    ("script", "cause"),
+    [
+        ("kubectl set resources deployment web --requests=cpu=50", "50 requested"),
+        ("kubectl run late --image=nginx:1.277; sleep 5", "1.277: not found"),
+        ("kubectl create quota q --hard=pods=2; kubectl run late --image=nginx", "exceeded quota"),
+        ("kubectl taint node n1 repair:NoExecute", "No toleration matches"),
+        (apply("batch/v1beta1", "CronJob", {}), "no kind CronJob in batch/v1beta1"),
+        (
+            """kubectl patch deploy web -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
+            kubectl rollout restart deploy web; sleep 30""",
+            "all old Pods",
+        ),
+    ],
+)
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_a_step_has_its_cause_unless_that_is_to_be_found(script: str, cause: str, hides_causes: bool) -> None:
+    picture = shop(hides_causes=hides_causes)
+    assert (cause in play(picture, script)) != hides_causes
+    assert picture.story
+
+
+def test_a_dry_run_and_a_mistyped_command_leave_the_story_alone() -> None:
+    picture = shop()
+    story = play(picture, "kubectl create quota q --hard=pods=2")
+    assert play(picture, "kubectl run late --image=nginx --dry-run=server; kubectl gte pods") == story
+
+
+def test_an_autoscaler_quotes_the_measurement_on_which_it_acted() -> None:
+    picture = shop()
+    picture.cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="200m")
+    story = play(picture, "kubectl autoscale deployment web --cpu=50% --max=4; sleep 20")
+    assert_in_order(story, "from 2 to 4", "100%")
+    picture.cluster.set_metric(kind="Deployment", name="web", resource="cpu", value="20m")
+    assert_in_order(play(picture, "sleep 400"), "to 20m", "keeps web at 4", "300 s", "from 4 to 1", "10%")
+
+
+def test_polls_that_create_no_job_are_told_once() -> None:
+    picture = shop()
+    container = {"name": "work", "image": "busybox", "command": ["sleep", "900"]}
+    job = {"template": {"spec": {"restartPolicy": "Never", "containers": [container]}}}
+    picture.cluster.load.deliver("work", 3)
+    play(picture, apply("keda.sh/v1alpha1", "ScaledJob", {"jobTargetRef": job, "triggers": [TRIGGER]}) + "; sleep 60")
+    assert "3 Jobs" in picture.describe()
+    picture.cluster.load.deliver("work", 2)
+    story = play(picture, "sleep 90")
+    assert_in_order(story, "2 messages", "no Job", "2 desired − 3 unfinished")
+    assert play(picture, "sleep 90") == story
+
+
+def test_a_long_crash_loop_keeps_its_cause_and_counts_its_restarts_on_the_card() -> None:
+    picture = shop()
+    story = play(picture, "kubectl run db --image=postgres:17; sleep 3600")
+    assert_in_order(story, "superuser password", "restart policy", "repeat")
+    assert "restarts" in picture.describe()
+
+
+@pytest.mark.parametrize(
+    ("peer", "words"),
+    [
+        ({"ipBlock": {"cidr": "0.0.0.0/0", "except": ["10.0.0.0/8"]}}, "0.0.0.0/0 except 10.0.0.0/8"),
+        ({"namespaceSelector": {}, "podSelector": {"matchLabels": {"run": "db"}}}, "run=db in any"),
+    ],
+)
+def test_an_opened_connection_names_the_peer_that_matches(peer: object, words: str) -> None:
+    picture = shop(widgets.PolicyGraph)
+    play(picture, "kubectl run db --image=nginx")
+    spec = {"podSelector": {}, "policyTypes": ["Egress"]}
+    assert "no egress rule" in play(picture, apply("networking.k8s.io/v1", "NetworkPolicy", spec))
+    rules = {"egress": [{"to": [{"podSelector": {"matchLabels": {"app": "none"}}}, peer]}]}
+    story = play(picture, apply("networking.k8s.io/v1", "NetworkPolicy", spec | rules))
+    assert_in_order(story, "now allows", words)
+    assert "app=none" not in story
+
+
+def test_a_request_that_rbac_allows_can_still_be_rejected() -> None:
+    picture = shop(widgets.RoleGraph)
+    play(picture, "kubectl create rolebinding ann --clusterrole=admin --user=ann")
+    story = play(picture, "kubectl create rolebinding all --clusterrole=cluster-admin --user=ann --as=ann")
+    assert_in_order(story, "allows", "rejected", "permissions")
+    assert "Allowed" not in picture.describe()
