@@ -69,7 +69,7 @@ class LivePicture(CourseWidget):
         self._revision = before_last_command(cluster) if has_history else cluster.revision
         self._next_decision = 0 if self._revision < cluster.revision else cluster.view.journal.end
         self._step_count = 0
-        self._step_time: int | None = None
+        self._command_time: int | None = None
         self._trouble = ""
         self._has_looked = False
         super().__init__(cluster)
@@ -95,7 +95,7 @@ class LivePicture(CourseWidget):
         story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
         if not story:
             self._stage.begin_story()
-            self._step_time = None
+            self._command_time = None
         first_new = len(story)
         story += self._frames(steps)
         self._store = cluster.view.store
@@ -150,8 +150,9 @@ class LivePicture(CourseWidget):
             is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
             frame = self._frame(scenes[index], self._traffic(step.objects, step.time, is_result=is_result))
             news = News(step.caption, step.keys, step.is_command, step.cause)
-            frames.append(self._numbered(frame, news, step.time - (self._step_time or step.time)))
-            self._step_time = step.time
+            if step.is_command or self._command_time is None:
+                self._command_time = step.time
+            frames.append(self._numbered(frame, news, step.time - self._command_time))
             if is_result:
                 frames += self._news_from_visitors(frame)
         return frames
@@ -171,7 +172,7 @@ class LivePicture(CourseWidget):
         return [step | {"is_main": True}]
 
     def _numbered(self, frame: Message, news: News, delay: int = 0) -> Message:
-        """Return a step of the story. *delay* is the virtual time since the step before it, in nanoseconds."""
+        """Return a step of the story. *delay* is the virtual time since the command, in nanoseconds."""
         self._step_count += 1
         cause = "" if self._stage.hides_causes else news.cause
         caption = caption_html(news.caption)
@@ -183,7 +184,7 @@ class LivePicture(CourseWidget):
             "caption": caption,
             "cause": cause,
             "keys": list(news.keys),
-            "delay": f"{human_duration(delay)} later" if delay >= _NOTICEABLE_DELAY else "",
+            "delay": f"+{human_duration(delay)}" if delay >= _NOTICEABLE_DELAY else "",
             "is_main": news.is_command or bool(cause),
         }
 

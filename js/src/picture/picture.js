@@ -16,6 +16,10 @@ function iconButton(symbol, label, onclick) {
   return element("button", properties, symbol);
 }
 
+function itemHtml({ caption, delay }) {
+  return `<span>${caption}</span><small title="Virtual time since the command">${delay}</small>`;
+}
+
 /** Plays the steps that the kernel sends, and then shows the present state. */
 export class Picture {
   #story;
@@ -173,7 +177,7 @@ export class Picture {
     select(this.list)
       .selectAll("li")
       .data(this.list.hidden ? [] : this.#story, (step) => step.number)
-      .join((enter) => enter.append("li").html((step) => `<span><small>${step.delay}</small>${step.caption}</span>`))
+      .join((enter) => enter.append("li").html(itemHtml))
       .attr("data-position", (_, position) => position + 1)
       .attr("aria-current", (_, position) => (position === index ? "step" : null))
       .on("click", (_, step) => this.#go(this.#story.indexOf(step) - this.#index));

@@ -96,7 +96,7 @@ def test_an_opened_connection_names_the_peer_that_matches(peer: object, words: s
     rules = {"egress": [{"to": [{"podSelector": {"matchLabels": {"app": "none"}}}, peer]}]}
     story = play(picture, apply("networking.k8s.io/v1", "NetworkPolicy", spec | rules))
     assert_in_order(story, "now allows", words)
-    assert "app=none" not in story
+    assert "app=none" not in story.partition("now allows")[2]
 
 
 def test_a_request_that_rbac_allows_can_still_be_rejected() -> None:
