@@ -215,6 +215,8 @@ class ControlPlane:
         self._times = times
         storage = self.server.storage
         storage.listeners.append(times)
+        # A direct write to etcd also makes a revision, which compaction finds by its time.
+        self.etcd.listeners.append(times.etcd_changed)
         if "kube-apiserver" in self.config.components:
             flags = self.config.flags.get("kube-apiserver", {})
             compaction = Compaction(self.engine, storage.store, times, flags, self.config.clock)

@@ -36,7 +36,6 @@ def shop_images() -> Mapping[str, Image]:
         cmd=("web",),
         user=f"{_USER}:{_USER}",
         workdir="/app",
-        size=base.size,
         listens=frozenset(),
         tree=content.root,
         knows_files=True,

@@ -233,3 +233,14 @@ def test_explain_reports_the_broken_release_without_a_probe(cluster):
     assert not cluster.explain("deployment/web").warnings
     change(cluster, "web", image="photo-shop:2.1")
     assert "autumn.css" in cluster.explain("deployment/web").headline
+
+
+def test_a_container_that_is_replaced_as_soon_as_it_starts_serves_requests():
+    cluster = Cluster(nodes=1, start_delays=True)
+    run(cluster, "kubectl run web --image=photo-shop:2.1; kubectl wait --for=condition=Ready pod/web")
+    run(cluster, "kubectl set image pod/web web=photo-shop:1.0; sleep 10")
+    assert "alps" in run(cluster, "kubectl exec web -- wget -qO- localhost:8080")
+
+
+def test_every_release_has_a_size():
+    assert all(image.size > 0 for image in shop_images().values())

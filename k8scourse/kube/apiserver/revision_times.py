@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8scourse.kube.etcd.store import Store
+from k8scourse.kube.etcd.store import Store, StoreChange
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.engine import Engine
 from k8scourse.simulation.shared_log import SharedLog
@@ -23,9 +23,16 @@ class RevisionTimes:
         self._times: SharedLog[tuple[int, str]] = SharedLog(first=2, limit=MAX_REVISIONS) if times is None else times
 
     def changed(self, group_resource: str, old: Object | None, new: Object | None) -> None:
+        """Record a write of the API server."""
+        self._record()
+
+    def etcd_changed(self, change: StoreChange) -> None:
+        """Record a write of another etcd client."""
+        self._record()
+
+    def _record(self) -> None:
         """Record the current time for all new revisions."""
         newest = self._store.revision
-        # Direct etcd clients create revisions without notifying this listener.
         while self._times.end <= newest:
             if newest - self._times.end > MAX_REVISIONS:  # an etcd restore bumped the revision
                 self._times = SharedLog(first=newest, limit=MAX_REVISIONS)

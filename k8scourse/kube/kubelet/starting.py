@@ -165,6 +165,8 @@ class ContainerStarter:
         # Increment first, because the container ID depends on it.
         state.serial += 1
         state.started_at = now
+        if state.has_received_sigterm:
+            state.sigterm = None  # It was sent to the previous process, which started at this same instant.
         state.services = linked_services(pod, informers)
         state.image = container["image"]
         state.responses = retained_responses(state)
