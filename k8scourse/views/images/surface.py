@@ -44,6 +44,15 @@ def surface(*images: str | Build) -> ImageTable:
     return ImageTable("Image contents", headers, tuple(rows), note)
 
 
+def attack_tools(image: BaseImage) -> list[str]:
+    """Return the shells and package managers that *image* is known to have."""
+    tools = []
+    for name in (*_SHELLS, *_MANAGERS):
+        if any(find(image.root, f"{folder}/{name}") for folder in ("/bin", "/sbin", "/usr/bin", "/usr/local/bin")):
+            tools.append(name)
+    return tools
+
+
 def _base(image: str | Build) -> BaseImage:
     if isinstance(image, Build):
         return as_base(image, image.tag or "the image that was built")

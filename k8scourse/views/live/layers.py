@@ -13,6 +13,7 @@ from k8scourse.kube.images.builder.run_step import OPAQUE
 from k8scourse.kube.images.builder.stages import Stage as BuildStage
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.views.images.layers import hidden_bytes, hidden_paths
+from k8scourse.views.images.surface import attack_tools
 from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
 from k8scourse.views.live.story import MAX_STEPS
@@ -21,6 +22,8 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 _MAX_FILES = 5
+_PRIVATE = ("/.env", "/.netrc", "/id_rsa", "/id_ed25519")
+"""The usual names of files with passwords or private keys."""
 
 
 class LayerStage(Stage):
@@ -98,6 +101,9 @@ class LayerStage(Stage):
         command = f"docker history {build.tag}" if build.tag else "docker images"
         size = stage.base.size
         base = _name(build, stage.parent) if stage.parent else stage.reference
+        # What only a build stage has never reaches a container.
+        shows_risks = stage is build.plan.target and not self.hides_causes
+        tools = attack_tools(stage.base) if shows_risks else []
         rows = [
             Card(
                 f"Layer//base of {name}",
@@ -105,6 +111,7 @@ class LayerStage(Stage):
                 "Base",
                 f"FROM {base}",
                 status=size_text(size) if size else "",
+                notes=[f"Shells and package managers: {', '.join(tools)}"] if tools else (),
                 meter=size / largest,
                 details=["The stage starts with these files. The size of a base image is that of its download."],
                 command=command,
@@ -117,6 +124,8 @@ class LayerStage(Stage):
             row = Card(_key(line), _key(line), f"Line {line}:", " ".join(step.text.split()), "pending", command=command)
             if line in completed:
                 row = self._completed(row, completed[line], largest)
+                if shows_risks and (private := _private_files(completed[line])):
+                    row = replace(row, state="unready", notes=[f"Anyone with the image can read {private[0]}"])
             elif is_finished and build.error is not None and build.error.line == line:
                 row = replace(row, state="failing", status="failed", details=[str(build.error)])
             sources = [source for (key, _), source in stage.sources.items() if lines.get(key) == line and source.steps]
@@ -140,6 +149,10 @@ class LayerStage(Stage):
             meter=layer.size / largest,
             details=() if self.hides_causes else details,
         )
+
+
+def _private_files(done: CompletedStep) -> list[str]:
+    return [path for path, node in walk(done.layer.files) if isinstance(node, File) and path.endswith(_PRIVATE)]
 
 
 def _stages(build: Build) -> list[BuildStage]:

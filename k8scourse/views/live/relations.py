@@ -108,10 +108,10 @@ class RoleStage(Stage):
     _path: tuple[str, ...] = ()
 
     def needs(self, kind: str) -> bool:
-        return kind in (*_BINDINGS, *_ROLES, "ServiceAccount")
+        return kind in (*_BINDINGS, *_ROLES, "ServiceAccount", "Pod")
 
     def tells_about(self, kind: str, author: str) -> bool:
-        return self.needs(kind)
+        return kind != "Pod" and self.needs(kind)
 
     def begin_story(self) -> None:
         self._request = None  # Its answer may no longer be true.
@@ -182,7 +182,21 @@ class RoleStage(Stage):
         hint = "Only the built-in roles and bindings exist. Yours appear here."
         requests = [self._request] if self._request else []
         flows = [Flow((request.key, *self._path), answered=True) for request in requests if self._path]
-        return Scene(levels=[requests, who, bindings, list(roles.values())], hint=hint, flows=flows, style="roles")
+        clients = requests if self.hides_causes else [*_pods_with_identity(own, who), *requests]
+        return Scene(levels=[clients, who, bindings, list(roles.values())], hint=hint, flows=flows, style="roles")
+
+
+def _pods_with_identity(objects: list[Object], subjects: list[Card]) -> list[Card]:
+    """Return a card for the first Pod of each ServiceAccount among *subjects*."""
+    unused = {subject.key: subject for subject in subjects}
+    cards = []
+    for obj in objects:
+        if obj["kind"] != "Pod":
+            continue
+        name = obj["spec"].get("serviceAccountName", "")
+        if account := unused.pop(key_beside(obj, "ServiceAccount", name), None):
+            cards.append(pointing(card_of(obj, "plain", f"Runs as {name}"), "runs as", [account]))
+    return cards
 
 
 def named(key: str, objects: Objects) -> Card:

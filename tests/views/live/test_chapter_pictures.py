@@ -85,6 +85,16 @@ def test_a_rebuild_shows_the_cache_and_a_failure_its_line() -> None:
     assert "failed" in play(picture, "echo nonsense > Dockerfile; docker build .")
 
 
+def test_tools_and_private_files_are_shown_only_if_they_reach_the_image() -> None:
+    picture = example("LayerStack")
+    picture.cluster.workspace.write_text("Dockerfile", "FROM alpine:3.22\nCOPY . /app\n")
+    play(picture, "echo secret > .env; touch page; docker build -t app .")
+    assert_in_order(picture.describe(), "apk", "/app/.env")
+    play(picture, "printf 'FROM scratch\\nCOPY --from=0 /app/page /' >> Dockerfile; docker build -t app .")
+    assert "Image app" in picture.describe()
+    assert not any(risk in picture.describe() for risk in ("apk", "/app/.env"))
+
+
 def test_an_annotation_of_a_deployment_does_not_reach_its_pods() -> None:
     lines = example("MetadataView").describe().splitlines()
     assert [line.split()[0] for line in lines if "storefront" in line] == ["Deployment", "ReplicaSet"]

@@ -71,3 +71,15 @@ def test_a_binding_to_a_role_in_another_namespace_leads_nowhere():
     details = graph.message_handlers()["details"]
     assert "can-i --list --as=ann" in details({"key": "User//ann"})["html"]
     assert "kubectl describe rolebinding readers -n shop" in details({"key": "RoleBinding/shop/readers"})["html"]
+
+
+def test_a_pod_leads_to_the_service_account_that_it_runs_as():
+    cluster = Cluster(nodes=1)
+    cluster.shell("""
+        kubectl create serviceaccount installer
+        kubectl run plain --image=nginx
+        kubectl run borrow --image=nginx --overrides='{"spec": {"serviceAccountName": "installer"}}'
+    """)
+    [pod] = [line for line in RoleGraph(cluster).describe().splitlines() if line.startswith("Pod")]
+    assert "borrow" in pod
+    assert "ServiceAccount installer" in pod
