@@ -2,33 +2,37 @@
 folders: [shop, app, recovery]
 milestones:
   front-page:
+    adds: the front page
     url: http://web.shop
     deploy: [kubectl apply -f shop/]
     prepare: [sleep 10]
-  safe-updates: {}
+  safe-updates: {adds: a probe and a preStop hook}
   albums:
+    adds: the service albums for the pictures
     prepare:
     - sleep 40
     - &upload kubectl exec -n studio photographer -- curl -sS -m 3 -X POST http://albums.shop/samples
-  routing: {url: "http://shop.example"}
-  settings: {}
-  print-orders: {}
-  https: {url: "https://shop.example", replaces: [routing]}
-  gpu-node: {}
-  volumes: {}
-  archive: {}
-  policies: {}
-  deployer: {}
-  cleanup: {}
-  autoscaling: {}
-  backup: {}
+  routing: {adds: the host name shop.example, url: "http://shop.example"}
+  settings: {adds: a title and a staff password}
+  print-orders: {adds: an order queue in Redis with a worker}
+  https: {adds: HTTPS, url: "https://shop.example", replaces: [routing]}
+  gpu-node: {adds: printing on the GPU node}
+  volumes: {adds: volumes for pictures and orders}
+  archive: {adds: a nightly archive}
+  policies: {adds: network policies}
+  deployer: {adds: a ServiceAccount for releases}
+  cleanup: {adds: cleanup of old objects}
+  autoscaling: {adds: a ScaledObject for the worker}
+  backup: {adds: hourly backups}
   own-image:
+    adds: a distroless image
     source_folder: app
     image_tag: my-shop:1.0
     deploy: ["docker build -q -t my-shop:1.0 app", kubectl apply -f shop/]
-  gateway: {replaces: [https]}
-  canary: {}
+  gateway: {adds: a Gateway for visitors, replaces: [https]}
+  canary: {adds: a trial of version 2}
   promote:
+    adds: the release of version 2
     replaces: [canary]
     image_tag: my-shop:2.0
     deploy: ["docker build -q -t my-shop:2.0 app", kubectl apply -f shop/]

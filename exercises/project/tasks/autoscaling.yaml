@@ -1,7 +1,7 @@
 title: Scale to zero
 minutes: 15
 task: |
-  `worker` occupies the GPU node even when nobody orders. Add a ScaledObject named `worker` to `shop/worker.yaml`. KEDA runs in the namespace `keda`. Its trigger `redis` takes `address`, `passwordFromEnv`, `listName` (here `orders`) and `listLength`, the orders per worker. To order 30 prints, run:
+  `worker` occupies the GPU node even when nobody orders. Add a ScaledObject named `worker` to `shop/worker.yaml`. KEDA runs in the namespace `keda`. Its trigger `redis` takes `address` (`HOST:PORT`), `passwordFromEnv` (the name of the worker's variable), `listName` (here `orders`) and `listLength`, the orders per worker. To order 30 prints, run:
 
   `for i in $(seq 30); do kubectl exec -n default visitor -- curl -s -d picture=alps http://web.shop/orders; done`
 panels: [Shop, Scaling, Cluster]

@@ -5,14 +5,14 @@ panels: [Finale, Shop, Connections]
 goals:
 - goal: "Sale: 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
   expect: [{survives: Sale}]
-  hints: ["A worker needs 10 seconds to start, and 3 for each print. When does the first one start, and how many follow?", "Look at `pollingInterval`, `maxReplicaCount` and `listLength`."]
+  hints: ["A worker needs 10 seconds to start, and 3 for each print. When does the first one start, and how many follow?", "Look at `pollingInterval`, `maxReplicaCount` and `listLength`. Every Pod that is idle costs too, so check `cooldownPeriod` and `replicas`."]
 - goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]
   hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
 - goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release. This counts only after the goal above, whose design can block updates."
   after: [2]
   expect: [{survives: Releases}]
-  hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod."]
+  hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod.", "The image is distroless, so a hook or probe with `exec` finds no command. Use `sleep` and `httpGet`."]
 - goal: "Intruder: a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."
   expect: [{survives: Intruder}]
   hints: ["So far, your policies restrict only incoming connections.", "An egress policy for `web` must allow `albums`, Redis, and DNS on port 53 in `kube-system`."]

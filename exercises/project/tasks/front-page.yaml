@@ -24,10 +24,12 @@ goals:
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]
   expect: [{output: {contains: "Pictures: alps"}}]
   hints: ["Type both commands into the terminal, and watch the picture."]
-- goal: "`shop/web.yaml` asks for at least two replicas of `web`."
+- goal: "`shop/web.yaml` asks for at least two replicas of `web`, and keeps the lines `app: web`."
   after: [1]
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "status.readyReplicas", greater_than: 1}
+  # Later goals and the course's policies find the Pods by this label.
+  - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.metadata.labels.app", equals: web}
   hints: ["Find the line `replicas: 1` in the editor, change the number, and select **Apply**."]
 takeaway: Your shop is open. The bottom of its page names the Pod that served it.
 solution:

@@ -9,7 +9,9 @@ from collections.abc import Mapping
 from itertools import count
 from pathlib import Path
 
+from k8scourse.course.learner.manifest_text import MARK
 from k8scourse.course.learner.progress import Progress
+from k8scourse.course.learner.project_merge import Merged, merge_files
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
@@ -68,26 +70,48 @@ def unportable_files(task: Task, files: Mapping[str, str]) -> list[str]:
 def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[str]]:
     """Return the files with which a milestone starts, and notices about those that are not as the learner left them.
 
-    They are the files of the latest solved milestone, overlaid with the reference files of the milestones since.
+    They are the files of the latest solved milestone, with the changes that the reference makes in those since.
     """
-    project, entries = project_of(task), progress.read()
+    project = project_of(task)
+    entries = progress.read()
     own: dict[str, str] = {}
-    taken: dict[str, str] = {}
+    before: dict[str, str] = {}
+    after: dict[str, str] = {}
+    skipped: list[str] = []
     left_out: list[str] = []
     for name, reference in project.reference.items():
+        after |= reference
         saved = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
         if kept := project_files(task, saved):
             own = kept
+            before = dict(after)
             left_out = unportable_files(task, saved)
-            taken = {}
+            skipped = []
         else:
-            taken |= reference
+            skipped.append(name)
+
     notices = [f"The file {path} of your earlier milestone is left out. {UNPORTABLE}" for path in left_out]
-    if taken:
-        names = ", ".join(path for path, text in taken.items() if text)
-        which = f": {names}. Your own versions stay in the milestones that you solved" if own else ""
-        notices.append(f"For optional or unsolved milestones, you get the reference files{which}.")
-    return with_starters({**own, **taken}, project.starters, task.raw["files"]), notices
+    files = own or after
+    if skipped and own:
+        merged = merge_files(own, before, after)
+        files = merged.files
+        notices.append(_merge_notice([project.adds[name] for name in skipped], own, merged))
+    elif skipped:
+        notices.append("You have solved no earlier milestone, so you start with the reference files.")
+    # The editor opens the first file. Those that the learner has named follow it, ahead of the course's.
+    first, *others = task.raw["files"]
+    own_names = [path for path in own if path not in after]
+    return with_starters(files, project.starters, [first, *own_names, *others]), notices
+
+
+def _merge_notice(additions: list[str], own: Mapping[str, str], merged: Merged) -> str:
+    sentences = [f"For the milestones that you skipped, the course added to your shop: {', '.join(additions)}."]
+    if any(MARK in text and text != own.get(path) for path, text in merged.files.items()):
+        sentences.append(f'In files that you wrote, the changes are marked "{MARK}".')
+    if merged.replaced:
+        replaced = ", ".join(dict.fromkeys(merged.replaced))
+        sentences.append(f"It had to replace {replaced}. Your last solved milestone still has your version.")
+    return " ".join(sentences)
 
 
 def export(task: Task, files: Mapping[str, str], parent: Path) -> Path:

@@ -174,6 +174,8 @@ class Project:
     """The folders of the learner's files."""
     reference: Mapping[str, Mapping[str, str]]
     """The reference files of each earlier milestone, by its ID."""
+    adds: Mapping[str, str]
+    """What each earlier milestone adds to the shop, in a few words."""
     starters: Mapping[str, str]
     """The files that this milestone introduces."""
     source_folder: str

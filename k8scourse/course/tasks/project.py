@@ -66,6 +66,7 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
     content["project"] = {
         "folders": project["folders"],
         "reference": reference,
+        "adds": {name: project["milestones"][basename(name)]["adds"] for name in earlier_ids},
         "starters": starters,
         "source_folder": settings.get("source_folder", ""),
     }

@@ -43,7 +43,7 @@ def test_a_skipped_milestone_adds_reference_files_and_work_fixes_the_starting_fi
     own = "# Ada's\n" + load_solution(first.task).as_written["files"]["shop/web.yaml"]
     solve(first, web=own)
     attempt = Attempt.open("project/settings", tmp_path)
-    assert ": shop/routes.yaml." in attempt.notices[0]
+    assert "shop.example" in attempt.notices[0]
     attempt.write("shop/settings.yaml", "# Mine\n")
     first.write("shop/web.yaml", "# Changed later\n")
     files = Attempt.open("project/settings", tmp_path).session.files.texts()
