@@ -1,6 +1,7 @@
 title: Recover a Released volume
 kind: repair
 minutes: 15
+diagnosis: true
 objectives:
 - Reserve a Released PersistentVolume for one claim.
 variables:
