@@ -65,6 +65,12 @@ def test_removing_a_protective_setting_fails_its_incident_and_worsens_the_report
     assert figures(reference | {title: incident})[row].cost > 1.5 * figures(reference)[row].cost
 
 
+def test_a_hook_that_cannot_run_in_the_distroless_image_is_named():
+    files = changed("web", {f"{POD}.containers[0].lifecycle.preStop": {"exec": {"command": ["sleep", "5"]}}})
+    (problem,) = play(deployed_state(FINALE, FILES | files).cluster, "Releases").problems
+    assert "preStop" in problem
+
+
 def test_a_required_spread_constraint_is_as_good_as_anti_affinity():
     incidents = play_all(FINALE, FILES | spread("DoNotSchedule"))
     assert not any(incident.problems for incident in incidents.values())

@@ -187,11 +187,22 @@ def _update(release: Incident, app: str) -> None:
     if release.seconds > deadline or not release.ready_pods(app):
         release.problems.append(f"The update of `{app}` did not finish. Try `kubectl rollout restart deploy/{app}`.")
     elif failed := release.failed_requests - failed_before:
-        release.problems.append(f"{pluralize(failed, 'request')} failed while the Pods of `{app}` were replaced.")
+        problem = f"{pluralize(failed, 'request')} failed while the Pods of `{app}` were replaced."
+        if old_pods & _pods_with_failed_hook(cluster):
+            problem += " Their `preStop` hook failed. Does the image have what the hook needs?"
+        release.problems.append(problem)
     else:
         release.show(f"All Pods of `{app}` are replaced, and no request has failed.")
         return
     release.show(release.problems[-1])
+
+
+def _pods_with_failed_hook(cluster: Cluster) -> set[str]:
+    pods = set()
+    for event in cluster.list("events", namespace=NAMESPACE):
+        if event.get("reason") == "FailedPreStopHook":
+            pods.add(f"Pod/{NAMESPACE}/{get_path(event, 'involvedObject.name')}")
+    return pods
 
 
 def _intruder(shop: Cluster) -> Incident:
