@@ -514,6 +514,26 @@ def test_the_steps_are_listed_until_the_terminal_needs_the_room(page: Page, tmp_
         expect(steps).to_be_hidden()
 
 
+def test_a_cause_stays_in_view_after_a_long_story(page: Page, tmp_path: Path) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    with running_course(tmp_path) as lab:
+        learner = open_the_first_lesson(page, lab)
+        path = next(lab.work.glob("notebooks/01-*/*pod-lifecycle.ipynb")).relative_to(lab.work).as_posix()
+        page.evaluate("(path) => void jupyterapp.commands.execute('docmanager:open', { path })", path)
+        learner.expect_notebook("The Pod lifecycle")
+        learner.run_cell("kubectl run db")
+        picture = page.locator(".k8s-dock .k8s-live:visible")
+        steps = picture.get_by_role("list", name="What happened")
+        show_all = picture.get_by_role("button", name="Show all")
+        expect(show_all).to_be_visible()
+        expect(steps.get_by_text("superuser password")).to_be_in_viewport(ratio=1)
+        expect(steps.get_by_text("scheduler")).to_be_hidden()
+        assert axe_findings(page, picture) == []
+        show_all.press("Enter")
+        expect(steps.get_by_text("scheduler")).to_be_visible()
+        expect(steps).to_be_focused()
+
+
 def test_a_returning_learner_gets_the_corrected_lesson_and_skips_what_a_lab_covered(page: Page, tmp_path: Path) -> None:
     with running_course(tmp_path) as lab:
         lesson = lab.work / "notebooks" / FIRST_LESSON

@@ -53,7 +53,7 @@ export class Picture {
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
-    const bar = element("div", { className: "k8s-lp-bar" }, this.list, this.caption, this.more, this.steps);
+    const bar = element("div", { className: "k8s-lp-bar" }, this.caption, this.more, this.steps, this.list);
     root.prepend(this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {

@@ -204,6 +204,8 @@ export class TaskPane {
     this.#isChecking = false;
     this.#scrollTarget ||= ".k8s-wb-success, .k8s-wb-warning, .k8s-wb-problem-box, .k8s-wb-failed";
     this.#draw();
+    // While the finale plays, its card loses the earlier feedback, and would slide out of view.
+    if (this.isInCard && this.#scrollTarget) this.dom.scrollIntoView({ block: "nearest" });
   }
 
   async #hint() {

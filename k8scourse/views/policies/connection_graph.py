@@ -222,20 +222,20 @@ def _legend(arrows: Sequence[Arrow]) -> Iterator[Html]:
 
 def _column(peers: Sequence[Peer], side: str, x: int, width: int) -> tuple[list[Html], dict[Peer, int]]:
     """Return the boxes, grouped by namespace, and the top of each peer's box."""
-    parts = [element("text", f"{side.capitalize()}s", x=x + 4, y=11, font_weight=600)]
+    parts = [element("text", "From" if side == "client" else "To", x=x + 4, y=11, font_weight=600)]
     tops: dict[Peer, int] = {}
     y = 16
     for group, grouped in groupby(peers, lambda peer: peer.group):
         members = list(grouped)
         height = 13 + len(members) * (_BOX + 2)
-        parts.append(element("rect", x=x, y=y, width=width, height=height, rx=4, class_="k8s-group"))
+        parts.append(element("rect", x=x, y=y, width=width, height=height, rx=7, class_="k8s-group"))
         parts.append(element("text", _shorten(group, 15), x=x + 4, y=y + 10, class_="k8s-caption"))
         y += 13
         for peer in members:
             tops[peer] = y
             box = [
                 element("title", f"{side} {peer.name} ({group})"),
-                element("rect", x=x + 2, y=y, width=width - 4, height=_BOX, rx=4),
+                element("rect", x=x + 2, y=y, width=width - 4, height=_BOX, rx=7),
                 element("text", _shorten(peer.name, 12), x=x + 6, y=y + 14),
             ]
             if side == "server":
