@@ -172,6 +172,6 @@ def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
     course.submit({"ada/tolerate-a-taint.sh": b"kubectl get pods"})
     course.grade()
     graded = course.column("answers.csv", "exercise", "learner")
-    assert "taints/tolerate-a-taint" in graded and "taints/drain-a-node" not in graded
+    assert "taints/clear-the-gpu-node" in graded and "taints/drain-a-node" not in graded
     course.assignment = {"exercises": ["taints/drain-a-node"]}
     assert "`tasks`" in course.run("course", "assign", "homework", code=2)
