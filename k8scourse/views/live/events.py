@@ -126,7 +126,7 @@ def event_of(author: str, old: Object | None, new: Object | None, objects: Objec
     if event and author and old and _is_deletion(old, new):
         return event._replace(cause=_deletion_cause(author, old, objects) or event.cause)
     if event and old is None:
-        return event._replace(cause=_creation_cause(author, obj))
+        return event._replace(cause=_creation_cause(author, obj, objects))
     if event is None and not author and old and new:
         change = _change(old, new)
         # An eviction first writes only a condition.
@@ -191,7 +191,14 @@ def _is_deletion(old: Object, new: Object | None) -> bool:
     return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
 
 
-def _creation_cause(author: str, obj: Object) -> str:
+def _creation_cause(author: str, obj: Object, objects: Objects) -> str:
+    owner = objects.get(controller_key(obj))
+    # An owner that has already acted on its present spec creates a Pod only in place of another.
+    is_settled = owner and get_path(owner, "status.observedGeneration") == owner["metadata"].get("generation")
+    if author == "replicaset-controller" and owner and is_settled and not get_path(owner, "status.conditions"):
+        return f"The desired number is still {owner['spec']['replicas']}, so every lost Pod is replaced."
+    if author == "daemonset-controller":
+        return "A DaemonSet has one Pod on each node that accepts it."
     if author == "cronjob-controller":
         return "Its schedule was due."
     if obj["kind"] == "CustomResourceDefinition":

@@ -128,7 +128,7 @@ def _limit(sync: ReconcileResult) -> str:
 
         is_down = sync.decided > sync.desired
         seconds = stabilization_window(sync, is_down=is_down)
-        return f"It uses the {'highest' if is_down else 'lowest'} result of the last {seconds} s."
+        return f"The autoscaler uses its {'highest' if is_down else 'lowest'} result of the last {seconds} s."
     if normalized.limited in (rates.TOO_MANY, rates.TOO_FEW):
-        return f"Its {'maximum' if normalized.limited == rates.TOO_MANY else 'minimum'} is {sync.decided}."
-    return f"Its {'`behavior`' if sync.behavior else 'rate limit'} allows {sync.decided} for now."
+        return f"The autoscaler's {'maximum' if normalized.limited == rates.TOO_MANY else 'minimum'} is {sync.decided}."
+    return f"The autoscaler's {'`behavior`' if sync.behavior else 'rate limit'} allows {sync.decided} for now."

@@ -385,7 +385,7 @@ class Stage:
             notes = _tolerated(pod, self._taints)
         # Only a large request explains where a Pod fits.
         cpu = pod_requests(pod).get("cpu")
-        if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes):
+        if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes or is_terminal(pod)):
             notes.append(f"requests {cpu.as_float():g} CPU")
         return replace(
             card_of(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links

@@ -85,7 +85,9 @@ def _trouble(visits: list[Visit], objects: Objects) -> tuple[str, str]:
         return f"{enumeration(pods)} {verb} as ready, but {result}.", cause
     for outcome, caption in _LOSSES.items():
         if visit := next((visit for visit in failed if visit.outcome == outcome), None):
-            return caption, _reason(visit)
+            # Without any ready Pod, the delay of the proxy is beside the point.
+            is_served = any(obj["kind"] == "Pod" and pod_state(obj) == "ready" for obj in objects.values())
+            return caption, _reason(visit) if is_served else ""
     for visit in failed:
         if visit.outcome == request_trace.NO_ENDPOINTS and visit.path[-1] in objects:
             return _empty_selector(objects[visit.path[-1]], objects), ""

@@ -46,6 +46,12 @@ def test_a_step_has_its_cause_unless_that_is_to_be_found(script: str, cause: str
     assert picture.story
 
 
+def test_only_a_pod_that_takes_the_place_of_another_is_called_a_replacement() -> None:
+    picture = shop()
+    assert "replaced" in play(picture, "kubectl delete pods --all")
+    assert "replaced" not in play(picture, "kubectl scale deployment web --replicas=5")
+
+
 def test_a_dry_run_and_a_mistyped_command_leave_the_story_alone() -> None:
     picture = shop()
     story = play(picture, "kubectl create quota q --hard=pods=2")
