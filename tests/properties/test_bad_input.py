@@ -42,7 +42,10 @@ def within_reason(test: Callable[..., None]) -> Callable[..., None]:
 
 @lru_cache(maxsize=1)
 def origin() -> Cluster:
-    return Cluster(nodes=2, max_steps=STEPS)
+    cluster = Cluster(nodes=2)
+    # This also limits the writes, as in a task. One step can create 500 Pods.
+    cluster.limit_steps(STEPS)
+    return cluster
 
 
 def answer(cluster: Cluster, verb: str, manifest: dict[str, Any]) -> tuple[str, int]:
