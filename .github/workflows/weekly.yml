@@ -14,11 +14,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-long, fuzz, lite-check, binder-check, docs]
+        target: [test-long, fuzz, lite-check, binder-check, transfer, docs]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
           python-version: "3.13"
       - uses: mamba-org/setup-micromamba@v2
-      - run: make ${{ matrix.target }}
+      - run: bash .ci/run ${{ matrix.target }}
