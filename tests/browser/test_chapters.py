@@ -43,6 +43,9 @@ _TERMINALS_FIT = """() => {
     return !tooHigh;
 }"""
 """Whether every terminal has adapted its height. Off the screen, xterm.js resizes only when the page is idle."""
+_CLOSE_DOCKS = """() => {
+    for (const widget of [...window.jupyterapp.shell.widgets('main')]) if (widget.hasClass('k8s-dock')) widget.close();
+}"""
 
 
 @contextmanager
@@ -106,3 +109,5 @@ def test_a_notebook_runs_without_errors_and_is_accessible(run_notebook: Callable
         with twice_as_large(page):
             page.wait_for_function(_TERMINALS_FIT)
             assert cut_off(page) == []
+    # With a task still open, the next notebook would need a new page and a new kernel.
+    page.evaluate(_CLOSE_DOCKS)
