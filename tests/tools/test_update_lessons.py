@@ -60,9 +60,9 @@ def test_changed_code_is_run_even_after_a_commit_but_changed_prose_is_not(root: 
 
 
 def test_a_changed_task_is_validated_and_its_lesson_is_run(root: Path) -> None:
-    (file,) = (root / "exercises").rglob("tolerate-a-taint.yaml")
+    (file,) = (root / "exercises").rglob("clear-the-gpu-node.yaml")
     replace(file, "title: ", "title: Now ")
-    assert Changes(root).tasks() == {"taints/tolerate-a-taint": file}
+    assert Changes(root).tasks() == {"taints/clear-the-gpu-node": file}
     assert Changes(root).notebooks() == [root / LESSON]
 
 

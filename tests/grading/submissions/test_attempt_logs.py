@@ -169,7 +169,7 @@ def test_a_milestone_is_replayed_with_the_learners_own_earlier_files(course) -> 
 
 def test_a_chapter_selects_the_tasks_of_its_core_lessons(course) -> None:
     course.assignment = {"tasks": ["taints"]}
-    course.submit({"ada/tolerate-a-taint.sh": b"kubectl get pods"})
+    course.submit({"ada/clear-the-gpu-node.sh": b"kubectl get pods"})
     course.grade()
     graded = course.column("answers.csv", "exercise", "learner")
     assert "taints/clear-the-gpu-node" in graded and "taints/drain-a-node" not in graded
