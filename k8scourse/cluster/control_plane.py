@@ -63,7 +63,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.terminal.workstation import Workstation
 
 DEFAULT_NAMESPACE = "default"
-_REJECTIONS = ("BadRequest", "Conflict", "Forbidden", "Invalid", "TooManyRequests")
+_REJECTIONS = ("BadRequest", "Conflict", "Forbidden", "Invalid")
 
 
 @synchronized
@@ -513,7 +513,8 @@ class ControlPlane:
     def _record_rejection(self, request: Request, response: Response) -> None:
         # Clients provoke other errors on purpose, for example to learn whether an object exists.
         is_write = request.method != "GET" and "dryRun" not in request.query
-        if is_write and get_path(response.body, "reason") in _REJECTIONS:
+        is_refused_eviction = request.path.endswith("/eviction") and response.code != HTTPStatus.NOT_FOUND
+        if is_write and (is_refused_eviction or get_path(response.body, "reason") in _REJECTIONS):
             self.record_client_action(request.path, "Rejected", response.body.get("message", ""), request.info)
 
     def record_client_action(self, name: str, verdict: str, message: str = "", detail: object = None) -> None:

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.etcd.raft.invariants import CheckedGroup
     from k8scourse.kube.etcd.store import Store
     from k8scourse.kube.images.builder.image_builder import ImageBuilder
+    from k8scourse.kube.images.listening import ContainerServers
     from k8scourse.kube.kinds.registry import Registry
     from k8scourse.kube.kinds.schemas import Schemas
     from k8scourse.kube.kubectl.kube_config import KubeConfig
@@ -96,6 +97,11 @@ class ClusterView(Protocol):
     @property
     def network(self) -> ClusterNetwork:
         """An immutable index of the current Pods and NetworkPolicies."""
+        ...
+
+    @property
+    def servers(self) -> ContainerServers:
+        """The ports that containers open, and what they serve."""
         ...
 
     @property

@@ -23,6 +23,7 @@ from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.machinery import status
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.engine import Engine
+from k8scourse.simulation.journal import Decision
 
 if TYPE_CHECKING:
     from k8scourse.host.workspace import Workspace
@@ -149,6 +150,9 @@ class ClusterEtcd:
         before = {key: record.value for key, record in store.range(_REGISTRY)}
         self.etcd.load(data)
         after = {key: record.value for key, record in store.range(_REGISTRY)}
+        if before != after:
+            rule = "its data directory holds another state"
+            self._engine.journal.record(Decision(self._engine.now, 0, "etcd", ("etcd", "", ""), "Restored", rule))
         self._attach_log()
         self._engine.release()
         for key in sorted({*before, *after}):

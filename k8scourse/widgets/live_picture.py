@@ -13,12 +13,12 @@ from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
-from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
 from k8scourse.views.live.traffic import traffic_at
+from k8scourse.views.live.wording import enumeration
 from k8scourse.widgets.base import CourseWidget, Message
 
 if TYPE_CHECKING:
@@ -28,6 +28,10 @@ MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
 _MAX_PREVIEW_STEPS = 500
 _NOTICEABLE_DELAY = 5 * SECOND
+_RESTORED = News(
+    "**etcd** started from other data, such as a restored snapshot.",
+    cause="The cluster is what etcd stores: the objects in that data are back, and all later changes are lost.",
+)
 _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 
 
@@ -84,7 +88,10 @@ class LivePicture(CourseWidget):
     def refresh(self) -> None:
         cluster = self.cluster
         # After Undo or a restore, the history is no longer the one that was shown.
-        is_continued = cluster.view.store is self._store and cluster.revision >= self._revision
+        is_same_store = cluster.view.store is self._store
+        decisions = cluster.view.journal.since(self._next_decision) if is_same_store and self._has_looked else ()
+        is_restored = any(decision.component == "etcd" and decision.verdict == "Restored" for decision in decisions)
+        is_continued = is_same_store and cluster.revision >= self._revision and not is_restored
         if not (is_continued and self._has_looked):
             list(self._stage.observe(cluster))  # What is already there is no news.
         self._has_looked = True
@@ -115,6 +122,8 @@ class LivePicture(CourseWidget):
             story.append(self._numbered(frame, news))
         self._scene = self._scene_of(objects, cluster.now)
         present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
+        if is_restored:
+            story.append(self._numbered(present, _RESTORED))
         story += self._news_from_visitors(present)
         self._heading_html = self._heading()
         with self.hold_sync():
@@ -152,7 +161,7 @@ class LivePicture(CourseWidget):
             news = News(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
-            frames.append(self._numbered(frame, news, step.time - self._command_time))
+            frames.append(self._numbered(frame, news, step.time - self._command_time) | {"is_main": step.is_main})
             if is_result:
                 frames += self._news_from_visitors(frame)
         return frames

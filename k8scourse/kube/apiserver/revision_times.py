@@ -33,6 +33,11 @@ class RevisionTimes:
     def _record(self) -> None:
         """Record the current time for all new revisions."""
         newest = self._store.revision
+        if newest < self._times.end - 1:  # An etcd restore took the revision back, so its numbers are used again.
+            earlier = self._times
+            self._times = SharedLog(first=min(earlier.first, newest), limit=MAX_REVISIONS)
+            for revision in range(earlier.first, newest + 1):
+                self._times.append(earlier[revision])
         while self._times.end <= newest:
             if newest - self._times.end > MAX_REVISIONS:  # an etcd restore bumped the revision
                 self._times = SharedLog(first=newest, limit=MAX_REVISIONS)

@@ -10,8 +10,8 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, RuleMatch
-from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage
+from k8scourse.views.live.wording import enumeration
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
 
 if TYPE_CHECKING:
@@ -26,6 +26,7 @@ class ConnectionStage(Stage):
 
     _graph: ConnectionGraph | None = None
     _is_enforced = True
+    _policies: Sequence[Object] = ()
 
     def needs(self, kind: str) -> bool:
         return False
@@ -37,6 +38,9 @@ class ConnectionStage(Stage):
         self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
         self._graph = graph = connection_graph(cluster, cluster, "", "", shows_ranges=not self.hides_causes)
+        policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
+        is_edited = policies != self._policies
+        self._policies = policies
         if before is None or not graph.arrows:
             return
         earlier = {_ends(arrow): arrow.allowed for arrow in before.arrows}
@@ -49,6 +53,8 @@ class ConnectionStage(Stage):
             pairs = enumeration([f"**{arrow.client.name} → {arrow.server.name}**" for arrow in arrows])
             keys = [key for arrow in arrows for key in _ends(arrow)]
             yield News(f"The **network plugin** now {'allows' if is_allowed else 'blocks'} {pairs}.", keys, cause=cause)
+        if is_edited and before.arrows and not changed:
+            yield News("None of these connections changes. Select a workload for the details.")
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
             if self._is_enforced:
                 yield News("No policy applies, so the **network plugin** allows every connection.")

@@ -17,8 +17,8 @@ from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
 from k8scourse.simulation.journal import Decision, DecisionJournal
 from k8scourse.views.live import scaling
-from k8scourse.views.live.events import Event, about, as_sentence, enumeration, first_sentence
 from k8scourse.views.live.scene import SCALERS, Objects, controller_key, is_system, key_of, target_key
+from k8scourse.views.live.wording import Event, about, as_sentence, enumeration, first_sentence
 
 _MAX_OBJECTS = 80
 """In a larger cluster, the scheduler's own summary takes the place of a reason for each node."""
@@ -69,7 +69,7 @@ def _rollout_cause(decision: Decision, deployment: Object, replica_set: Object) 
         return "The strategy `Recreate` stops all old Pods before it starts new ones."
     limit = get_path(deployment, "spec.strategy.rollingUpdate")
     if limit and "maxUnavailable" in decision.rule:
-        return f"An old Pod may go while enough others are ready (`maxUnavailable: {limit['maxUnavailable']}`)."
+        return f"An old Pod goes as soon as `maxUnavailable: {limit['maxUnavailable']}` allows it."
     return ""
 
 
@@ -167,6 +167,7 @@ def unwritten_event(decision: Decision, objects: Objects) -> Event | None:
     if decision.verdict == "ImageRemoved":
         return about(obj, "The **kubelet** removed an image from {}.", cause=cause)
     if obj["kind"] == "StatefulSet" and decision.verdict == "Wait" and (pod := get_path(decision.detail, "pod")):
+        cause = "It works on one Pod at a time, and does nothing else until that Pod is ready."
         return Event("The **StatefulSet controller** waits for {}.", f"**{pod}**", key_of(obj), 0, cause)
     return None
 
@@ -189,7 +190,11 @@ def _rejection(decision: Decision, objects: Objects) -> Event:
         return about(pod, "The **API server** refused to evict {}.", cause=first_sentence(decision.rule))
     # The message begins by naming the object again.
     named, _, reason = decision.rule.partition(": ")
-    cause = first_sentence(reason if reason and '"' in named else decision.rule)
+    message = reason if reason and '"' in named else decision.rule
+    # A quoted object would crowd out the reason, and a Secret's values do not belong on the screen.
+    cause = first_sentence(re.sub(r'Invalid value: (\{.*?\}|"map\[.*?\]"): ', "", message))
+    if info.resource == "secrets" and "Invalid value" in cause:
+        cause = ""
     if "permissions not currently held" in reason:
         cause = "It would grant permissions that its sender does not have."
     resource = f"{info.resource}/{info.subresource}".removesuffix("/")

@@ -14,9 +14,9 @@ from k8scourse.kube.images.builder.stages import Stage as BuildStage
 from k8scourse.kube.shell.tree import File, walk
 from k8scourse.views.images.layers import hidden_bytes, hidden_paths
 from k8scourse.views.images.surface import attack_tools
-from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
 from k8scourse.views.live.story import MAX_STEPS
+from k8scourse.views.live.wording import enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

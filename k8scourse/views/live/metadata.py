@@ -7,7 +7,7 @@ from dataclasses import replace
 from math import ceil
 
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.views.live.events import entry_text
+from k8scourse.views.live.changes import entry_text
 from k8scourse.views.live.relations import OwnerStage
 from k8scourse.views.live.scene import OWNERS, Card, Objects, Scene, card_of, controller_key
 

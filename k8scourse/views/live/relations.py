@@ -13,7 +13,6 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.live.decisions import unwritten_event
-from k8scourse.views.live.events import enumeration
 from k8scourse.views.live.scene import (
     Card,
     Flow,
@@ -27,6 +26,7 @@ from k8scourse.views.live.scene import (
     key_beside,
     key_of,
 )
+from k8scourse.views.live.wording import enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -232,6 +232,8 @@ def _denial_cause(check: AccessCheck) -> str:
         name = f"{grant.binding['kind']} **{grant.binding['metadata']['name']}**"
         if grant.namespace and is_allowed(namespace=grant.namespace):
             return f"The {name} applies only inside the namespace {grant.namespace}."
+        if grant.role is None:
+            return f"The {name} refers to a role that does not exist, and no other rule allows this."
         for rule in grant.rules:
             names = rule.get("resourceNames")
             if names and is_allowed(name=names[0]):

@@ -10,8 +10,8 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.journal import Decision
-from k8scourse.views.live.events import Event, about, as_sentence
 from k8scourse.views.live.scene import Objects, controller_key, key_of, reads_queue
+from k8scourse.views.live.wording import Event, about, as_sentence
 
 if TYPE_CHECKING:
     from k8scourse.kube.addons.keda.scaled_jobs import JobPoll

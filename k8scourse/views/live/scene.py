@@ -15,6 +15,7 @@ from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_r
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
+from k8scourse.kube.controllers.endpointslice_rules import HEADLESS_LABEL
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -194,8 +195,16 @@ def endpoints_of(endpoint_slice: Object | None) -> dict[str, bool]:
     endpoints = {}
     for endpoint in (endpoint_slice or {}).get("endpoints") or ():
         name = get_path(endpoint, "targetRef.name") or endpoint["addresses"][0]
-        endpoints[key_beside(endpoint_slice or {}, "Pod", name)] = get_path(endpoint, "conditions.ready") is not False
+        is_ready = get_path(endpoint, "conditions.ready") is not False
+        endpoints[key_beside(endpoint_slice or {}, "Pod", name)] = is_ready and not lacks_ports(endpoint_slice)
     return endpoints
+
+
+def lacks_ports(endpoint_slice: Object | None) -> bool:
+    """Return whether an EndpointSlice lists Pods but no port to send to. A headless Service needs none."""
+    if endpoint_slice is None or HEADLESS_LABEL in (endpoint_slice["metadata"].get("labels") or {}):
+        return False
+    return bool(endpoint_slice.get("endpoints")) and not endpoint_slice.get("ports")
 
 
 def service_name(endpoint_slice: Object) -> str:

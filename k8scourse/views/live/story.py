@@ -13,8 +13,9 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.journal import Decision
 from k8scourse.views.live import decisions
-from k8scourse.views.live.events import Event, enumeration, event_of
-from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
+from k8scourse.views.live.events import event_of
+from k8scourse.views.live.scene import Objects, Stage, is_system, key_of, pod_state
+from k8scourse.views.live.wording import MAIN_RANK, Event, enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -44,6 +45,8 @@ class Step(NamedTuple):
     objects: Objects
     is_command: bool
     cause: str
+    is_main: bool
+    """Whether a summary of the story needs this step."""
 
 
 @dataclass
@@ -132,7 +135,8 @@ def steps_since(
         for write in group.writes:
             _put(objects, write.key, write.new)
         keys = [event.key for event in group.events]
-        steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause))
+        is_main = group.is_essential or group.events[0].rank == MAIN_RANK
+        steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
     return steps
 
 
@@ -155,6 +159,8 @@ def _with_events(
         if event and write.author and not stage.hides_causes:
             cause = decisions.cause_of(obj, by_moment.get((write.author, write.time), ()), objects)
             event = event._replace(cause=cause or _log_after_crash(cluster, write.new) or event.cause)
+        if event and obj["kind"] == "Event" and _was_warming_up(cluster, obj):
+            event = event._replace(cause="")
         _put(objects, write.key, write.new)
         pairs.append((write, event))
     for decision, event in decisions.unwritten_events(cluster.view.journal, recent, known):
@@ -165,6 +171,14 @@ def _with_events(
         # Most components record no revision, so their decisions follow the writes of the same moment.
         pairs.append((Write(decision.revision or cluster.revision, decision.time, author, "", None, None), event))
     return sorted(pairs, key=lambda pair: (pair[0].time, pair[0].revision))
+
+
+def _was_warming_up(cluster: BaseCluster, warning: Object) -> bool:
+    """Return whether a Pod that refused a readiness probe is ready by now, so that the failure explains nothing."""
+    reference = warning["involvedObject"]
+    pod = cluster.view.informers.get("pods", reference["name"], reference.get("namespace", ""))
+    is_refusal = re.fullmatch("Readiness probe .* connection refused", warning.get("message", ""))
+    return bool(is_refusal and pod and pod_state(pod) == "ready")
 
 
 def _assign_causes(groups: list[_Group], told: Collection[str]) -> None:
@@ -292,7 +306,7 @@ def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], str]) ->
 
 def _merged(groups: list[_Group], caption: str) -> _Group:
     writes = [write for group in groups for write in group.writes]
-    return _Group(groups[-1].time, [Event(caption, "", "", rank=3)], False, writes)
+    return _Group(groups[-1].time, [Event(caption, "", "", MAIN_RANK)], False, writes)
 
 
 def queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, float]:

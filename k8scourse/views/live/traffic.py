@@ -11,8 +11,8 @@ from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
-from k8scourse.views.live.events import as_sentence, enumeration
-from k8scourse.views.live.scene import Objects, key_beside, label_of, pod_state
+from k8scourse.views.live.scene import Objects, is_system, key_beside, label_of, pod_state
+from k8scourse.views.live.wording import as_sentence, enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -86,7 +86,8 @@ def _trouble(visits: list[Visit], objects: Objects) -> tuple[str, str]:
     for outcome, caption in _LOSSES.items():
         if visit := next((visit for visit in failed if visit.outcome == outcome), None):
             # Without any ready Pod, the delay of the proxy is beside the point.
-            is_served = any(obj["kind"] == "Pod" and pod_state(obj) == "ready" for obj in objects.values())
+            own = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj)]
+            is_served = any(pod_state(pod) == "ready" for pod in own)
             return caption, _reason(visit) if is_served else ""
     for visit in failed:
         if visit.outcome == request_trace.NO_ENDPOINTS and visit.path[-1] in objects:
@@ -105,12 +106,17 @@ def _empty_selector(service: Object, objects: Objects) -> str:
     """Return a caption if a Service selects none of the Pods beside it, or ""."""
     selector = service["spec"].get("selector")
     pods = [pod for key, pod in objects.items() if key.startswith(key_beside(service, "Pod", ""))]
-    if not (selector and pods):
+    if not selector:
         return ""
-    if any(selector.items() <= (pod["metadata"].get("labels") or {}).items() for pod in pods):
+    matching = []
+    for obj in objects.values():
+        if obj["kind"] == "Pod" and selector.items() <= (obj["metadata"].get("labels") or {}).items():
+            matching.append(obj["metadata"]["namespace"])
+    if service["metadata"]["namespace"] in matching or not (pods or matching):
         return ""
     wanted = ",".join(f"{key}={value}" for key, value in selector.items())
-    return f"The Service **{label_of(service)}** refuses visitors, because no Pod is labeled `{wanted}`."
+    where = " in its own namespace" if matching else ""
+    return f"The Service **{label_of(service)}** refuses visitors, because no Pod{where} is labeled `{wanted}`."
 
 
 def _error(visit: Visit) -> str:

@@ -150,7 +150,10 @@ def _workloads(cluster: BaseCluster, port: int | None) -> list[Peer]:
         declared = [
             (one["containerPort"], one["protocol"]) for container in containers for one in container.get("ports") or ()
         ]
-        number, protocol = declared[0] if declared and not port else (port or 80, "TCP")
+        # A program listens whether or not the manifest declares its port.
+        opened = [(number, "TCP") for one in containers for number in sorted(cluster.view.servers.ports(one) or ())]
+        known = declared or opened
+        number, protocol = known[0] if known and not port else (port or 80, "TCP")
         label = f"{name} ×{len(endpoints)}" if len(endpoints) > 1 else endpoints[0].name
         peers.append(Peer(namespace, label, endpoints[0], number, protocol))
     return peers

@@ -31,6 +31,9 @@ def apply(version: str, kind: str, spec: object) -> str:
         ("kubectl run late --image=nginx:1.277; sleep 5", "1.277: not found"),
         ("kubectl create quota q --hard=pods=2; kubectl run late --image=nginx", "exceeded quota"),
         ("kubectl taint node n1 repair:NoExecute", "No toleration matches"),
+        ("kubectl expose deployment web --port=80 --target-port=http", "name in targetPort"),
+        ("kubectl create job once --image=busybox -- false; sleep 1h", "backoff limit"),
+        ("kubectl rollout pause deployment web; kubectl set image deployment/web nginx=httpd", "starts no rollout"),
         (apply("batch/v1beta1", "CronJob", {}), "no kind CronJob in batch/v1beta1"),
         (
             """kubectl patch deploy web -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
@@ -111,3 +114,29 @@ def test_a_request_that_rbac_allows_can_still_be_rejected() -> None:
     story = play(picture, "kubectl create rolebinding all --clusterrole=cluster-admin --user=ann --as=ann")
     assert_in_order(story, "allows", "rejected", "permissions")
     assert "Allowed" not in picture.describe()
+
+
+def test_a_connection_is_judged_on_the_port_that_the_program_opens() -> None:
+    picture = shop(widgets.PolicyGraph)
+    play(picture, "kubectl run shop --image=photo-shop:1.0")
+    for port, verb in ((80, "now blocks"), (8080, "now allows")):
+        spec = {"podSelector": {"matchLabels": {"run": "shop"}}, "ingress": [{"ports": [{"port": port}]}]}
+        assert verb in play(picture, apply("networking.k8s.io/v1", "NetworkPolicy", spec))
+
+
+def test_a_rejected_secret_is_not_quoted() -> None:
+    patch = """kubectl patch secret login -p '{"data": {"password": "hunter2!"}}'"""
+    story = play(shop(), f"kubectl create secret generic login; {patch}")
+    assert "rejected" in story
+    assert "hunter2" not in story
+
+
+def test_after_a_restore_the_story_names_the_right_actors() -> None:
+    picture = widgets.LivePicture(Cluster(addons=["kubeadm"], workspace=MemoryWorkspace()), has_history=False)
+    flags = "--cacert=$PKI/ca.crt --cert=$PKI/server.crt --key=$PKI/server.key"
+    play(picture, f"PKI=/etc/kubernetes/pki/etcd; etcdctl snapshot save /tmp/backup.db {flags}")
+    play(picture, "kubectl create deployment web --image=nginx --replicas=20; sleep 10")
+    restore = """etcdutl snapshot restore /tmp/backup.db --data-dir=/var/lib/restored
+        sed -i 's|path: /var/lib/etcd$|path: /var/lib/restored|' /etc/kubernetes/manifests/etcd.yaml; sleep 60"""
+    assert "snapshot" in play(picture, restore)
+    assert_in_order(play(picture, "kubectl run late --image=nginx"), "You created", "scheduler chose")
