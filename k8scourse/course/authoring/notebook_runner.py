@@ -5,6 +5,7 @@ This executes arbitrary code, so use it only on trusted notebooks. Grading reads
 
 from __future__ import annotations
 
+import atexit
 import json
 import tempfile
 from collections.abc import Mapping
@@ -67,6 +68,8 @@ def run_notebook(notebook: Mapping[str, Any]) -> NotebookRun:
     found = NotebookRun()
     with tempfile.TemporaryDirectory() as folder:
         shell = InteractiveShell(config=Config({"HistoryManager": {"enabled": False}}), ipython_dir=folder)
+        # Each shell would run a full garbage collection at exit, which takes minutes after hundreds of notebooks.
+        atexit.unregister(shell.atexit_operations)
         # Load the extension first so that the notebook's %reload_ext reuses this setup.
         register_course_magics(shell, Path(folder))
         for number, cell in enumerate(notebook["cells"], start=1):
