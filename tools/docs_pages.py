@@ -74,8 +74,10 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     files.append(File.generated(config, "security.md", content=security))
     for notebook in NOTEBOOKS:
         files.append(File.generated(config, _page_of(notebook), content=chapter_page(notebook)))
-    for figure in (ROOT / "notebooks" / "figures").glob("*.svg"):
-        files.append(File.generated(config, f"course/figures/{figure.name}", abs_src_path=str(figure)))
+    for figure in (ROOT / "notebooks" / "figures").rglob("*"):
+        if figure.suffix in (".svg", ".png"):
+            name = figure.relative_to(ROOT / "notebooks").as_posix()
+            files.append(File.generated(config, f"course/{name}", abs_src_path=str(figure)))
     return files
 
 
