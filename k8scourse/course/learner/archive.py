@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import io
 import json
+import os
 import stat
 import unicodedata
 import zipfile
@@ -43,8 +44,8 @@ from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
 from k8scourse.course.learner.work_folder import (
     PREFERENCES_FILE,
+    CourseCopies,
     cell_sources,
-    is_unchanged_copy,
     plain_notebook,
 )
 from k8scourse.course.tasks.assignment_file import FOLDER as ASSIGNMENTS_FOLDER
@@ -207,13 +208,14 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
     files: dict[str, bytes] = {}
     notes: list[str] = []
     total = 0
+    copies = CourseCopies(folder)
     for path in paths:
         name = path.relative_to(folder).as_posix()
         if "/my-work/" in name and name.endswith(".jsonl") and _kind(name) is None:
             expected = name[name.rindex("/my-work/") + 1 :]
             notes.append(f"Left out: {name} is from another working folder. To include it, move it to {expected}.")
         is_work = name.startswith(_LESSON_FILES) or name.endswith(".ipynb") or _kind(name)
-        if not is_work or is_unchanged_copy(folder, name):
+        if not is_work or copies.is_unchanged(name):
             continue
         try:
             if path.is_symlink() or not path.is_file() or _kind(name) is None:
@@ -231,8 +233,10 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
 
 def _files_in(folder: Path) -> Iterator[Path]:
     """Yield all files and links, except in hidden folders such as checkpoints and virtual environments."""
-    for path in sorted(folder.iterdir()):
-        if path.is_symlink() or not path.is_dir():
+    # A directory entry knows its type. On the static site, asking for it again is a round trip to the page.
+    for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
+        path = folder / entry.name
+        if not entry.is_dir(follow_symlinks=False):
             yield path
         elif not path.name.startswith("."):
             yield from _files_in(path)
@@ -482,7 +486,7 @@ class _Merge:
         if _includes(local, other):
             return
         stem = name.rpartition(".")[0]
-        if not (is_unchanged_copy(self._folder, name) or _includes(other, local)):
+        if not (CourseCopies(self._folder).is_unchanged(name) or _includes(other, local)):
             self._keep_both(name, other, f"{stem}.restored", ".ipynb", "you changed it here too")
         elif not _python_cells(other) <= _python_cells(local):
             reason = "the other version has different Python code, which you should read before you run it"

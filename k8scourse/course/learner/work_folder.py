@@ -86,11 +86,20 @@ def copy_course(source: Path, target: Path, pattern: str = "**/*") -> CopyResult
     return CopyResult(tuple(added), tuple(updated), tuple(kept))
 
 
-def is_unchanged_copy(folder: Path, name: str) -> bool:
-    """Return whether the file *name* in a working folder was copied from the course, and at most run since."""
-    part, _, rest = name.partition("/")
-    recorded = _read_record(folder / part).get(rest, "").split()
-    return bool(recorded) and _matches((folder / name).read_bytes(), recorded)
+class CourseCopies:
+    """The files that were copied from the course into the working folder *folder*."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._records: dict[str, dict[str, str]] = {}
+
+    def is_unchanged(self, name: str) -> bool:
+        """Return whether the file *name* was copied from the course, and at most run since."""
+        part, _, rest = name.partition("/")
+        if part not in self._records:
+            self._records[part] = _read_record(self._folder / part)
+        recorded = self._records[part].get(rest, "").split()
+        return bool(recorded) and _matches((self._folder / name).read_bytes(), recorded)
 
 
 def cell_sources(content: bytes) -> list[tuple[str, str]] | None:
