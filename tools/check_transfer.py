@@ -145,24 +145,33 @@ def compare_outputs(chapter: str, cell: str, built_in: list[str], real: list[str
     return "FAILED"
 
 
+def manifest_objects(notebook: Path) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield each Kubernetes object with the name of its file. Helm templates, values and patches are not objects."""
+    for magic, body in code_cells(notebook):
+        if not magic or not magic[-1].endswith(".yaml") or "/templates/" in magic[-1]:
+            continue
+        for document in yaml.safe_load_all(body):
+            if isinstance(document, dict) and "kind" in document:
+                yield magic[-1], document
+
+
 def submit_manifests(notebook: Path, kubeconfig: Path) -> Iterator[str]:
     """Yield, for each object, whether a real API server and the simulator both accept or both reject it."""
     simulator = Cluster.from_config({})
     arguments = ["create", "--dry-run=server", "--namespace=default", "-f", "-"]
-    for magic, body in code_cells(notebook):
-        for obj in yaml.safe_load_all(body) if magic and magic[-1].endswith(".yaml") else ():
-            # A dry run cannot create the lesson's namespaces.
-            obj.get("metadata", {}).pop("namespace", None)
-            manifest = json.dumps(obj)
-            command = ["kubectl", "--kubeconfig", kubeconfig, *arguments]
-            real = subprocess.run(command, input=manifest, capture_output=True, text=True, check=False)
-            if "no matches for kind" in real.stderr:
-                yield "objects of kinds that are not installed"
-            elif real.returncode == 0:
-                yield "objects accepted"
-            else:
-                print(f"{magic[-1]}: {real.stderr}", end="")
-                yield "objects rejected by both" if simulator.kubectl(arguments, manifest).exit_code else "FAILED"
+    for name, obj in manifest_objects(notebook):
+        # A dry run cannot create the lesson's namespaces.
+        obj.get("metadata", {}).pop("namespace", None)
+        manifest = json.dumps(obj)
+        command = ["kubectl", "--kubeconfig", kubeconfig, *arguments]
+        real = subprocess.run(command, input=manifest, capture_output=True, text=True, check=False)
+        if "no matches for kind" in real.stderr:
+            yield "objects of kinds that are not installed"
+        elif real.returncode == 0:
+            yield "objects accepted"
+        else:
+            print(f"{name}: {real.stderr}", end="")
+            yield "objects rejected by both" if simulator.kubectl(arguments, manifest).exit_code else "FAILED"
 
 
 def main() -> int:

@@ -15,11 +15,9 @@ text:
   02-annotations:
     kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
   03-taints-and-tolerations:
-    kubectl drain n2: A real kubectl retries evictions by the wall clock, while virtual time stands still.
+    kubectl drain n2: A real kubectl evicts concurrently, so either Pod can go first, and it retries by the wall clock.
   06-rbac:
     kubectl exec deploy/web --as=ann: kubectl 1.34 starts the error with "Error from server (Forbidden)".
-  07-garbage-collection:
-    kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
   09-etcd:
     kubectl scale deployment web --replicas=3: kubectl 1.34 starts a failed lookup with "no objects passed to scale".
   10-distroless-images:
