@@ -42,6 +42,8 @@ export class Picture {
     this.heading = element("div");
     this.caption = element("div", { className: "k8s-lp-caption", role: "status" });
     this.list = element("ol", { className: "k8s-lp-list", tabIndex: 0, "aria-label": "What happened" });
+    this.list.onscroll = () => this.#drawListTitle();
+    this.listTitle = element("div", { className: "k8s-lp-list-title", "aria-hidden": "true" });
     this.listObserver = new ResizeObserver(() => this.#fitList());
     this.listObserver.observe(root);
     this.more = element("button", { type: "button", className: "k8s-lp-more", onclick: () => this.#showAll() });
@@ -53,7 +55,15 @@ export class Picture {
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
-    const bar = element("div", { className: "k8s-lp-bar" }, this.caption, this.more, this.steps, this.list);
+    const bar = element(
+      "div",
+      { className: "k8s-lp-bar" },
+      this.caption,
+      this.listTitle,
+      this.more,
+      this.steps,
+      this.list,
+    );
     root.prepend(this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
@@ -205,6 +215,17 @@ export class Picture {
     this.more.textContent = `Show all ${items.length} steps`;
     const item = /** @type {HTMLElement} */ (this.list.querySelector("[aria-current]"));
     if (item) this.list.scrollTop = item.offsetTop - (this.list.clientHeight - item.offsetHeight) / 2;
+    this.#drawListTitle();
+  }
+
+  /** What the learner did explains all that follows, so it moves into the title when it scrolls away. */
+  #drawListTitle() {
+    const actions = [];
+    for (const [position, item] of this.list.querySelectorAll("li").entries()) {
+      const action = this.#story[position]?.action;
+      if (action && item.offsetTop + item.offsetHeight / 4 < this.list.scrollTop) actions.push(`<div>${action}</div>`);
+    }
+    replaceHtml(this.listTitle, actions.slice(-2).join("") || "<b>What happened</b>");
   }
 
   /** All objects share one tab stop, and the arrow keys move between them. */

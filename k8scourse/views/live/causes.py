@@ -88,6 +88,8 @@ def failure_cause(pod: Object, reason: str) -> str:
         message = state.get("message", "")
         if reason == "OOMKilled" and (limit := get_path(container, "resources.limits.memory")):
             return f"The container needs more than its memory limit of `{limit}`."
+        if reason == "Error" and "exitCode" in state and not status.get("restartCount"):
+            return f"Its program ended with the exit code {state['exitCode']}."
         if reason == "CrashLoopBackOff":
             return "The wait doubles after each failure, up to five minutes."
         if "pull access denied" in message and reason == "ErrImagePull":

@@ -34,6 +34,8 @@ def waiting_event(decision: Decision, scaler: Object, objects: Objects) -> Event
     """Return an event if an autoscaler does nothing although its metric seems to ask for a change."""
     detail = decision.detail
     if scaler["kind"] == "ScaledJob":
+        if detail.running and not detail.demand.queue and reads_queue(scaler):
+            return about(scaler, "**KEDA** sees no more messages for {}, and lets the Jobs finish.")
         if detail.created.jobs or not detail.demand.is_active:
             return None
         return about(scaler, "**KEDA** created no Job for {}.", cause=_job_calculation(detail, scaler))
@@ -84,7 +86,8 @@ def _poll_result(poll: Poll, scaler: Object) -> str:
 def _job_calculation(poll: JobPoll, scaler: Object) -> str:
     strategy, _, formula = poll.created.rule.rpartition(": ")
     who = f"The strategy `{strategy}`" if strategy else "KEDA"
-    return f"{_reading(poll.demand.queue, scaler)}. {who} calculates: {formula.replace(' - ', ' − ')} Jobs."
+    formula = formula.replace(" - ", " − ").replace("pending", "not yet started")
+    return f"{_reading(poll.demand.queue, scaler)}. {who} counts Jobs: {formula}."
 
 
 def _calculation(sync: ReconcileResult, autoscaler: Object, objects: Objects) -> str:

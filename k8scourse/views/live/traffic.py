@@ -8,7 +8,6 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.machinery.duration import SECOND
-from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
 from k8scourse.views.live.scene import Objects, is_system, key_beside, label_of, pod_state
@@ -80,8 +79,11 @@ def _trouble(visits: list[Visit], objects: Objects) -> tuple[str, str]:
         visit = at_pods[0]
         result = "requests get no answer" if visit.code is None else f"visitors get `{_error(visit)}`"
         cause = _reason(visit)
-        if "no open ports" in cause and not get_path(objects[visit.path[-1]], "spec.containers[0].readinessProbe"):
-            cause = "Its program is not listening, and it has no readiness probe that would notice."
+        if not any("readinessProbe" in container for container in objects[visit.path[-1]]["spec"]["containers"]):
+            if "no open ports" in cause:
+                cause = "Its program is not listening, and it has no readiness probe that would notice."
+            elif not cause:
+                cause = "The program itself sends this error. Without a readiness probe, a running Pod is ready."
         return f"{enumeration(pods)} {verb} as ready, but {result}.", cause
     for outcome, caption in _LOSSES.items():
         if visit := next((visit for visit in failed if visit.outcome == outcome), None):
