@@ -39,7 +39,7 @@ _IDLE_FACTOR = 5
 _TERMINAL_CHECK_SECONDS = 1.0
 """After this time, `course check` returns the prompt and leaves the remaining steps to the background."""
 
-_MILESTONE_SUBJECT = "Only your files count. The general goals at the end are checked once the others are met."
+_MILESTONE_SUBJECT = "Only your files count. A goal with a dashed circle waits for the others."
 
 _PANEL_FOR_KIND = {
     "NetworkPolicy": "Connections",
@@ -80,6 +80,7 @@ class TaskWorkbench(BaseWorkbench):
         self._is_live = not (self._is_timed or is_secret or attempt.instance.questions or self._finale)
         self._starts_paused = attempt.task.starts_paused
         self._has_feedback = False
+        self._search: Steps[TaskResult] | None = None
         self._live_check: Steps[TaskResult] | None = None
         self._checked_work: object = None
         self._check_seconds = 0.0
@@ -239,7 +240,7 @@ class TaskWorkbench(BaseWorkbench):
         goals = zip(self.attempt.instance.goals, result.goals, strict=True)
         if not self._is_timed and any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
             # The search for the cause runs between the learner's requests, so that the terminal stays usable.
-            self._live_check = self.attempt.check_in_steps(diagnoses=True)
+            self._live_check = self._search = self.attempt.check_in_steps(diagnoses=True)
         self._show_result()
 
     def _check_for_terminal(self) -> TaskResult | None:
@@ -338,6 +339,7 @@ class TaskWorkbench(BaseWorkbench):
             "subject": _MILESTONE_SUBJECT if task.project else subject,
             "summary": "" if result is None else summary_of(attempt.instance, result),
             "solved": is_solved,
+            "is_searching": self._search is not None and self._search is self._live_check,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
             "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],
             "warnings": self._warnings(),

@@ -9,7 +9,7 @@ goals:
 - goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]
   hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
-- goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release. This counts only after the goal above, whose design can block updates."
+- goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release. This counts once the goal above is met."
   after: [2]
   expect: [{survives: Releases}]
   hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod.", "The image is distroless, so a hook or probe with `exec` finds no command. Use `sleep` and `httpGet`."]

@@ -1,7 +1,11 @@
 title: Update without downtime
 minutes: 10
 task: |
-  Run `kubectl set image deployment/web '*=photo-shop:2.0'`, and watch your visitors. Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.
+  Watch your visitors while you release a new version:
+
+  `kubectl set image deployment/web '*=photo-shop:2.0'`
+
+  Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.
 goals:
 - goal: No request fails during an update to the broken `photo-shop:2.1`.
   do:

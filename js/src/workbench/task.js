@@ -147,6 +147,8 @@ export class TaskPane {
       content.append(element("div", { className: "k8s-wb-feedback" }, ...lines));
     }
     if (goal.diagnosis) content.append(this.#diagnosis(goal.diagnosis));
+    else if (this.#task.is_searching && goal.verdict === "failed")
+      content.append(element("p", { className: "k8s-hint" }, "Looking for the cause…"));
     // The solution says what the hints say, and needs their room.
     const hints = this.#showsSolution ? [] : this.#task.hints.filter((hint) => hint.goal === goal.id);
     for (const { title, text, is_latest } of hints) {

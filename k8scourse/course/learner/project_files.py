@@ -105,7 +105,7 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
 
 
 def _merge_notice(additions: list[str], own: Mapping[str, str], merged: Merged) -> str:
-    sentences = [f"For the milestones that you skipped, the course added to your shop: {', '.join(additions)}."]
+    sentences = [f"Since your last milestone, the course has added to your shop: {'; '.join(additions)}."]
     if any(MARK in text and text != own.get(path) for path, text in merged.files.items()):
         sentences.append(f'In files that you wrote, the changes are marked "{MARK}".')
     if merged.replaced:

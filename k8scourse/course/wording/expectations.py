@@ -162,7 +162,11 @@ _FORMATTERS: dict[str, Callable[[Any], str | None]] = {
     "replicas": objects.replicas,
     "dns": _dns,
     "traffic": _traffic,
-    "failed_requests": lambda argument: f"visitors have at most {argument['at_most']} failed requests",
+    "failed_requests": lambda argument: (
+        f"at most {argument['at_most']} of the visitors' requests fail"
+        if argument["at_most"]
+        else "no request of a visitor fails"
+    ),
     "load_report": _load_report,
     "can_i": permissions.can_i,
     "can_request": permissions.can_request,

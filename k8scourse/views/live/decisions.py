@@ -83,6 +83,8 @@ def _scheduling_cause(decision: Decision, pod: Object, objects: Objects) -> str:
         if not get_path(chosen, "spec.taints") and matching_tolerations(taints, pod["spec"].get("tolerations") or ()):
             return "A toleration permits a tainted node, but does not attract the Pod. Every node was suitable."
         return ""
+    if feasible > len(nodes) / 2:
+        return ""  # The few unsuitable nodes do not explain the choice.
     others = [obj for obj in objects.values() if obj["kind"] == "Pod" and obj is not pod]
     findings = explain(pod_info(pod), snapshot_of([*nodes, *others]))
     obstacles = {node: text for node, found in findings.items() if found and (text := _obstacle(found[0]))}
@@ -91,7 +93,7 @@ def _scheduling_cause(decision: Decision, pod: Object, objects: Objects) -> str:
     nodes_by_obstacle: dict[str, list[str]] = {}
     for node, text in obstacles.items():
         # That applications stay off the control plane is no news.
-        if not (feasible and "node-role.kubernetes.io/control-plane" in text):
+        if len(nodes) == 1 or "node-role.kubernetes.io/control-plane" not in text:
             nodes_by_obstacle.setdefault(text, []).append(f"**{node}**")
     if len(nodes_by_obstacle) > _MAX_NODE_REASONS:
         return ""

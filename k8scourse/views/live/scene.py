@@ -39,7 +39,7 @@ SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
 DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
 BUDGET = "PodDisruptionBudget"
 _KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
-_SYSTEM_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
+ADDON_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
 _SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
 _QUEUE_PLACES = 20
 _BUSY_MILLICORES = 50
@@ -171,7 +171,7 @@ def is_system(obj: Object) -> bool:
     """Return whether an object belongs to Kubernetes or to an addon, and not to the learner's application."""
     namespace = obj["metadata"].get("namespace", "")
     is_built_in = obj["metadata"]["name"] in _SYSTEM_NAMES or obj.get("type") == "helm.sh/release.v1"
-    return is_built_in or namespace.startswith("kube-") or namespace in _SYSTEM_NAMESPACES
+    return is_built_in or namespace.startswith("kube-") or namespace in ADDON_NAMESPACES
 
 
 def pod_state(pod: Object) -> State:

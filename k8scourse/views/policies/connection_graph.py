@@ -20,6 +20,7 @@ from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.verdict import Connection, DirectionVerdict
 from k8scourse.views.drawing.markup import Html, collapsible_table, element, muted_paragraph, table, view
+from k8scourse.views.live.scene import ADDON_NAMESPACES, label_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -81,7 +82,10 @@ def connection_graph(
     """
     network, objects = after.view.network, after.view.informers
     workloads = [peer for peer in _workloads(after, port) if not namespaces or peer.group in namespaces]
-    shown = workloads[:MAX_WORKLOADS]
+    shown = workloads
+    if len(workloads) > MAX_WORKLOADS:
+        # The Pods of addons must not crowd out the learner's own.
+        shown = [peer for peer in workloads if peer.group not in ADDON_NAMESPACES][:MAX_WORKLOADS]
     internet = Peer(_EXTERNAL, "Internet", find_endpoint(objects, network, "outside"), port or 443)
     dns = [
         Peer("kube-system", "DNS", endpoint, number, "UDP") for endpoint, number in name_servers(objects, network)[:1]
@@ -154,7 +158,7 @@ def _workloads(cluster: BaseCluster, port: int | None) -> list[Peer]:
         opened = [(number, "TCP") for one in containers for number in sorted(cluster.view.servers.ports(one) or ())]
         known = declared or opened
         number, protocol = known[0] if known and not port else (port or 80, "TCP")
-        label = f"{name} ×{len(endpoints)}" if len(endpoints) > 1 else endpoints[0].name
+        label = f"{name} ×{len(endpoints)}" if len(endpoints) > 1 else label_of(pods[str(endpoints[0])])
         peers.append(Peer(namespace, label, endpoints[0], number, protocol))
     return peers
 

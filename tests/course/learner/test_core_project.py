@@ -96,8 +96,10 @@ def test_what_the_learner_wrote_reaches_the_finale_and_can_pass_it(tmp_path: Pat
 
     attempt = go_on(attempt, "autoscaling")
     attempt.write("shop/scaler.yaml", SCALER)
-    edit(attempt, "shop/worker.yaml", "  replicas: 1\n", "")
+    assert "namespace `keda`" in attempt.run("course check").stdout
     edit(attempt, "shop/policies.yaml", pods("worker"), f"{pods('worker')}, {namespace('keda')}")
+    assert "`replicas: 1`" in attempt.run("course check").stdout
+    edit(attempt, "shop/worker.yaml", "  replicas: 1\n", "")
     written = attempt.session.files.texts()
 
     attempt = go_on(attempt, "finale")
@@ -110,8 +112,10 @@ def test_what_the_learner_wrote_reaches_the_finale_and_can_pass_it(tmp_path: Pat
 
     edit(attempt, "shop/scaler.yaml", "maxReplicaCount: 3", "maxReplicaCount: 6\n  pollingInterval: 5")
     edit(attempt, FRONT, CONTAINERS, anti_affinity("web") + CONTAINERS)
-    edit(attempt, "shop/albums.yaml", CONTAINERS, anti_affinity("albums") + CONTAINERS)
+    edit(attempt, "shop/albums.yaml", CONTAINERS, anti_affinity("faces") + CONTAINERS)
     edit(attempt, "shop/albums.yaml", "replicas: 1", "replicas: 2")
+    assert "app=faces" in attempt.run("course check").stdout
+    edit(attempt, "shop/albums.yaml", "app: faces", "app: albums")
     rules = f"policyTypes: [Egress], egress: [to: [{pods('albums')}, {pods('redis')}, {namespace('kube-system')}]]"
     attempt.write("shop/egress.yaml", policy("from-web", f"{pods('web')}, {rules}"))
     assert attempt.check().complete, attempt.run("course check").stdout

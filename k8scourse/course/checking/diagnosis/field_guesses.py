@@ -145,6 +145,9 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
     stated = get_path(subject.stated, change.path)
     # The API server adds defaults to a section, and writes quantities in its own way.
     is_equal = isinstance(stated, dict | list) or is_same_value(format_path(change.path), stated, change.old)
+    if change.path == ("spec", "replicas") and _is_autoscaled(case, subject.value) and not is_equal:
+        overwritten = "Each apply overwrites the autoscaler's decision, so leave that field out."
+        return Rank.UNTOUCHED, f"sets {code({'replicas': stated})}. {overwritten}"
     old = stated if is_equal else change.old
     new = change.new
     if get_path(subject.value, "kind") == "Secret" and change.path[0] == "data":
@@ -160,6 +163,14 @@ def _wrong_value(case: Case, subject: Subject, change: Change) -> tuple[Rank, st
     if new is MISSING:
         return Rank.SURPLUS, predicate
     return Rank.NEAR_MISS if is_misspelling(old, new) else Rank.WRONG_VALUE, predicate
+
+
+def _is_autoscaled(case: Case, workload: Any) -> bool:
+    for obj in case.stored.values():
+        is_beside = get_path(workload, _NAMESPACE) in (MISSING, get_path(obj, _NAMESPACE))
+        if is_beside and get_path(obj, "spec.scaleTargetRef.name") == (get_path(workload, _NAME) or ""):
+            return True
+    return False
 
 
 def _unused_label(case: Case, path: Path, value: Any) -> str:
@@ -242,6 +253,9 @@ def _missing_entry(case: Case, subject: Subject, change: Change) -> str:
         if len(inner) == 1 and inner[0].old and get_path(subject.stated, inner[0].path) is MISSING:
             default = code({inner[0].path[-1]: inner[0].old})
             return f"has {code(entries)} {place(path)}, where the default {default} is not enough for this goal."
+    namespace = get_path(change.new, ("namespaceSelector", "matchLabels", "kubernetes.io/metadata.name"))
+    if namespace in case.stated_words and all(namespace != value for _, value in scalars(entries)):
+        return f"has no entry for the namespace {code(namespace)} {place(path)}, and this goal needs one."
     for key in ("resources[0]", "key", "name", "type", ""):
         topic = get_path(change.new, key)
         is_known = isinstance(topic, str) and ((key and not case.hides_faults) or topic in case.stated_words)

@@ -11,6 +11,7 @@ from k8scourse.course.checking.finale.incident import URL, Incident
 from k8scourse.course.checking.phases import PHASES, apply_phase
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
+from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.networking import request_trace
@@ -105,6 +106,18 @@ def _worst_node_failure(shop: Cluster) -> Incident:
     return max(failures, key=lambda failure: (len(failure.problems), failure.failed_requests))
 
 
+def _placement_problem(pods: list[Object], app: str, node: str) -> str:
+    """Say why the loss of a node takes all Pods of an application, or return ""."""
+    if {pod["spec"]["nodeName"] for pod in pods} != {node}:
+        return ""
+    if len(pods) == 1:
+        return f"`{app}` had only one ready Pod."
+    for path, selector in all_fields(get_path(pods[0], "spec.affinity.podAntiAffinity") or {}):
+        if path[-1:] == ("labelSelector",) and not selector_from(selector).matches(pods[0]["metadata"]["labels"]):
+            return f"The anti-affinity of `{app}` selects `{selector_from(selector)}`, and so not its own Pods."
+    return f"All Pods of `{app}` were on that node."
+
+
 def _node_failure(shop: Cluster, node: str) -> Incident:
     failure = Incident(shop)
     cluster = failure.cluster
@@ -114,6 +127,7 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
     failure.run(10)
     failure.place_orders(5)
     failure.show("Your Pods were placed while the nodes joined one by one. Customers order 5 prints.")
+    weaknesses = [_placement_problem(failure.ready_pods(app), app, node) for app in _SERVERS]
     cluster.control.power_off(node)
     cluster.stop_kubelet(node)
     failure.run(10)
@@ -125,7 +139,7 @@ def _node_failure(shop: Cluster, node: str) -> Incident:
     else:
         missing = [f"`{app}`" for app in _SERVERS if not failure.ready_pods(app)]
         cause = f"no Pod of {' or '.join(missing)} was ready" if missing else f"requests for {URL} failed"
-        failure.problems.append(f"A minute after {node} stopped, {cause}.")
+        failure.problems.append(" ".join([f"A minute after {node} stopped, {cause}.", *filter(None, weaknesses)]))
         failure.show(failure.problems[-1], keys)
 
     failure.run(120)
