@@ -11,6 +11,8 @@ from k8scourse.api import Cluster
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenarios
+from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.story import MAX_STEPS, steps_since
 from tests.effort import examples
 
 CONFORMANCE = Path(__file__).parent.parent / "conformance"
@@ -53,6 +55,17 @@ def test_every_object_of_every_scenario_has_an_explanation(clusters: list[Cluste
             explained += 1
         assert (cluster.revision, cluster.now, len(cluster.internals.journal)) == before
     assert explained
+
+
+def test_the_history_of_every_scenario_can_be_told_without_changing_it(clusters: list[Cluster]) -> None:
+    causes = set()
+    for cluster in clusters:
+        before = (cluster.revision, cluster.now, len(cluster.internals.journal))
+        steps = steps_since(cluster, cluster.view.initial_revision, Stage())
+        assert len(steps) <= MAX_STEPS
+        assert (cluster.revision, cluster.now, len(cluster.internals.journal)) == before
+        causes |= {step.cause for step in steps}
+    assert any(causes)
 
 
 @pytest.mark.slow

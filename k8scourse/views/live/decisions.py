@@ -28,7 +28,7 @@ _UNKNOWN_KIND = re.compile(r'no matches for kind "(\w+)" in version "([^"]+)"')
 
 
 def cause_of(obj: Object, decisions: Iterable[Decision], objects: Objects) -> str:
-    """Return why a component wrote *obj*, or "". *decisions* are all that it made at that moment."""
+    """Return why a component wrote *obj*, or "". *decisions* are those that it made at that moment."""
     for decision in decisions:
         key = "/".join(decision.subject)
         subject = objects.get(key)
@@ -54,7 +54,8 @@ def _own_cause(decision: Decision, old: Object, new: Object, objects: Objects) -
         is_explainable = len(objects) <= _MAX_OBJECTS and not old["spec"].get("nodeName")
         return _scheduling_cause(decision, old, objects) if is_explainable else ""
     if decision.component == "taint-eviction-controller" and decision.verdict == "Evicted":
-        return f"No toleration matches the taint `{taint_text(decision.detail)}`."
+        taint = decision.detail
+        return f"No toleration matches the taint `{taint_text(taint)}`." if taint else as_sentence(decision.rule)
     if decision.component == "pod-garbage-collector-controller":
         return as_sentence(decision.rule)
     return ""

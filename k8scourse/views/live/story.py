@@ -148,16 +148,18 @@ def _with_events(
     cluster: BaseCluster, writes: list[Write], recent: list[Decision], objects: dict[str, Object], stage: Stage
 ) -> list[tuple[Write, Event | None]]:
     """Pair each write with its event. A decision that wrote nothing joins them as an empty write."""
-    by_moment: dict[tuple[str, int], list[Decision]] = {}
+    by_moment: dict[tuple[str, int, str], list[Decision]] = {}
     for decision in recent:
-        by_moment.setdefault((decision.component, decision.time), []).append(decision)
+        by_moment.setdefault(_moment(decision.component, decision.time, "/".join(decision.subject)), []).append(
+            decision
+        )
     known = dict(objects)
     pairs = []
     for write in writes:
         event = event_of(write.author, write.old, write.new, objects)
         obj = known[write.key] = write.new or write.old or {}
         if event and write.author and not stage.hides_causes:
-            cause = decisions.cause_of(obj, by_moment.get((write.author, write.time), ()), objects)
+            cause = decisions.cause_of(obj, by_moment.get(_moment(write.author, write.time, write.key), ()), objects)
             event = event._replace(cause=cause or _log_after_crash(cluster, write.new) or event.cause)
         if event and obj["kind"] == "Event" and _was_warming_up(cluster, obj):
             event = event._replace(cause="")
@@ -171,6 +173,11 @@ def _with_events(
         # Most components record no revision, so their decisions follow the writes of the same moment.
         pairs.append((Write(decision.revision or cluster.revision, decision.time, author, "", None, None), event))
     return sorted(pairs, key=lambda pair: (pair[0].time, pair[0].revision))
+
+
+def _moment(component: str, time: int, key: str) -> tuple[str, int, str]:
+    """Return what a write shares with its possible causes. One moment can have decisions about hundreds of Pods."""
+    return component, time, key if key.startswith("Pod/") else ""
 
 
 def _was_warming_up(cluster: BaseCluster, warning: Object) -> bool:

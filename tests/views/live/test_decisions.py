@@ -9,6 +9,11 @@ import pytest
 from k8scourse import Cluster, MemoryWorkspace, widgets
 from tests.views.live.playing import assert_in_order, play
 
+BRIEFLY_TOLERANT = {
+    "nodeName": "n1",
+    "tolerations": [{"key": "repair", "effect": "NoExecute", "tolerationSeconds": 0}],
+    "containers": [{"name": "work", "image": "nginx"}],
+}
 TRIGGER = {"type": "rabbitmq", "metadata": {"host": "amqp://mq", "queueName": "q", "mode": "QueueLength", "value": "1"}}
 
 
@@ -34,6 +39,7 @@ def apply(version: str, kind: str, spec: object) -> str:
         ("kubectl expose deployment web --port=80 --target-port=http", "name in targetPort"),
         ("kubectl create job once --image=busybox -- false; sleep 1h", "backoff limit"),
         ("kubectl rollout pause deployment web; kubectl set image deployment/web nginx=httpd", "starts no rollout"),
+        (apply("v1", "Pod", BRIEFLY_TOLERANT) + "; kubectl taint node n1 repair:NoExecute", "tolerationSeconds"),
         (apply("batch/v1beta1", "CronJob", {}), "no kind CronJob in batch/v1beta1"),
         (
             """kubectl patch deploy web -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
