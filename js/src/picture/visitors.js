@@ -50,6 +50,9 @@ export class Visitors {
   /** Sends requests across a stage for a while, in place of the earlier ones. */
   send(requests, stage) {
     this.#requests = requests;
+    // The crosses of the previous step would contradict one in which all is well.
+    if (requests.every((request) => request.answered))
+      for (const dot of stage.requests.querySelectorAll(".k8s-lp-failing")) dot.remove();
     this.#remaining = requests.length && !prefersStillness() ? REQUESTS_PER_FRAME : 0;
     this.#timer ||= setInterval(() => this.#sendNext(stage), REQUEST_MS);
   }
