@@ -518,8 +518,7 @@ def test_a_cause_stays_in_view_after_a_long_story(page: Page, tmp_path: Path) ->
     page.set_viewport_size({"width": 1366, "height": 768})
     with running_course(tmp_path) as lab:
         learner = open_the_first_lesson(page, lab)
-        path = next(lab.work.glob("notebooks/01-*/*pod-lifecycle.ipynb")).relative_to(lab.work).as_posix()
-        page.evaluate("(path) => void jupyterapp.commands.execute('docmanager:open', { path })", path)
+        learner.show_panel().get_by_text("The Pod lifecycle").click()
         learner.expect_notebook("The Pod lifecycle")
         learner.run_cell("kubectl run db")
         picture = page.locator(".k8s-dock .k8s-live:visible")

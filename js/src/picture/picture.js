@@ -17,7 +17,7 @@ function iconButton(symbol, label, onclick) {
 }
 
 function itemHtml({ caption, delay }) {
-  return `<span>${caption}</span><small title="Virtual time since the command">${delay}</small>`;
+  return `<span>${caption}</span><small title="Since the command">${delay}</small>`;
 }
 
 /** Plays the steps that the kernel sends, and then shows the present state. */
