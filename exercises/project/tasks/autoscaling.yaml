@@ -32,7 +32,14 @@ goals:
   hints: ["The number of workers is the length of the list divided by `listLength`, up to `maxReplicaCount`."]
 - goal: Applying your files again does not reset the number of workers.
   after: [1]
-  do: [{kubectl: scale -n shop deployment/worker --replicas=7}, {shell: kubectl apply -f /shop/}]
+  # With one trial, a file that happens to have that number would pass.
+  do:
+  - kubectl: scale -n shop deployment/worker --replicas=6
+  - shell: kubectl apply -f /shop/
+  - check:
+    - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", equals: 6}
+  - kubectl: scale -n shop deployment/worker --replicas=7
+  - shell: kubectl apply -f /shop/
   expect:
   - field: {kind: Deployment, namespace: shop, name: worker, path: "spec.replicas", equals: 7}
   hints: ["Remove `replicas` from the Deployment."]
@@ -174,3 +181,6 @@ wrong_answers:
 - replace: ["name: keda", "name: shop"]
   fails: [1]
   misconception: Network policies do not apply to KEDA.
+- replace: ["spec:\n  selector:", "spec:\n  replicas: 7\n  selector:"]
+  fails: [4]
+  misconception: With an autoscaler, `replicas` is only the number to start with.

@@ -138,7 +138,8 @@ def _unfit_volume(claim: Object, objects: Objects) -> str:
 
 def why_unnoticed(old: Object, new: Object, objects: Objects) -> str:
     """Say why a change does not reach the running Pods, or return ""."""
-    pods = [obj for key, obj in objects.items() if key.startswith(scene.key_beside(new, "Pod", ""))]
+    prefix = scene.key_beside(new, "Pod", "")
+    pods = (obj for key, obj in objects.items() if key.startswith(prefix))
     if new["kind"] in ("ConfigMap", "Secret") and old.get("data") != new.get("data"):
         for pod in pods:
             for path, name in all_fields(pod["spec"]["containers"]):
@@ -147,6 +148,6 @@ def why_unnoticed(old: Object, new: Object, objects: Objects) -> str:
                     return "Running containers keep their old environment variables, which are set only at the start."
     if new["kind"] == "Deployment" and new["spec"].get("paused"):
         return "While a Deployment is paused, a changed Pod template starts no rollout."
-    if new["kind"] == "Deployment" and pods and old["spec"] == new["spec"]:
+    if new["kind"] == "Deployment" and old["spec"] == new["spec"] and any(pods):
         return "The Pods are not affected, because the Pod template is unchanged."
     return ""

@@ -72,6 +72,15 @@ def test_breaking_an_earlier_milestone_fails_a_goal_even_before_the_file_is_appl
     assert "This no longer holds: No request fails" in report
 
 
+def test_the_suggested_command_shows_a_mistake_that_only_the_file_still_has(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/front-page", tmp_path)
+    attempt.write("shop/web.yaml", FRONT_PAGE.replace("replicas: 2", "replicas: 1"))
+    for command, shown in (("apply -f shop/", "\n  replicas: 1"), ("scale deploy/web --replicas=2", "+  replicas: 1")):
+        report = attempt.run(f"kubectl {command}; course check").stdout
+        suggested = " ".join(report.split()).partition("To see it, run `")[2].partition("`")[0]
+        assert shown in attempt.run(suggested).stdout
+
+
 def test_a_rejected_file_is_named_while_the_goals_that_need_it_fail(tmp_path: Path) -> None:
     attempt = Attempt.open("project/front-page", tmp_path)
     attempt.write("shop/web.yaml", FRONT_PAGE.replace("replicas", "replikas"))

@@ -275,6 +275,9 @@ def _with_effect(case: Case, trials: Trials, guess: Guess) -> Diagnosis:
     effect = "" if repeats_cause else observation(case, is_own_mistake=True)
     if guess.rank is Rank.UNTOUCHED and not effect:
         effect = case.goal.feedback
+    if diagnosis.file and case.is_only_in_file(change):
+        effect = f"{effect} The object in your cluster differs from this file.".strip()
+        return replace(diagnosis, effect=effect, command=f"kubectl diff -f {diagnosis.file}")
     return replace(diagnosis, effect=effect, command=revealing_command(case) or diagnosis.command)
 
 

@@ -255,6 +255,16 @@ class Case:
         """The reference solution, if it is available."""
         return next(self.references(), None)
 
+    def is_only_in_file(self, change: Change) -> bool:
+        """Return whether the field to change has another value in the learner's cluster than in a project's file."""
+        key = str(change.target.key)
+        written, visible = self.objects.get(key), self._visible_objects.get(key)
+        if not (self.answer.task.project and written and written.source and visible and change.path):
+            return False
+        # The deployed object has the defaults, and the document has the value before an autoscaler changed it.
+        versions = written.obj, written.source.document.value
+        return all(get_path(version, change.path) != get_path(visible, change.path) for version in versions)
+
     def at_field(self, cause: str, written: WrittenObject, path: Path, command: str = "") -> Diagnosis:
         """Return a diagnosis that points to the line or the command that set a field."""
         if not command and written.target.key in self._visible_objects:
