@@ -81,6 +81,14 @@ def test_the_suggested_command_shows_a_mistake_that_only_the_file_still_has(tmp_
         assert shown in attempt.run(suggested).stdout
 
 
+@pytest.mark.slow
+def test_a_missing_object_is_not_given_a_name_that_the_learner_may_choose(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/policies", tmp_path)
+    default_deny = load_solution(attempt.task).as_written["files"]["shop/policies.yaml"].partition("---")[0]
+    attempt.write("shop/policies.yaml", default_deny)
+    assert "needs another NetworkPolicy" in attempt.run("kubectl apply -f shop/; course check").stdout
+
+
 def test_a_rejected_file_is_named_while_the_goals_that_need_it_fail(tmp_path: Path) -> None:
     attempt = Attempt.open("project/front-page", tmp_path)
     attempt.write("shop/web.yaml", FRONT_PAGE.replace("replicas", "replikas"))

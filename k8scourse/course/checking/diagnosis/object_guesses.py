@@ -286,7 +286,10 @@ def _whole_object(case: Case, written: WrittenObject, wanted: Object | None) -> 
         name = wanted["metadata"]["name"]
         has_others = any(other.latest["kind"] == wanted["kind"] for other in case.objects.values())
         cause = f"This goal needs {'another' if has_others else 'a new'} {wanted['kind']}, which you have not created."
-        if name in case.stated_words or wanted["kind"] == "Service":
+        # A solution may name a policy after its workload, which is then the one that the task's text means.
+        has_namesake = any(other["metadata"]["name"] == name for other in case.stored.values())
+        is_stated = name in case.stated_words and (wanted["kind"] in case.visible_text or not has_namesake)
+        if is_stated or wanted["kind"] == "Service":
             cause = f"This goal needs the {title(wanted)}, which you have not created."
         yield Guess(Rank.UNTOUCHED, (creation,), Diagnosis(cause, command=listing))
     elif not controller_of(wanted):
