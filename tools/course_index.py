@@ -72,7 +72,7 @@ def _prerequisites(chapter: Chapter, outline: Outline) -> str:
     if not chapter.prerequisites:
         return "None"
     if len(chapter.prerequisites) == len(outline.chapters) - 1:
-        return "All others"
+        return "All, or the core path for the finale"
     return ", ".join(map(str, chapter.prerequisites))
 
 

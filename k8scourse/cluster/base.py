@@ -786,7 +786,7 @@ class BaseCluster:
             guard: Sees, and can refuse, every kubectl request and etcdctl command while this session runs a command.
                 That includes etcdctl in containers. It does not apply to other sessions, or to `programs`.
             programs: Extra programs to install in the shell, by name.
-            wait_timeout: Sets the shell's default --timeout for `kubectl delete` and `kubectl drain`, such as "10m".
+            wait_timeout: Sets the shell's default --timeout for kubectl's waits for a deletion, such as "10m".
             max_script_steps: Sets the shell's step limit for a script or a command line; see docs/shell.md.
             separate: Start a new shell, which records no source locations for `explain`. By default, the session uses
                 the same shell as `shell`, with its variables, programs and settings.

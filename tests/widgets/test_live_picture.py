@@ -95,3 +95,11 @@ def test_an_outage_of_the_api_server_is_shown_while_it_lasts(hides_causes):
     assert ("etcd" in picture.present["heading"]) != hides_causes
     captions_after(picture, "mv /root/etcd.yaml /etc/kubernetes/manifests/; sleep 60")
     assert "API server" not in picture.present["heading"]
+
+
+def test_an_outage_of_the_api_server_is_told_once_and_so_is_its_end():
+    picture = LivePicture(Cluster(addons=["kubeadm"], workspace=MemoryWorkspace()))
+    stopped = captions_after(picture, "mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 30")
+    assert "no longer answers" in stopped[-1]
+    assert captions_after(picture, "sleep 30") == stopped
+    assert "answers again" in captions_after(picture, "mv /root/etcd.yaml /etc/kubernetes/manifests/; sleep 60")[-1]

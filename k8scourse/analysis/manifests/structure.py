@@ -17,6 +17,8 @@ from k8scourse.kube.kinds.decoding.unmarshal_errors import DecodeErrorCollector,
 from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.kinds.schemas import Schemas, TypeSchema
 from k8scourse.kube.machinery.error_locations import invalid_fields, type_mismatch_field
+from k8scourse.kube.machinery.fieldpath import all_fields
+from k8scourse.kube.machinery.quantity import parse_quantity
 
 Path = tuple[str | int, ...]
 
@@ -73,7 +75,8 @@ def _field_problems(obj: Mapping[str, Any], root: TypeSchema) -> Iterator[Struct
     try:
         unmarshal(obj, root.name, None, errors)
     except UnmarshalError as error:
-        yield StructureProblem((), False, str(error))
+        path = _invalid_quantity(obj, root, str(error))
+        yield StructureProblem(path, False, str(error), "use a suffix such as m, M, Mi or Gi" if path else "")
     if isinstance(errors.first, Mismatch):
         failure = type_mismatch_field(obj, str(errors.first))
         yield StructureProblem(failure.path if failure else (), False, str(errors.first), _type_hint(errors.first))
@@ -82,6 +85,20 @@ def _field_problems(obj: Mapping[str, Any], root: TypeSchema) -> Iterator[Struct
     for text in errors.strict:
         path = next((failure.path for failure in invalid_fields(obj, text)), ())
         yield StructureProblem(path, True, text, _field_hint(root, path) if text.startswith("unknown") else "")
+
+
+def _invalid_quantity(obj: Mapping[str, Any], root: TypeSchema, message: str) -> Path:
+    """Return the path of the first quantity that causes the error *message*, which names no field, or ()."""
+    for path, value in all_fields(obj):
+        names = tuple(ITEM if isinstance(segment, int) else segment for segment in path)
+        field, parent = find_field(root, names), find_field(root, names[:-1])
+        if (field and field.type == "quantity") or (parent and parent.item_type == "quantity"):
+            try:
+                parse_quantity(str(value))
+            except ValueError as error:
+                if message in str(error):
+                    return path
+    return ()
 
 
 def _type_hint(error: Mismatch) -> str:

@@ -26,13 +26,14 @@ from k8scourse.session.actions import Action
 from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
 
 _WAIT_TIMEOUT = "10m"
-"""The default --timeout for `kubectl drain` and `kubectl delete`. Real kubectl would wait for days."""
+"""The default --timeout for commands that wait for a deletion. Real kubectl would wait for days."""
 _ONLY_SHOWS = re.compile(r"kubectl (get|describe|rollout history) (?!.*-w)[\w ,./=-]*")
 _USES_FILES = re.compile(r"\b(apply|create|replace|patch|install|upgrade|build|sh|bash)\b(?!.*--dry-run[^|]*$)")
 _REPLACE_NOTE = (
     "This field cannot be changed in an existing object. "
     "`kubectl replace --force -f FILE` deletes the objects in a file and creates them again."
 )
+_CLAIM_NOTE = "Do that only while a claim is Pending. A bound claim can lose its data, and stays while a Pod uses it."
 
 
 @dataclass(frozen=True, eq=False)
@@ -289,6 +290,8 @@ class TaskSession(Session):
         self._guard.has_immutable_rejection = False
         self._record(command, result)
         messages = [_REPLACE_NOTE] if self.needs_replace else []
+        if self.needs_replace and "PersistentVolumeClaim" in result.stderr:
+            messages.append(_CLAIM_NOTE)
         # On a node, editing a file can change the cluster without any request.
         has_changed = self._activity() != self._activity_at_last_change or self._is_on_node
         if self._stages and has_changed and (self.keeps_last_change or len(self._stages) > 1):

@@ -95,7 +95,7 @@ class Workstation(Kernel):
         self._requests: Counter[str] = Counter()
         """How often each URL has been requested, so that repeated requests are balanced."""
         self.wait_timeout = ""
-        """The default --timeout of `kubectl delete` and `kubectl drain`, or "" for kubectl's own."""
+        """The default --timeout of kubectl's `delete`, `drain` and `replace --force`, or "" for kubectl's own."""
         self.extra_programs: dict[str, Program] = {}
         self._unknown_commands: set[str] = set()
         self._api_result = Output()
@@ -251,7 +251,9 @@ class Workstation(Kernel):
         return _edit(argv, machine) if name in _EDITORS else super().execute(argv, machine)
 
     def _with_timeout(self, argv: list[str]) -> list[str]:
-        waiting = {"drain", "delete"}.intersection(argv)
+        waiting = {"drain", "delete", "replace"}.intersection(argv)
+        if "--force" not in argv:
+            waiting.discard("replace")
         if not (self.wait_timeout and waiting) or any(word.startswith("--timeout") for word in argv):
             return argv
         command, _ = find_command(argv[1:], command_table.flags_of(""))

@@ -240,6 +240,7 @@ class Stage:
     _taints: Sequence[Object] = ()
     _busy: Mapping[str, int] = field(default_factory=dict)
     _throttled: frozenset[str] = frozenset()
+    _is_api_down: bool = False
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -251,6 +252,12 @@ class Stage:
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         """Take in what the objects do not show, such as decisions of the network. `scene` follows each piece."""
+        was_api_down, self._is_api_down = self._is_api_down, bool(cluster.view.api_problem)
+        if self._is_api_down and not was_api_down:
+            cause = "Nothing can be recorded, so each object keeps its last known status."
+            yield News("The **API server** no longer answers.", cause=cause)
+        elif was_api_down and not self._is_api_down:
+            yield News("The **API server** answers again.")
         kubelet = cluster.view.find_component(Kubelet)
         pods = [pod for pod in cluster.view.informers.list("pods") if not is_system(pod)]
         if kubelet is None or self.hides_causes or len(pods) > MAX_PODS:

@@ -161,3 +161,9 @@ def test_nothing_that_can_be_typed_ends_in_a_traceback(start: int, length: int, 
     judged = judge(POD[:start] + word + POD[start + length :])
     assert judged["status"] in ("accepted", "refused", "unreadable", "empty")
     assert bool(judged["diagnostics"]) == (judged["status"] in ("refused", "unreadable"))
+
+
+@pytest.mark.parametrize("quantity", ["500GB", "5iG"])
+def test_an_invalid_quantity_is_marked_although_the_error_names_no_field(quantity: str) -> None:
+    ((line, *_),) = places(POD.replace("spec:\n", f"spec:\n  overhead:\n    cpu: 1\n    memory: {quantity}\n"))
+    assert line == 8

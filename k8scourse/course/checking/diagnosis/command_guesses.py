@@ -87,9 +87,10 @@ def ineffective_command(case: Case) -> Diagnosis | None:
         return None  # It only prepared for a file, as deleting an immutable object does.
     if command is None or command.used_files or command_name(command.text) in FIELD_EDITORS:
         return None
-    return Diagnosis(
-        f"You ran {code(command.text)}, but that is not enough for this goal. {command_meaning(command.text)}".strip()
-    )
+    meaning = command_meaning(command.text)
+    if command_name(command.text) == "sed":
+        meaning = "Look at the file again: `sed` reports no error if its pattern matches nothing."
+    return Diagnosis(f"You ran {code(command.text)}, but that is not enough for this goal. {meaning}".strip())
 
 
 def changing_commands(answer: Snapshot) -> list[str]:

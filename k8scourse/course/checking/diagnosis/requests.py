@@ -26,6 +26,7 @@ from k8scourse.course.checking.diagnosis.snapshot import (
     code,
     documents_of,
     find_source,
+    inspect_command,
     shorten,
 )
 from k8scourse.course.checking.diagnosis.wording import section, sentence, title
@@ -36,6 +37,7 @@ from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import invalid_fields
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, format_path, get_path, set_path
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import Document, ManifestError, dump_yaml, read_documents
 
 _MAX_ERROR_LENGTH = 350
@@ -149,6 +151,8 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
         return None
     accepted = [written.document.value for written in result.written]
     documents = [document for document in documents_of(answer.files[path]) if document.value not in accepted]
+    if "timed out waiting" in result.stderr and (diagnosis := _unfinished_deletion(case, path)):
+        return diagnosis
     use = answer.last_use(path)
     is_partial = documents and all(
         isinstance(one.value, dict) and one.value.keys() <= {"metadata", "spec", "data"} for one in documents
@@ -181,11 +185,7 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
     reason = _error_text(result)
     # An invalid value would be rejected in a new object too.
     if needs_replace and re.search("immutable|Forbidden|can ?not|may not", reason.partition("; `")[0]):
-        field = _changed_field(case, document, field)
-        reason = (
-            f"{section(field)} cannot be changed in the existing {title(document.value)}. "
-            f"`kubectl replace --force -f {path}` deletes the objects in the file and creates them again"
-        )
+        field, reason = _immutable_field(case, path, document, field)
     elif field and "must be of type string" in reason:
         reason = f"{code(field[-1])} must be a string: put its value in quotation marks"
     elif str(get_path(document.value, field)).strip("<>").lower() in ("none", "unset"):
@@ -212,17 +212,47 @@ def _unreadable(case: Case, path: str) -> Diagnosis | None:
     return None
 
 
-def _changed_field(case: Case, document: Document, within: Path) -> Path:
-    """Return the field that a manifest tries to change, where the API server names only its section."""
+def _unfinished_deletion(case: Case, path: str) -> Diagnosis | None:
+    """Describe an object of a file that `kubectl replace --force` has deleted, but that a finalizer keeps."""
     for obj in case.stored.values():
-        if obj["kind"] == document.value["kind"] and obj["metadata"]["name"] == get_path(
-            document.value, "metadata.name"
-        ):
-            for change in compare(
-                Target("object", ""), get_path(document.value, within), get_path(obj, within), within
-            ):
-                if change.old is not MISSING and change.path[-1:] != ("image",):
-                    return change.path
+        metadata = obj["metadata"]
+        is_kept = metadata.get("deletionTimestamp") and metadata.get("finalizers")
+        if is_kept and find_source({path: case.answer.files[path]}, obj):
+            cause = f"The {title(obj)} was not replaced: the finalizer {code(metadata['finalizers'][0])} keeps it."
+            return Diagnosis(f"{cause} Select **Undo**.", command=inspect_command(obj, "describe"))
+    return None
+
+
+def _immutable_field(case: Case, path: str, document: Document, within: Path) -> tuple[Path, str]:
+    """Return the field to point at and the way out, if a manifest changes something immutable in a section."""
+    existing = next((obj for obj in case.stored.values() if _describes(document, obj)), None)
+    field = _changed_field(document, existing, within) if existing else within
+    reason = f"{section(field)} cannot be changed in the existing {title(document.value)}."
+    if existing is None or not _is_bound_claim(existing):
+        remedy = f"`kubectl replace --force -f {path}` deletes the objects in the file and creates them again"
+        return field, f"{reason} {remedy}"
+    reason += " It is bound, so deleting it can delete its data."
+    written = case.objects.get(object_id(existing))
+    if written and not _is_bound_claim(written.given):
+        return field, f"{reason} Select **Undo** until it is no longer bound, and then correct the file"
+    if find_source(case.answer.given_files, existing):
+        return field, reason
+    return ("metadata", "name"), f"{reason} A second claim needs a name of its own"
+
+
+def _describes(document: Document, obj: Object) -> bool:
+    return all(get_path(document.value, field) == get_path(obj, field) for field in ("kind", "metadata.name"))
+
+
+def _is_bound_claim(obj: Object | None) -> bool:
+    return get_path(obj, "kind") == "PersistentVolumeClaim" and get_path(obj, "status.phase") == "Bound"
+
+
+def _changed_field(document: Document, obj: Object, within: Path) -> Path:
+    """Return the field that a manifest tries to change, where the API server names only its section."""
+    for change in compare(Target("object", ""), get_path(document.value, within), get_path(obj, within), within):
+        if change.old is not MISSING and change.path[-1:] != ("image",):
+            return change.path
     return within
 
 
