@@ -47,14 +47,9 @@ def with_expected_outputs(exercise: Task, notebook: Mapping[str, Any]) -> dict[s
         source = "".join(cell["source"])
         if cell["cell_type"] == "code" and source.startswith(_ANSWER):
             first, _, text = source.partition("\n")
-            answers[first.removeprefix(f"{_ANSWER}{exercise.id}").strip()] = text
-            # IPython ends the body of a cell magic with a line break.
-            result = check_answer(
-                exercise,
-                exercise.variant(SELF_STUDY),
-                {k: f"{v}\n" for k, v in answers.items()},
-                diagnoses=not exercise.is_timed,
-            )
+            # IPython adds a line break to the body of a cell magic only if it lacks one.
+            answers[first.removeprefix(f"{_ANSWER}{exercise.id}").strip()] = text.removesuffix("\n") + "\n"
+            result = check_answer(exercise, exercise.variant(SELF_STUDY), answers, diagnoses=not exercise.is_timed)
             data = {"text/plain": str(result), "text/html": result._repr_html_()}
             shown = {"output_type": "execute_result", "execution_count": 1, "metadata": {}, "data": data}
             cell = {**cell, "execution_count": 1, "outputs": [shown]}

@@ -433,9 +433,8 @@ class ControlPlane:
         The fork can read what this cluster can read, but the files that it writes stay in memory.
         """
         clone = type(self).__new__(type(self))
-        clone.config = (
-            self.config if self._image_builder is None else replace(self.config, images={**self.config.images})
-        )
+        # Either side may build its first image later.
+        clone.config = replace(self.config, images={**self.config.images})
         clone._image_builder = self._image_builder and self._image_builder.fork(clone.config.images)
         clone.workspace = self.workspace.fork()
         clone.workstation = self.workstation and self.workstation.fork()

@@ -28,7 +28,9 @@ goals:
 - goal: The Pod `$(name)` runs in `$(target)`.
   after: [1]
   feedback: Without `-n`, kubectl uses the namespace `default`.
-  expect: [{condition: {kind: Pod, name: $(name), namespace: $(target), type: Ready}}]
+  expect:
+  - condition: {kind: Pod, name: $(name), namespace: $(target), type: Ready}
+  - field: {kind: Pod, name: $(name), namespace: $(target), path: "spec.containers[0].image", contains: nginx}
   hints:
   - "`kubectl get pods -n $(target)` shows what runs there."
   - Start the Pod with `kubectl run`, and add `-n $(target)`.
@@ -60,3 +62,7 @@ walkthrough:
 - verify: The Pod is now in `$(target)`, and no longer in `$(fault.namespace)`.
   run: kubectl get pods -A
   shows: $(target) $(name)
+wrong_answers:
+- replace: ["nginx:1.27", "redis:8.0"]
+  fails: [2]
+  misconception: Any Pod with the same name is a replacement.

@@ -57,6 +57,9 @@ goals:
 - goal: At least four Pods are ready at every moment.
   after: [1]
   feedback: This goal reads the history of the Pods. Undo goes back in time.
+  causes:
+  - when: [{field: {kind: Deployment, name: $(name), path: spec.strategy.rollingUpdate.maxUnavailable, one_of: [0, 0%]}}]
+    text: The strategy is right now, but fewer than four Pods were ready earlier. Select **Start over**, and change both the strategy and the tag before you apply the file.
   expect: [{ready_pods: {selector: app=$(name), at_least: 4}}]
   hints:
   - *hint-1

@@ -41,7 +41,9 @@ goals:
   - "Under `resources.limits`, write `memory: $(limit)Mi`."
 - goal: Both replicas are ready.
   after: [1, 2]
-  expect: [{field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}}]
+  expect:
+  - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}
+  - field: {kind: Deployment, name: $(name), path: status.updatedReplicas, equals: 2}
   hints:
   - "`kubectl events --types=Warning` says why a Pod is not ready. Check the unit of each number."
 solution:

@@ -34,6 +34,9 @@ goals:
 - goal: In the container, `POSTGRES_PASSWORD` is `$(password)`.
   after: [1]
   feedback: If the new Pod does not start, its events name the Secret or key that is missing.
+  causes:
+  - when: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].env[0].value", equals: hunter2}}]
+    text: The Deployment still sets `POSTGRES_PASSWORD` to the old password with `value`. It must refer to the Secret instead.
   do:
   # The brackets make a newline at the end of the password count.
   - kubectl:
@@ -47,7 +50,7 @@ goals:
   after: [2]
   feedback: Refer to the Secret instead of writing a `value`.
   do: [{kubectl: "get deployment $(name) -o jsonpath='{.spec.template.spec.containers[0].env}{.spec.template.spec.containers[0].envFrom}'"}]
-  expect: [{output: {not_contains: $(password)}}, {output: {matches: '.*secret(Key)?Ref.*'}}]
+  expect: [{output: {not_contains: $(password)}}, {output: {matches: '.*secret(Key)?Ref[^}]*"name":"$(name)".*'}}]
   hints:
   - Look for the password in `kubectl get deployments -o yaml`.
   - *hint-1

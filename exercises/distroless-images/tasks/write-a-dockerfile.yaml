@@ -16,11 +16,11 @@ goals:
   hints:
   - "Two instructions are enough: `FROM` and `COPY SOURCE DESTINATION`."
   - Build with `docker build -t $(name):1 .`, including the dot.
-- goal: A container of that image keeps running, and has the page where nginx looks for it.
+- goal: A container of that image keeps running, and nginx serves the page.
   after: [1]
   feedback: Check the base image and the destination of `COPY`. Build again after each edit.
   do:
-  - shell: kubectl run check --image=$(name):1; sleep 10; kubectl exec check -- cat /usr/share/nginx/html/index.html 2>&1 || true
+  - shell: kubectl run check --image=$(name):1; sleep 10; kubectl exec check -- curl -sS localhost 2>&1 || true
   expect: [{output: {contains: Back in five minutes}}]
   hints:
   - Compare the destination of your `COPY` with the directory that nginx serves.
@@ -39,3 +39,7 @@ walkthrough:
     kubectl run trial --image=$(name):1
     sleep 20
     kubectl exec trial -- curl -s localhost
+wrong_answers:
+- replace: ["html/index.html", "html/index.html\nCMD [\"node\", \"server.js\"]"]
+  fails: [2]
+  misconception: Every Dockerfile needs a `CMD`.

@@ -23,7 +23,9 @@ goals:
 - goal: No more members run than the quorum needs.
   after: [1]
   feedback: "`etcd stop NUMBER` stops a member again."
-  do: [{shell: "etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy' || true"}]
+  do:
+  # `--cluster` would need the first member, which may be among the stopped ones.
+  - shell: for member in 1 2 3 4 5 6 7; do etcdctl endpoint health --endpoints=https://172.18.0.1$member:2379 2>&1; done | grep -c 'is healthy' || true
   expect: [{output: {stdout: $(group.quorum)}}]
   hints:
   - *hint-1

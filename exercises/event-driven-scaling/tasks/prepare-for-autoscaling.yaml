@@ -38,6 +38,9 @@ goals:
 - goal: Applying `$(name).yaml` at such a time changes neither the number of replicas nor the HPA's ability to scale.
   after: [1]
   do:
+  # Two numbers are tried, because the file may have one of them.
+  - shell: kubectl scale deployment $(name) --replicas=2 && kubectl apply -f $(name).yaml && kubectl get -f $(name).yaml -o jsonpath='{.spec.replicas} replicas'
+  - check: [{output: {contains: 2 replicas}}]
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 200m}
   - run: 7m
   - shell: kubectl apply -f $(name).yaml && kubectl get -f $(name).yaml -o jsonpath='{.spec.replicas} replicas'
@@ -80,3 +83,6 @@ walkthrough:
   shows: ScalingActive True
 wrong_answers:
 - {answer: kubectl set resources deployment $(name) --requests=cpu=200m, fails: [2], misconception: An HPA takes precedence over `replicas` in a manifest.}
+- replace: ["spec:\n  selector:", "spec:\n  replicas: 4\n  selector:"]
+  fails: [2]
+  misconception: A manifest may state the HPA's maximum.

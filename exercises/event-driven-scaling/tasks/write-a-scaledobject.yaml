@@ -26,6 +26,7 @@ goals:
   do: [{run: 6m}]
   expect:
   - field: {kind: ScaledObject, name: $(name), path: "spec.triggers[0].metadata.queueName", equals: $(queue)}
+  - field: {kind: ScaledObject, name: $(name), path: "spec.triggers[0].metadata.host", contains: rabbitmq.default}
   - replicas: {kind: Deployment, name: $(name), equals: 0}
   hints:
   - Add `maxReplicaCount` and `triggers` to `spec`, as in the lesson's `thumbs-scaler.yaml`.
@@ -41,6 +42,7 @@ goals:
   - run: 1m
   expect:
   - replicas: {kind: Deployment, name: $(name), equals: 4}
+  - count: {kind: ScaledObject, where: {"spec.triggers[0].metadata.mode": MessageRate}, equals: 0}
   hints:
   - "With `mode: QueueLength`, `value` is the number of messages for each Pod."
 - goal: A very long queue gets $(maximum.word) Pods, and no more.
@@ -77,3 +79,9 @@ wrong_answers:
 - replace: ["\"25\"", "\"30\""]
   fails: [2]
   misconception: The target value is only a rough guide.
+- replace: [rabbitmq.default, localhost]
+  fails: [1]
+  misconception: The broker runs beside KEDA.
+- replace: [QueueLength, MessageRate]
+  fails: [2]
+  misconception: The rate of new messages is the length of the queue.

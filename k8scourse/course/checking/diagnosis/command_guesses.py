@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import combinations
 
 from k8scourse.course.checking.diagnosis.changes import (
     MAX_ENTRIES,
@@ -12,6 +13,7 @@ from k8scourse.course.checking.diagnosis.changes import (
     Target,
     is_misspelling,
     pair,
+    scalars,
 )
 from k8scourse.course.checking.diagnosis.command_lines import (
     FIELD_EDITORS,
@@ -24,7 +26,7 @@ from k8scourse.course.checking.diagnosis.futile_work import correct_work
 from k8scourse.course.checking.diagnosis.meanings import command_meaning
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot, at_command, code
 from k8scourse.course.checking.diagnosis.wording import NOT_NEEDED, judgment, section, title
-from k8scourse.course.checking.objects import is_gone
+from k8scourse.course.checking.objects import is_gone, object_id
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -68,8 +70,26 @@ def command_guesses(case: Case, reference: Snapshot) -> Iterator[Guess]:
     for command in typed:
         is_additional = command not in partners.values() and not _edits_file(case.answer, command)
         if is_additional and command.result.ok and not only_reads(command.text):
-            cause = f"Your command {code(command.text)} keeps this goal from being met. {_TAKE_BACK}"
+            is_repeated = any(other.text == command.text and other.start > command.start for other in typed)
+            subject = "An earlier run of" if is_repeated else "Your command"
+            cause = f"{subject} {code(command.text)} keeps this goal from being met. {_TAKE_BACK}"
             yield Guess(Rank.SURPLUS, (_removal(command),), Diagnosis(cause))
+
+
+def restart_guesses(case: Case) -> Iterator[Guess]:
+    """Yield a restart for each of the learner's Deployments that was written before an object that it uses."""
+    edits = [] if case.answer.task.project else case.answer.edits[:MAX_ENTRIES]
+    ordered = sorted(edits, key=lambda edit: edit.writes[-1].step)
+    own = [edit.written for edit in ordered if edit.written and object_id(edit.written) in case.objects]
+    for deployment, used in combinations(own, 2):
+        if deployment["kind"] != "Deployment" or used["kind"] not in ("ConfigMap", "Secret", "ServiceAccount"):
+            continue
+        if any(value == used["metadata"]["name"] for _, value in scalars(deployment["spec"]["template"]["spec"])):
+            metadata = deployment["metadata"]
+            restart = f"kubectl rollout restart deployment/{metadata['name']} -n {metadata['namespace']}"
+            cause = f"The {title(deployment)} has started no Pod since you wrote the {title(used)}."
+            change = Change(Target("before", len(case.answer.actions)), (), MISSING, restart)
+            yield Guess(Rank.NEAR_MISS, (change,), Diagnosis(f"{cause} {code(restart)} starts new ones."))
 
 
 def ineffective_command(case: Case) -> Diagnosis | None:
@@ -197,6 +217,8 @@ def _word_guesses(case: Case, typed: CommandRecord, needed: CommandRecord) -> It
         for change in changes:
             rank, predicate = _describe(case, change)
             cause = f"Your command {predicate}"
+            if flag == "--cascade" and typed.result.ok:
+                cause += f" {_TAKE_BACK}"  # The object is gone, so the command cannot be repeated.
             yield Guess(rank, (change,), at_command(cause, typed, _REVEALING.get(words[0], "")))
 
 
@@ -209,6 +231,8 @@ def _describe(case: Case, change: Change) -> tuple[Rank, str]:
         if flag == "--data-dir" and wanted not in case.stated_words:
             # The directory is the learner's choice, so the manifest may be what remains to be changed.
             return Rank.WRONG_VALUE, f"restored into {code(written)}. The manifest of etcd must mount that directory."
+        if not flag and "=" in wanted and wanted in written.split(","):
+            return Rank.NEAR_MISS, f"has {code(change.old)}. Here, spaces separate the pairs, and not commas."
         if "=" in written and "=" in wanted and "!=" not in written + wanted:
             differing = zip(written.split("=", 1), wanted.split("=", 1), strict=True)
             key = written.partition("=")[0]

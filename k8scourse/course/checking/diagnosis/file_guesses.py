@@ -122,6 +122,8 @@ def _line_guesses(case: Case, file: str, wanted_text: str) -> Iterator[Guess]:
             if "--from=" in statement:
                 what += " for files from the earlier stage"
             where = "at its start" if previous is None else f"after {code(own[previous].strip())}"
+            if instruction == "CMD" and previous is not None and own[previous].startswith("CMD"):
+                what, where = "an `ENTRYPOINT` instruction", "beside its `CMD`"  # `_kinds` took that for one.
             insertion = Change(target, (position,), MISSING, statement)
             rank = Rank.LEFT_OUT if file in answer.changed_files else Rank.UNTOUCHED
             yield guess(rank, [insertion], f"lacks {what} {where}." if own else "is empty.", max(position - 1, 0))
@@ -185,12 +187,15 @@ def saved_output(case: Case) -> Diagnosis | None:
     """Describe a file that the goal reads, and in which the learner was to save something."""
     answer = case.answer
     for name in case.output_files:
+        writes = [command for command in answer.commands if re.search(rf"[^>]> *{re.escape(name)}$", command.text)]
         if name not in answer.files:
+            if writes and any(command.text.startswith("cd ") for command in answer.commands):
+                folder = answer.cluster.workspace.absolute(name).removesuffix(name)
+                return at_command(f"The file {code(name)} must be in {code(folder)}, but you ran `cd`.", writes[-1])
             return Diagnosis(f"The file {code(name)} does not exist yet.", case.goal.feedback)
         if case.reference and case.reference.files.get(name) == answer.files[name]:
             continue
         cause = f"The file {code(name)} {_describe_content(case, name)}"
-        writes = [command for command in answer.commands if re.search(rf"[^>]> *{re.escape(name)}$", command.text)]
         if len(writes) > 1:
             cause += " Each `>` replaces what the file had before."
         command = answer.command_at(answer.saved_at.get(name))

@@ -37,6 +37,7 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 
 _DERIVED_FIELDS = (("roleRef", "kind"), ("spec", "policyTypes"))
 """These follow from the name of the role and from the rules of the policy, so those are the better causes."""
+_VOLUME_NAMES = (("volumes", "name"), ("volumeMounts", "name"))
 _MAX_OWN_VALUES = 200
 _REFERENCE = re.compile(r"(Name|(Refs?|configMap|service|Secrets|subjects)\.name)$")
 
@@ -143,6 +144,8 @@ def object_guesses(case: Case, reference: Snapshot) -> list[Guess]:
     differences.sort(key=lambda difference: field_names(difference[1].path)[-2:] in _DERIVED_FIELDS)
     checked = str(case.expectation.argument.get("path", ""))
     differences.sort(key=lambda difference: str(difference[1].path[-1]) not in checked)
+    # The name of a volume is the learner's choice, as long as its mount has the same.
+    differences.sort(key=lambda difference: field_names(difference[1].path)[-2:] in _VOLUME_NAMES)
     return [*field_guesses(case, differences), *guesses]
 
 
@@ -158,7 +161,8 @@ def _overwritten(case: Case, pairs: Sequence[tuple[WrittenObject, Object | None]
                 restoration = Change(written.target, (), obj, as_manifest(kept))
                 creation = Change(Target("object", object_id(wanted)), (), MISSING, as_manifest(wanted))
                 cause = (
-                    f"Your {title(obj)} has the name of an existing one, so it has replaced that one. Both are needed."
+                    f"Your {title(obj)} has the name of an existing one, so it has replaced that one. Both are needed. "
+                    "Select **Undo** to bring it back, and then choose another name."
                 )
                 return Guess(Rank.NEAR_MISS, (restoration, creation), case.at_field(cause, written, ()))
     return None

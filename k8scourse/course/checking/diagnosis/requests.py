@@ -76,7 +76,10 @@ def obstacles(case: Case) -> Iterator[Obstacle]:
             if is_changed and (diagnosis := _undeployable(case, path)):
                 yield Obstacle(diagnosis, is_latest=True)
         elif use is not None and use.used_files[path] == answer.files[path]:
-            if use.has_failed and (diagnosis := _rejection(case, path, use.result, needs_replace=use.needs_replace)):
+            if use.has_failed and _is_accepted_now(case, path, use):
+                cause = f"The server rejected {code(path)} earlier, but would accept it now. Select **Apply**."
+                yield Obstacle(Diagnosis(cause, file=path), is_latest=True)
+            elif use.has_failed and (diagnosis := _rejection(case, path, use.result, needs_replace=use.needs_replace)):
                 # If the task's own file is rejected, the cause may be in an object that the learner wrote.
                 is_suspect = is_changed or not case.objects
                 yield Obstacle(diagnosis, is_suspect and not _is_written_later(case, path, use.end))
@@ -87,6 +90,15 @@ def obstacles(case: Case) -> Iterator[Obstacle]:
     for path in unapplied:
         if diagnosis := _unapplied(case, path):
             yield Obstacle(diagnosis, not _is_written_later(case, path, answer.saved_at.get(path, 0)))
+
+
+def _is_accepted_now(case: Case, path: str, use: CommandRecord) -> bool:
+    """Return whether a later write has removed the reason for which applying a file failed."""
+    if case.answer.file_commands[path] != ("Apply", use.text) or _is_written_later(case, path, use.end):
+        return False
+    if all(edit.writes[-1].step < use.end for edit in case.answer.edits):
+        return False
+    return case.answer.cluster.fork().kubectl("apply -f -", case.answer.files[path]).ok
 
 
 def _is_written_later(case: Case, path: str, step: int) -> bool:
@@ -194,6 +206,8 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
         reason = f"the memory limit {code(limit[1])} is below the request, because `m` means thousandths of a byte"
         if "resources" in field:
             field = (*field[: field.index("resources") + 1], "limits", "memory")
+    elif "is already managed by the ScaledObject" in reason:
+        reason += " A new name in a file makes a second object, so delete the first one"
     elif (result.status or {}).get("reason") == "AlreadyExists":
         reason += " `kubectl create` does not change an existing object, but `kubectl apply` does"
     command = f"kubectl apply --dry-run=server -f {shlex.quote(path)}"

@@ -16,7 +16,12 @@ from dataclasses import replace
 from itertools import islice
 
 from k8scourse.course.checking.diagnosis.changes import Guess, Rank, is_misspelling, scalars
-from k8scourse.course.checking.diagnosis.command_guesses import changing_commands, command_guesses, ineffective_command
+from k8scourse.course.checking.diagnosis.command_guesses import (
+    changing_commands,
+    command_guesses,
+    ineffective_command,
+    restart_guesses,
+)
 from k8scourse.course.checking.diagnosis.command_lines import FIELD_EDITORS, command_name, flag_and_value, only_reads
 from k8scourse.course.checking.diagnosis.explanations import authors_cause, explanation, observation, revealing_command
 from k8scourse.course.checking.diagnosis.file_guesses import file_guesses, saved_output
@@ -147,6 +152,8 @@ def _has_work(answer: Snapshot) -> bool:
 def _confirmed_guess(case: Case, trials: Trials) -> Steps[Guess | None]:
     """Return a mistake in what the learner wrote, or else something that they have yet to do."""
     is_rendered = any(not case.answer.is_manifest(path) for path in case.answer.changed_files)
+    if guess := (yield from trials.first_harmless(restart_guesses(case))):
+        return guess
     if case.reference and (guess := _only_difference(case, case.reference)):
         trials.corrected = case.reference.cluster
         return guess

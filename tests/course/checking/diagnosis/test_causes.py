@@ -272,34 +272,3 @@ def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monke
     monkeypatch.setattr(search, "obstacles", None)
     with pytest.warns(RuntimeWarning):
         assert diagnose(own_task, "kubectl get nodes").cause == "Read the events."
-
-
-def apply_claim(attempt: Attempt, name: str, storage_class: str) -> None:
-    claim = load_solution(attempt.task).as_written["files"]["claim.yaml"]
-    for variable, value in {"claim": name, "fault.class": storage_class, "size": "500Gi"}.items():
-        claim = claim.replace(f"$({variable})", value)
-    attempt.write("claim.yaml", claim)
-    attempt.run("kubectl apply -f claim.yaml; sleep 20")
-
-
-def test_the_advice_for_a_bound_claim_leads_to_a_solution(tmp_path: Path) -> None:
-    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
-    apply_claim(attempt, "old-photos", "fast-storage")
-    apply_claim(attempt, "old-photos", "bulk-storage")
-    report = attempt.run("course check").stdout
-    assert "Undo" in report
-    assert "replace" not in report
-    assert "timed out" in attempt.run("kubectl replace --force -f claim.yaml").stdout
-    assert "pvc-protection" in attempt.run("course check").stdout
-    while len(attempt.cluster.list("persistentvolumeclaims")) > 1:
-        attempt.undo()
-    apply_claim(attempt, "old-photos", "bulk-storage")
-    assert attempt.check().complete
-
-
-def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(tmp_path: Path) -> None:
-    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
-    apply_claim(attempt, "orders-data", "bulk-storage")
-    report = attempt.run("course check").stdout
-    assert "line 4: `name: orders-data`" in report
-    assert "replace" not in report

@@ -1,0 +1,95 @@
+"""After a mistake has reached the cluster, following the advice leads to a solution."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course import Attempt
+from k8scourse.course.loader import load_solution
+from k8scourse.kube.machinery.fieldpath import get_path
+
+
+def apply_solution(attempt: Attempt, right: str = "", wrong: str = "") -> None:
+    """Apply the solution's file, with a passage of its template replaced."""
+    [(path, text)] = load_solution(attempt.task).as_written["files"].items()
+    assert right in text
+
+    def fill(template: str) -> str:
+        return re.sub(r"\$\((.+?)\)", lambda name: str(get_path(attempt.variant.values, name[1])), template)
+
+    attempt.write(fill(path), fill(text.replace(right, wrong)))
+    attempt.run(f"kubectl apply -f {fill(path)}")
+    attempt.run("sleep 180")
+
+
+def test_the_advice_for_a_bound_claim_leads_to_a_solution(tmp_path: Path) -> None:
+    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
+    apply_solution(attempt, "$(fault.class)", "fast-storage")
+    apply_solution(attempt)
+    report = attempt.run("course check").stdout
+    assert "Undo" in report
+    assert "replace" not in report
+    assert "timed out" in attempt.run("kubectl replace --force -f claim.yaml").stdout
+    assert "pvc-protection" in attempt.run("course check").stdout
+    while len(attempt.cluster.list("persistentvolumeclaims")) > 1:
+        attempt.undo()
+    apply_solution(attempt)
+    assert attempt.check().complete
+
+
+def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(tmp_path: Path) -> None:
+    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
+    apply_solution(attempt, "$(claim)", "orders-data")
+    report = attempt.run("course check").stdout
+    assert "line 4: `name: orders-data`" in report
+    assert "replace" not in report
+
+
+def test_a_corrected_secret_needs_the_suggested_restart(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/use-a-secret", tmp_path)
+    create = "kubectl create secret generic orders --from-literal=password="
+    attempt.run(f"{create}hunter2")
+    apply_solution(attempt)
+    attempt.run(f"kubectl delete secret orders; {create}correct-horse")
+    [restart] = re.findall("`(kubectl rollout restart .*?)`", attempt.run("course check").stdout)
+    attempt.run(restart)
+    assert attempt.check().complete
+
+
+def test_a_rejection_is_not_repeated_once_its_reason_is_gone(tmp_path: Path) -> None:
+    attempt = Attempt.open("event-driven-scaling/write-a-scaledobject", tmp_path)
+    apply_solution(attempt, "metadata:\n  name: $(name)", "metadata:\n  name: thumbs")
+    apply_solution(attempt)
+    assert "delete" in attempt.run("course check").stdout
+    attempt.run("kubectl delete scaledobject thumbs")
+    assert "Apply" in attempt.run("course check").stdout
+    apply_solution(attempt)
+    assert attempt.check().complete
+
+
+def test_a_file_in_another_directory_is_moved_to_the_named_one(tmp_path: Path) -> None:
+    attempt = Attempt.open("etcd/connect-to-etcd", tmp_path)
+    attempt.run("cd /etc/kubernetes/pki/etcd")
+    attempt.run("etcdctl member list --cacert=ca.crt --cert=server.crt --key=server.key > members.txt")
+    [folder] = re.findall("must be in `(.*?)`", attempt.run("course check").stdout)
+    attempt.run(f"mv members.txt {folder}")
+    assert attempt.check().complete
+
+
+@pytest.mark.parametrize("members", ["1 2", "4 5"])
+def test_any_surplus_members_may_be_stopped(tmp_path: Path, members: str) -> None:
+    attempt = Attempt.open("etcd/regain-a-quorum", tmp_path)
+    attempt.run("etcd start 3 4 5")
+    assert not attempt.check().complete
+    attempt.run(f"etcd stop {members}")
+    assert attempt.check().complete
+
+
+def test_the_trials_of_a_diagnosis_do_not_repair_the_learners_image(tmp_path: Path) -> None:
+    attempt = Attempt.open("distroless-images/add-a-final-stage", tmp_path)
+    for command in ("docker build -t prints:1 .", "course check", "kubectl run test --image=prints:1"):
+        attempt.run(command)
+    assert not attempt.check().complete
