@@ -87,7 +87,8 @@ class Site:
 
     def run_all(self, page: Page) -> None:
         """Run every cell of the open notebook and wait until the kernel is idle."""
-        page.evaluate("() => window.jupyterapp.commands.execute('notebook:run-all-cells')")
+        # Unlike `evaluate`, this has a timeout. After an error, JupyterLite drops the queued cells without a reply.
+        page.wait_for_function("() => window.jupyterapp.commands.execute('notebook:run-all-cells').then(() => true)")
         page.wait_for_function(_IDLE)
 
     def outputs(self, page: Page) -> dict[str, list[dict[str, Any]]]:

@@ -136,7 +136,9 @@ def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, pat
     played = {**stored, "cells": [{**cell, "outputs": shown.get(cell["id"], [])} for cell in stored["cells"]]}
     expected = outputs(stored)
     for name, output in outputs(played).items():
-        if name not in cards:
+        if name in cards:
+            assert [part for part in output if part["output_type"] == "error"] == []
+        else:
             assert output == expected[name]
     assert site.external_requests == []
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import yaml
 
 from k8scourse.course.loader import (
     TaskNotFoundError,
@@ -23,6 +24,14 @@ def faults(folder: Path, text: str) -> str:
     with pytest.raises(InvalidScenarioFileError) as caught:
         load_task(write_exercise(folder, text), strict=True)
     return str(caught.value)
+
+
+def test_the_tasks_need_no_libyaml_which_the_static_site_lacks() -> None:
+    paths = list((Path(__file__).parents[2] / "exercises").rglob("*.yaml"))
+    assert paths
+    for path in paths:
+        with path.open(encoding="utf-8") as file:
+            list(yaml.parse(file, yaml.SafeLoader))
 
 
 def test_an_exercise_says_what_its_file_says(small: Task) -> None:

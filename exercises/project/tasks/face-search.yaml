@@ -224,7 +224,7 @@ goals:
   expect:
   - output: {contains: Photo shop}
   - output: {contains: Mountains}
-  hints: [Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`.]
+  hints: ["Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`."]
 takeaway: The taint keeps other Pods off the expensive node, and the selector keeps `faces` on it.
 solution:
   files:

@@ -270,7 +270,7 @@ goals:
   expect:
   - output: {contains: Photo shop}
   - output: {contains: Mountains}
-  hints: [Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`.]
+  hints: ["Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`."]
 takeaway: The orders now outlive the Pod that stores them.
 solution:
   files:

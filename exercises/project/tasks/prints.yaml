@@ -471,7 +471,7 @@ goals:
   - output: {contains: Photo shop}
   - output: {contains: Mountains}
   - connect: {from: default/visitor, to: svc/shop/albums, port: 80, allowed: false}
-  hints: [Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`.]
+  hints: ["Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`."]
 takeaway: A new service needs an image, a workload, a route and a policy that admits its clients.
 solution:
   files:

@@ -191,7 +191,7 @@ goals:
   expect:
   - output: {contains: Photo shop}
   - output: {contains: Mountains}
-  hints: [Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`.]
+  hints: ["Does one of your objects have the name of an existing one? Compare `kubectl describe ingress shop` with `shop/ingress.yaml`."]
 takeaway: Two annotations configured a controller, and a third tells people whom to call.
 solution:
   files:
