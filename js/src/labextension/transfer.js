@@ -35,7 +35,12 @@ export class Transfer {
   }
 
   async download() {
-    const reply = await this.#call("Collecting your work…", "Your work was not downloaded", "download_reply()");
+    const call = async (kernel) => {
+      await kernel.requestKernelInfo(); // A running command may still write a file.
+      const written = await this.#filesInBrowser();
+      return `download_reply(${written ? JSON.stringify(written) : ""})`;
+    };
+    const reply = await this.#call("Collecting your work…", "Your work was not downloaded", call);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
     if (reply.notes.length) await report("Your work is downloaded", reply.notes);
@@ -75,6 +80,20 @@ export class Transfer {
     const call = `hand_in_reply(${JSON.stringify(PathExt.basename(assignment.folder))})`;
     const reply = await this.#call("Collecting your answers…", "Your answers were not collected", call);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
+  }
+
+  /**
+   * Returns the paths of the files that the static site has saved, or null on a server.
+   * A search by the kernel is slow there, because JupyterLite reads its whole storage to list each folder.
+   */
+  async #filesInBrowser() {
+    const storage = await /** @type {any} */ (this.#app.serviceManager.contents).defaultDrive?.storage;
+    if (!storage) return null;
+    const paths = [];
+    await storage.iterate(({ type }, path) => {
+      if (type !== "directory") paths.push(PathExt.relative(this.#course.root, path));
+    });
+    return paths;
   }
 
   /** Shows the files that the kernel has written. */
@@ -137,9 +156,12 @@ export class Transfer {
     }
   }
 
+  /** `call` is Python code, or a function that makes it once everything is saved. */
   async #request(call) {
     await this.#saveDocuments();
-    const reply = await this.#withKernel((kernel) => evaluate(kernel, call));
+    const reply = await this.#withKernel(async (kernel) =>
+      evaluate(kernel, typeof call === "string" ? call : await call(kernel)),
+    );
     if (reply.error) throw new Error(reply.error);
     return reply;
   }

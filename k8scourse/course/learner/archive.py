@@ -180,11 +180,12 @@ def hand_in(folder: Path, name: str) -> HandIn:
     return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
 
 
-def pack_work(folder: Path) -> tuple[bytes, list[str]]:
+def pack_work(folder: Path, written: Iterable[str] | None = None) -> tuple[bytes, list[str]]:
     """Collect the learner's work.
 
     Args:
         folder: The working folder.
+        written: The relative paths of all files that were ever saved there, if known. This spares the search.
 
     Returns:
         The zip file, and a sentence for each file that was left out because it could not be restored.
@@ -192,7 +193,8 @@ def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     Raises:
         OSError: If a file cannot be read.
     """
-    files, notes = _collect(folder, _files_in(folder))
+    paths = _files_in(folder) if written is None else _visible_files(folder, written)
+    files, notes = _collect(folder, paths)
     return _zip(files), notes
 
 
@@ -240,6 +242,13 @@ def _files_in(folder: Path) -> Iterator[Path]:
             yield path
         elif not path.name.startswith("."):
             yield from _files_in(path)
+
+
+def _visible_files(folder: Path, names: Iterable[str]) -> Iterator[Path]:
+    """Yield those of the files *names* that `_files_in` would find, in its order."""
+    for parts in sorted(name.split("/") for name in names):
+        if not any(part.startswith(".") for part in parts[:-1]):
+            yield folder.joinpath(*parts)
 
 
 def restore_work(archive: bytes, folder: Path) -> Restored:

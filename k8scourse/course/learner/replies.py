@@ -15,9 +15,9 @@ from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.assignment_file import AssignmentError
 
 
-def download_reply() -> dict[str, Any]:
-    """Return all work."""
-    archive, notes = pack_work(working_folder())
+def download_reply(written: list[str] | None = None) -> dict[str, Any]:
+    """Return all work. See `pack_work` for *written*."""
+    archive, notes = pack_work(working_folder(), written)
     return {"archive": base64.b64encode(archive).decode(), "notes": notes}
 
 

@@ -212,3 +212,12 @@ def test_a_lesson_is_reset_to_the_learners_first_copy_and_no_other_file_is_read(
     first_copy = json.loads((pristine / "notebooks/00-start.ipynb").read_text(encoding="utf-8"))
     assert original_reply("00-start.ipynb") == {"cells": first_copy["cells"]}
     assert original_reply(f"../{NOTEBOOK}").keys() == {"error"}
+
+
+def test_a_list_of_the_written_files_gives_the_same_archive_as_a_search(home: Path) -> None:
+    written = [POD, "notes.md", ".hidden/notes.md", "../outside.md"]
+    for name in written:
+        (home / name).parent.mkdir(parents=True, exist_ok=True)
+        (home / name).write_text("mine")
+    assert pack_work(home, written) == pack_work(home)
+    assert pack_work(home, [POD]) != pack_work(home)
