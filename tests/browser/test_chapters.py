@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab_in_browser import axe_findings
+from lab_in_browser import axe_findings, notebook_of
 from playwright.sync_api import Locator, Page
 
 from k8scourse.course.outline import course_notebooks
@@ -111,3 +111,13 @@ def test_a_notebook_runs_without_errors_and_is_accessible(run_notebook: Callable
             assert cut_off(page) == []
     # With a task still open, the next notebook would need a new page and a new kernel.
     page.evaluate(_CLOSE_DOCKS)
+
+
+def test_a_long_caption_is_not_cut_off(run_notebook: Callable[[Notebook], Page]) -> None:
+    """The test above sees only the caption that happens to be playing."""
+    imports = "from k8scourse import Cluster\nfrom k8scourse.widgets import LivePicture"
+    page = run_notebook(notebook_of([imports, "LivePicture(Cluster())"]))
+    with twice_as_large(page):
+        caption = page.locator(".jp-Notebook .k8s-lp-caption")
+        caption.evaluate("(node, text) => node.replaceChildren(text)", f"https://registry.example/{'a' * 200} " * 6)
+        assert cut_off(page) == []
