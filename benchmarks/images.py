@@ -4,14 +4,11 @@ from __future__ import annotations
 
 import sys
 from itertools import count
-from statistics import quantiles
-from time import process_time
 
 from benchmarks.measure import Measurement, best_of, report
 from k8scourse.api import Cluster
 from k8scourse.kube.images.builder.context import BuildContext
 from k8scourse.kube.images.builder.image_builder import ImageBuilder
-from k8scourse.views.images.dockerfile_report import check_dockerfile
 
 DOCKERFILE = """FROM node:14-slim AS base
 WORKDIR /usr/src/app
@@ -59,40 +56,15 @@ def time_rebuild() -> float:
     return best_of(9, once)
 
 
-TYPED = """FROM gcr.io/distroless/nodejs24-debian13
-COPY server.js /
-CMD node server.js
-"""
-POD = {
-    "apiVersion": "v1",
-    "kind": "Pod",
-    "metadata": {"name": "shop"},
-    "spec": {"securityContext": {"runAsNonRoot": True}, "containers": [{"name": "app", "image": "shop:1"}]},
-}
-
-
-def time_keystrokes() -> float:
-    """Return the p95 CPU seconds per keystroke, including the search for suggested edits for a failing pod."""
-    cluster, context = Cluster(nodes=1), BuildContext(FILES)
-    seconds: list[float] = []
-    for end in range(len(TYPED) // 2, len(TYPED) + 1):
-        start = process_time()
-        check_dockerfile(cluster, TYPED[:end], context, tag="shop:1", pod=POD)
-        seconds.append(process_time() - start)
-    return quantiles(seconds, n=20)[-1]
-
-
 def main() -> int:
     """Run the benchmarks and return 1 if a target is missed."""
     start = best_of(5, lambda: Cluster(nodes=0))
-    verdict = min(time_keystrokes() for _ in range(3))
     return report(
         [
             Measurement(
                 "build with a context of 2,000 files", best_of(7, cold_build), None, "a cluster", start, limit=4
             ),
             Measurement("build again with one changed file", time_rebuild(), None, "a cluster", start, limit=0.25),
-            Measurement("editor: keystroke to pod result, p95", verdict, None, "a cluster", start, limit=15),
         ]
     )
 

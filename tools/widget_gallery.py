@@ -17,10 +17,10 @@ from playwright.sync_api import Locator, Page
 from k8scourse import widgets
 
 WIDGETS = (
-    "LivePicture", "ObjectGraph", "RolloutTimeline", "RequestTracer", "AnnotationInspector", "StorageMap", "MatchTable",
-    "PolicyEditor", "ReachMatrix", "WhoCan", "EscalationGraph", "RoleGraph", "AccessMatrix", "DeletionSteps",
-    "ScalingTimeline", "AutoscalingEditor", "RaftVisualizer", "EtcdPerformance", "DockerfileEditor", "AttackSurface",
-    "LayerExplorer", "CommandExplorer", "TrafficSplit", "PolicyGraph", "LayerStack", "MetadataView",
+    "LivePicture", "ObjectGraph", "AnnotationInspector", "StorageMap", "MatchTable",
+    "PolicyEditor", "WhoCan", "EscalationGraph", "RoleGraph", "AccessMatrix", "DeletionSteps",
+    "ScalingTimeline", "AutoscalingEditor", "RaftVisualizer", "EtcdPerformance", "AttackSurface",
+    "CommandExplorer", "TrafficSplit", "PolicyGraph", "LayerStack", "MetadataView",
 )  # fmt: skip
 PAGE_WIDTH = 880
 """At this width of the window, a widget is as wide as the documentation's text, so its picture is not reduced."""

@@ -20,7 +20,7 @@ export function renderExplorer({ model, el }) {
   const answer = element("div", { className: "k8s-answer", role: "status", "aria-live": "polite" });
   const choose = (/** @type {string} */ row, /** @type {string} */ column) =>
     void channel.ask("choose", { row, column });
-  const cells = grid(picture, choose, () => model.get("hover") === true);
+  const cells = grid(picture, choose);
   const draw = () => {
     form.update(model.get("fields"));
     if (summary.textContent !== model.get("summary")) summary.textContent = model.get("summary");

@@ -2,17 +2,14 @@ import { replaceHtml } from "./dom.js";
 
 /** The number of rows that Page Up and Page Down skip. */
 const PAGE = 10;
-/** The hover delay before a cell is selected, in milliseconds. */
-const REST = 80;
 
 /**
  * Turns the table in *host* into a grid with one tab stop. Arrow keys move; Enter, Space or a click selects.
- * A cell is identified by its data-row and column header. If *points* returns true, hovering selects too.
+ * A cell is identified by its data-row and column header.
  * @param {HTMLElement} host
  * @param {(row: string, column: string) => void} choose
- * @param {() => boolean} points
  */
-export function grid(host, choose, points = () => false) {
+export function grid(host, choose) {
   /** @type {string[]} */
   let here = [];
   const cellAt = (/** @type {EventTarget|null} */ target) =>
@@ -54,13 +51,6 @@ export function grid(host, choose, points = () => false) {
     }
     event.preventDefault();
   };
-  let pointed = 0;
-  const point = (/** @type {Event} */ event) => {
-    clearTimeout(pointed);
-    const cell = cellAt(event.target);
-    if (cell && points() && !cell.hasAttribute("aria-selected")) pointed = setTimeout(take, REST, cell);
-  };
-  host.addEventListener("pointerover", point);
   host.addEventListener("click", click);
   host.addEventListener("keydown", press);
   return {
@@ -79,8 +69,6 @@ export function grid(host, choose, points = () => false) {
       if (focused && document.activeElement !== stop) stop?.focus({ preventScroll: true });
     },
     release: () => {
-      clearTimeout(pointed);
-      host.removeEventListener("pointerover", point);
       host.removeEventListener("click", click);
       host.removeEventListener("keydown", press);
     },

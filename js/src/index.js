@@ -2,7 +2,7 @@
 import "./styles/frame.css";
 import "./styles/editor.css";
 import "./styles/figures.css";
-import "./styles/request.css";
+import "./styles/annotations.css";
 import "./styles/explorer.css";
 
 import { withConnections } from "./connections.js";
@@ -18,5 +18,4 @@ export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);
 export { renderAnnotations as annotations } from "./annotations.js";
 export { renderPicture as picture } from "./picture/index.js";
-export { renderRequest as request } from "./request.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";

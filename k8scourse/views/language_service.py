@@ -42,7 +42,7 @@ def describe(cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]
 def lint(cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:
     """Return the errors in the text itself. Errors that depend on other objects or files appear when it is used."""
     if request.get("language") == "dockerfile":
-        from k8scourse.views.images.dockerfile_report import syntax_diagnostics
+        from k8scourse.views.images.dockerfile_errors import syntax_diagnostics
 
         return {"diagnostics": syntax_diagnostics(request["text"])}
     return {"diagnostics": lint_manifest(cluster, request["text"])}

@@ -14,10 +14,8 @@ if TYPE_CHECKING:
     from k8scourse.widgets.autoscaling_editor import AutoscalingEditor
     from k8scourse.widgets.command_explorer import CommandExplorer
     from k8scourse.widgets.deletion_steps import DeletionSteps
-    from k8scourse.widgets.dockerfile_editor import DockerfileEditor
     from k8scourse.widgets.escalation_graph import EscalationGraph
     from k8scourse.widgets.etcd_performance import EtcdPerformance
-    from k8scourse.widgets.layer_explorer import LayerExplorer
     from k8scourse.widgets.layer_stack import LayerStack
     from k8scourse.widgets.live_picture import LivePicture, MetadataView, ObjectGraph, RoleGraph
     from k8scourse.widgets.manifest_editor import ManifestEditor
@@ -25,9 +23,6 @@ if TYPE_CHECKING:
     from k8scourse.widgets.policy_editor import PolicyEditor
     from k8scourse.widgets.policy_graph import PolicyGraph
     from k8scourse.widgets.raft_visualizer import RaftVisualizer
-    from k8scourse.widgets.reach_matrix import ReachMatrix
-    from k8scourse.widgets.request_tracer import RequestTracer
-    from k8scourse.widgets.rollout_timeline import RolloutTimeline
     from k8scourse.widgets.scaling_timeline import ScalingTimeline
     from k8scourse.widgets.storage_map import StorageMap
     from k8scourse.widgets.task_workbench import PracticeExam, TaskWorkbench
@@ -42,10 +37,8 @@ __all__ = [
     "AutoscalingEditor",
     "CommandExplorer",
     "DeletionSteps",
-    "DockerfileEditor",
     "EscalationGraph",
     "EtcdPerformance",
-    "LayerExplorer",
     "LayerStack",
     "LivePicture",
     "ManifestEditor",
@@ -56,10 +49,7 @@ __all__ = [
     "PolicyGraph",
     "PracticeExam",
     "RaftVisualizer",
-    "ReachMatrix",
-    "RequestTracer",
     "RoleGraph",
-    "RolloutTimeline",
     "ScalingTimeline",
     "StorageMap",
     "TaskWorkbench",
@@ -77,11 +67,9 @@ _EXPORTS = {
     "LivePicture": "k8scourse.widgets.live_picture",
     "CommandExplorer": "k8scourse.widgets.command_explorer",
     "DeletionSteps": "k8scourse.widgets.deletion_steps",
-    "DockerfileEditor": "k8scourse.widgets.dockerfile_editor",
     "EscalationGraph": "k8scourse.widgets.escalation_graph",
     "EtcdPerformance": "k8scourse.widgets.etcd_performance",
     "TaskWorkbench": "k8scourse.widgets.task_workbench",
-    "LayerExplorer": "k8scourse.widgets.layer_explorer",
     "ManifestEditor": "k8scourse.widgets.manifest_editor",
     "MatchTable": "k8scourse.widgets.match_table",
     "ObjectGraph": "k8scourse.widgets.live_picture",
@@ -92,9 +80,6 @@ _EXPORTS = {
     "PolicyEditor": "k8scourse.widgets.policy_editor",
     "PracticeExam": "k8scourse.widgets.task_workbench",
     "RaftVisualizer": "k8scourse.widgets.raft_visualizer",
-    "ReachMatrix": "k8scourse.widgets.reach_matrix",
-    "RequestTracer": "k8scourse.widgets.request_tracer",
-    "RolloutTimeline": "k8scourse.widgets.rollout_timeline",
     "ScalingTimeline": "k8scourse.widgets.scaling_timeline",
     "StorageMap": "k8scourse.widgets.storage_map",
     "TrafficSplit": "k8scourse.widgets.traffic_split",

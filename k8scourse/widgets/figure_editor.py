@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import traitlets
 
-from k8scourse.analysis.manifests.dry_run import FAILED, REJECTED, UNREADABLE
+from k8scourse.analysis.manifests.dry_run import REJECTED, UNREADABLE
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.manifests import verdict as verdict_view
 from k8scourse.widgets.base import Message
@@ -19,7 +19,7 @@ class FigureEditor(ManifestEditor):
     _last_figure = ""
 
     def _with_figure(self, verdict: Message, figure: str) -> tuple[Message, str]:
-        if verdict["status"] not in (FAILED, REJECTED, UNREADABLE):
+        if verdict["status"] not in (REJECTED, UNREADABLE):
             self._last_figure = figure
         elif self._last_figure:
             note = element("p", "Out of date: this figure shows the last valid version.", class_="k8s-notice")

@@ -1,4 +1,4 @@
-"""The widgets of the core concepts chapter in a real JupyterLab: graph, rollout timeline, request tracer."""
+"""The widgets of the core concepts chapter in a real JupyterLab."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 
 MAKE = """
 from k8scourse.api import Cluster
-from k8scourse.widgets import DeletionSteps, ObjectGraph, RequestTracer, RolloutTimeline
+from k8scourse.widgets import DeletionSteps, ObjectGraph
 
 WEB = '''apiVersion: apps/v1
 kind: Deployment
@@ -55,26 +55,6 @@ def test_a_deletion_is_stepped_through_from_its_beginning(run_notebook: Run) -> 
     expect(root.locator("caption")).to_contain_text("after step 0 of")
     root.get_by_role("button", name="Step").press("Enter")
     expect(root.locator("caption")).to_contain_text("after step 1 of")
-
-
-def test_the_tracer_sends_by_keyboard_and_says_where_a_request_ends(run_notebook: Run) -> None:
-    page = run_notebook([MAKE, "RequestTracer(cluster, 'client', 'http://web/')"])
-    root = page.locator(".k8s-request")
-    expect(root.get_by_role("status")).to_contain_text("reached")
-    root.get_by_label("URL").fill("http://wbe/")
-    page.keyboard.press("Enter")
-    expect(root.get_by_role("status")).to_contain_text("no such name")
-    assert_readable(root)
-
-
-UPDATE = "cluster.kubectl('set image deployment/web main=nginx:1.28')\ncluster.run('1m')"
-
-
-def test_the_timeline_can_be_read_in_both_themes(run_notebook: Run) -> None:
-    root = run_notebook([MAKE, UPDATE, "RolloutTimeline(cluster, 'web')"]).locator(".k8s-rollout")
-    expect(root.get_by_role("cell", name="ready", exact=True)).to_have_count(4)
-    expect(root).to_contain_text("never more than 3 pods")
-    assert_readable(root)
 
 
 def assert_readable(root: Locator) -> None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from k8scourse.api import Cluster
-from k8scourse.kube.images.builder.errors import BuildError
-from k8scourse.widgets import AttackSurface, CommandExplorer, DockerfileEditor, LayerExplorer
-from k8scourse.widgets.base import update_all
+from k8scourse.views.language_service import HANDLERS
+from k8scourse.widgets import AttackSurface, CommandExplorer
 from tests.workspace_files import with_files
 
 NODE = 'FROM gcr.io/distroless/nodejs24-debian13\nCOPY server.js /\nCMD ["server.js"]\n'
@@ -21,64 +22,16 @@ def cluster() -> Cluster:
     return cluster
 
 
-def test_while_one_types_the_editor_marks_the_word_that_is_wrong(cluster: Cluster) -> None:
-    editor = DockerfileEditor(cluster, tag="shop:2")
-    assert repr(editor) == "<DockerfileEditor Dockerfile, 3 lines>"
-    assert 'A container starts ["/nodejs/bin/node", "server.js"] as root.' in editor.describe()
-    assert "Layers of the image" in editor.html
-    editor.set_state({"text": NODE.replace("COPY server.js", "COPY nofile.js"), "asked": "v1:2"})
-    (found,) = editor.verdict["diagnostics"]
-    assert (found["line"], found["column"], found["end_column"], found["severity"]) == (2, 6, 15, "error")
-    assert editor.verdict["asked"] == "v1:2"
-    assert "Layers of the image" in editor.html.partition("k8s-stale")[2]
-    editor.set_state({"text": NODE.replace('["server.js"]', "server.js")})
-    (found,) = editor.verdict["diagnostics"]
-    assert (found["line"], found["severity"]) == (3, "warning")
-    assert found["message"].startswith("JSONArgsRecommended (DL3025): ")
-    assert cluster.internals.image_builder.names == ["shop:1"]
+def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Cluster) -> None:
+    def ask(kind: str, text: str, line: int = 1, column: int = 1) -> dict[str, Any]:
+        return HANDLERS[kind](cluster, {"language": "dockerfile", "text": text, "line": line, "column": column})
 
-
-def test_apply_builds_the_image_for_pods_and_undo_forgets_it(cluster: Cluster) -> None:
-    editor = DockerfileEditor(cluster, tag="shop:2")
-    editor.apply()
-    update_all()
-    assert editor.describe().startswith("Built\n  Pods can use it as shop:2.")
-    cluster.kubectl("run shop --image=shop:2")
-    cluster.run("10s")
-    assert cluster.get("pod", "shop")["status"]["phase"] == "Running"
-    editor.undo()
-    update_all()
-    assert cluster.internals.image_builder.find_build("shop:2") is None
-    assert editor.describe().startswith("The image can be built\n")
-    editor.set_state({"text": "FORM scratch"})
-    with pytest.raises(BuildError, match="did you mean FROM"):
-        editor.apply()
-    assert not editor.can_undo
-
-
-def test_the_editor_knows_the_instructions(cluster: Cluster) -> None:
-    editor = DockerfileEditor(cluster)
-    options = editor._complete({"text": "FROM a\nUS", "line": 2, "column": 3})["options"]
-    assert "USER" in [one["label"] for one in options]
-    assert editor._complete({"text": "FROM a", "line": 1, "column": 7}) == {"options": []}
-    assert "does not open" in editor._help({"text": "expose 80", "line": 1, "column": 3})["html"]
-    assert editor._help({"text": "# FROM", "line": 1, "column": 3}) == {"html": ""}
-
-
-def test_the_layers_tell_what_is_wasted_and_who_put_a_file_there(cluster: Cluster) -> None:
-    explorer = LayerExplorer(cluster, "shop:1", path="/server.js")
-    assert repr(explorer) == "<LayerExplorer shop:1: 1 layer, 41B>"
-    assert "the build context" in explorer.answer
-    cluster.build("FROM debian:bookworm-slim\nCOPY big /big\nRUN rm /big", {"big": {"size": 2000}}, tag="heavy:1")
-    update_all()
-    assert ["heavy:1", "heavy:1"] in explorer.fields[0]["options"]
-    explorer._handle_form_change({"other": "heavy:1", "path": "/big"})
-    assert "Layers of shop:1" in explorer.html
-    assert "Layers of heavy:1" in explorer.html
-    assert "hidden by a later layer" in explorer.describe()
-    assert "shop:1: the image has no /big" in explorer.answer
-    explorer._handle_form_change({"image": "none:1", "other": "", "path": ""})
-    assert "No image none:1 was built" in explorer.answer
+    (error,) = ask("lint", "FROM scratch\nCOYP a /")["diagnostics"]
+    assert (error["line"], error["column"], error["end_column"]) == (2, 1, 5)
+    assert "USER" in [option["label"] for option in ask("complete", "FROM a\nUS", 2, 3)["options"]]
+    assert ask("complete", "FROM a", 1, 7) == {"options": []}
+    assert "does not open" in ask("help", "expose 80", 1, 3)["html"]
+    assert ask("help", "# FROM", 1, 3) == {"html": ""}
 
 
 def test_the_composer_shows_the_process_of_all_four_cases(cluster: Cluster) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from html import unescape
 from typing import Any
 
 import pytest
@@ -13,8 +12,6 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.widgets import (
     LivePicture,
     ManifestEditor,
-    RequestTracer,
-    RolloutTimeline,
     StorageMap,
 )
 from k8scourse.widgets.base import open_widgets, update_all
@@ -155,29 +152,6 @@ def test_without_the_bundle_widgets_say_so_to_the_page(cluster: Cluster, monkeyp
     assert LivePicture(cluster)._bundle == ""
 
 
-DEPLOYMENT = """apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 2
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: main, image: "nginx:1.27"}]}
-"""
-
-
-def test_a_timeline_waits_for_its_deployment_and_then_follows_it(cluster: Cluster) -> None:
-    timeline = RolloutTimeline(cluster, "web")
-    assert repr(timeline) == "<RolloutTimeline web, not created yet>"
-    assert 'deployments.apps "web" not found' in unescape(timeline.html)
-    cluster.apply(DEPLOYMENT)
-    update_all()
-    assert repr(timeline) == "<RolloutTimeline web, 1 ReplicaSet, 1 sample>"
-    assert timeline.describe().splitlines()[-1].split() == ["00:00:00", "2/2", "2/2", "0", "2"]
-    timeline.close()
-
-
 def test_the_script_that_draws_graphs_is_sent_on_demand(cluster: Cluster) -> None:
     graph = StorageMap(cluster)
     sent: list[tuple[Any, Any]] = []
@@ -187,16 +161,3 @@ def test_the_script_that_draws_graphs_is_sent_on_demand(cluster: Cluster) -> Non
     assert sent[0][0] == {"id": "v1:1"} and sent[1] == ({"id": "v1:2"}, [])
     assert len(sent[0][1][0]) > 100_000
     graph.close()
-
-
-def test_a_request_is_traced_again_from_the_page(cluster: Cluster) -> None:
-    cluster.apply(DEPLOYMENT)
-    cluster.kubectl("expose deployment web --port=80")
-    cluster.kubectl("run client --image=busybox:1.37 -- sleep infinity")
-    tracer = RequestTracer(cluster, "client", "http://web/")
-    assert repr(tracer) == "<RequestTracer client to http://web/: reached>"
-    send(tracer, kind="send", **{"from": "client", "url": "http://wbe/"})
-    assert repr(tracer) == "<RequestTracer client to http://wbe/: no such name>"
-    send(tracer, kind="send", **{"from": "nobody", "url": "http://web/"})
-    assert "nobody" in unescape(tracer.html) and "not sent" in repr(tracer)
-    tracer.close()

@@ -25,8 +25,6 @@ if TYPE_CHECKING:
 
 ACCEPTED, REJECTED, UNREADABLE, EMPTY = "accepted", "refused", "unreadable", "empty"
 APPLIED = "applied"
-BUILDS, BUILT, FAILED = "builds", "built", "failed"
-"""Statuses for Dockerfiles."""
 
 _MAX_PODS = 12
 

@@ -38,26 +38,6 @@ def layers(build: Build) -> ImageTable:
     )
 
 
-def files(build: Build, limit: int = 10) -> ImageTable:
-    """List the largest files that the Dockerfile adds.
-
-    Args:
-        build: The result of `Cluster.build`.
-        limit: The maximum number of files to list.
-
-    Returns:
-        A table of each file's size, its Dockerfile line, and whether a later layer hides it.
-    """
-    found = sorted(_layer_files(build), key=lambda one: (-one.size, one.path, one.line))
-    rows = [
-        (str(one.line), f"`{one.path}`", "hidden by a later layer" if one.is_hidden else "", size_text(one.size))
-        for one in found[:limit]
-    ]
-    more = f"{len(found) - limit} more not shown." if len(found) > limit else ""
-    shares = relative_sizes([one.size for one in found[:limit]])
-    return ImageTable("Largest files", ("line", "file", "note", "size"), tuple(rows), more, shares)
-
-
 def hidden_bytes(build: Build) -> int:
     """Return the size in bytes of the files that later layers delete or replace."""
     return sum(one.size for one in _layer_files(build) if one.is_hidden)

@@ -8,10 +8,7 @@ from typing import Any
 from k8scourse.analysis.manifests.dry_run import (
     ACCEPTED,
     APPLIED,
-    BUILDS,
-    BUILT,
     EMPTY,
-    FAILED,
     REJECTED,
     UNREADABLE,
     Diagnostic,
@@ -24,12 +21,9 @@ _HEADLINES = {
     UNREADABLE: "Not a manifest",
     EMPTY: "Nothing to apply",
     APPLIED: "Applied",
-    BUILDS: "The image can be built",
-    BUILT: "Built",
-    FAILED: "The build fails",
 }
 
-_SUCCESS_STATUSES = (ACCEPTED, APPLIED, BUILDS, BUILT)
+_SUCCESS_STATUSES = (ACCEPTED, APPLIED)
 
 
 def _headline_and_details(data: Mapping[str, Any]) -> tuple[str, list[str]]:

@@ -71,11 +71,6 @@ def _edit_html(edit: EditDescription) -> Html:
 
 @render_html.register
 def _render_reach_matrix(result: ReachMatrix) -> str:
-    return reach_matrix_html(result)
-
-
-def reach_matrix_html(result: ReachMatrix) -> Html:
-    """Render the matrix as a table."""
     names = result.names[:MAX_ENDPOINTS]
     head = [element("th", breakable(name), scope="col") for name in ("from \\ to", *names)]
     body = [_html_row(result, source, names) for source in names]

@@ -5,9 +5,6 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.kube.images.builder.context import BuildContext
-from k8scourse.views.images.dockerfile_report import check_dockerfile
-from k8scourse.views.manifests.verdict import to_text
 
 FILES = {"server.js": "require('http').createServer().listen(8080)"}
 POD = """apiVersion: v1
@@ -103,41 +100,3 @@ def test_node_is_no_script_for_node():
     cluster.apply(POD)
     cluster.run("10s")
     assert "SyntaxError: Invalid or unexpected token" in cluster.kubectl("logs web").stdout
-
-
-def editor_verdict(dockerfile: str, **container: object) -> str:
-    cluster = Cluster(nodes=1)
-    containers = [{"name": "web", "image": "app:1", **container}]
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": containers}}
-    found = check_dockerfile(cluster, dockerfile, BuildContext(FILES), tag="app:1", pod=pod)
-    assert cluster.list("pods") == [] and not cluster.internals.has_built_images
-    return to_text(found.data)
-
-
-def test_while_one_types_the_pod_has_a_say():
-    dockerfile = NODE + 'CMD ["server.js"]\n'
-    assert 'In pod web, it runs ["/nodejs/bin/node", "server.js"] as root.' in editor_verdict(dockerfile)
-    text = editor_verdict(dockerfile, securityContext={"runAsNonRoot": True})
-    assert (
-        "In pod web, container web does not start: container has runAsNonRoot and image will run as root (pod: "
-        '"web_default(8e4398a7-96ca-4222-a312-a963b35071f5)", container: web).' in text
-    )
-    assert "(add USER 65532)" in text
-    text = editor_verdict(dockerfile, command=["node", "server.js"])
-    assert '(in the pod: change spec.containers[0].command[0] from "node" to "/nodejs/bin/node")' in text
-    text = editor_verdict(dockerfile, securityContext={"readOnlyRootFilesystem": True})
-    assert "Its root filesystem is read-only: it can write to no directory, not even /tmp." in text
-
-
-def test_an_edit_of_one_line_can_be_carried_out_in_the_editor():
-    cluster = Cluster(nodes=1)
-    pod = {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": "web"},
-        "spec": {"containers": [{"name": "web", "image": "app:1"}]},
-    }
-    text = NODE + "CMD node server.js\n"
-    found = check_dockerfile(cluster, text, BuildContext(FILES), tag="app:1", pod=pod).data["diagnostics"][-1]
-    assert (found["line"], found["column"], found["end_column"]) == (4, 1, len("CMD node server.js") + 1)
-    assert found["insert"] == 'CMD ["server.js"]'

@@ -1,1 +1,0 @@
-"""Views of cluster history: revisions, rollouts and API requests."""
