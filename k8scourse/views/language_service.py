@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.analysis.manifests.changed_lines import changed_lines
 from k8scourse.analysis.manifests.custom_fields import Definitions
 from k8scourse.analysis.manifests.dry_run import lint_manifest
 from k8scourse.analysis.manifests.fields import completions
@@ -48,7 +49,12 @@ def lint(cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:
     return {"diagnostics": lint_manifest(cluster, request["text"])}
 
 
-HANDLERS = {"complete": complete, "help": describe, "lint": lint}
+def changes(_cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the lines of the file `path` that differ from its last version among the `earlier` paths and texts."""
+    return {"lines": changed_lines(request["path"], request["text"], request["earlier"])}
+
+
+HANDLERS = {"complete": complete, "help": describe, "lint": lint, "changes": changes}
 """The handler for each `kind` of request."""
 
 

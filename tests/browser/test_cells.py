@@ -48,6 +48,17 @@ def test_the_language_follows_the_first_line(run_notebook: Run) -> None:
         expect(page.locator(".cm-lintRange-error")).to_have_count(0)
 
 
+def test_a_manifest_highlights_the_lines_that_changed_since_its_last_version(run_notebook: Run) -> None:
+    first = "%%manifest a.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  color: red"
+    page = run_notebook(["%reload_ext k8scourse\n%lesson versions", first, first.replace("red", "blue")])
+    changed = page.locator(".k8s-changed-line")
+    expect(changed).to_have_text(["color: blue"])
+    changed.click()
+    page.keyboard.press("End")
+    page.keyboard.insert_text("\n  size: large")
+    expect(changed).to_have_text(["color: blue", "size: large"])
+
+
 def test_saves_of_a_lesson_do_not_overlap(run_notebook: Run) -> None:
     page = run_notebook(["%reload_ext k8scourse\n%lesson saves"])
     expect(page.locator(".k8s-lesson")).to_be_visible()

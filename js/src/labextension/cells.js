@@ -5,6 +5,8 @@ import { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirr
 import { Parser } from "@lezer/common";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
+import { changedLines } from "./changed-lines.js";
+import { manifestPath } from "./sources.js";
 import { wrapping } from "./wrapping.js";
 
 /** Turns the magic line into a comment, which keeps all positions unchanged. */
@@ -50,7 +52,7 @@ function completeOnTab(view) {
   return acceptCompletion(view) || (empty && before.trim() !== "" && startCompletion(view));
 }
 
-function extensions(language, send) {
+function extensions(language, { send, findChanges }) {
   if (!language) return [];
   return Prec.highest([
     CELL_LANGUAGES[language],
@@ -68,21 +70,25 @@ function extensions(language, send) {
       async (kind, request) => (request.line === 1 ? null : send(kind, { ...request, text: maskMagic(request.text) })),
       language,
     ),
+    changedLines(async (text) => {
+      const path = manifestPath(text);
+      return path ? (await findChanges({ path, text: maskMagic(text) }))?.lines : [];
+    }),
     theme,
     wrapping,
   ]);
 }
 
 /** A CodeMirror extension that switches a code cell's language according to its magic. */
-export function magicCell(model, send) {
+export function magicCell(model, service) {
   const compartment = new Compartment();
   return [
-    compartment.of(extensions(cellLanguage(model.sharedModel.source, model), send)),
+    compartment.of(extensions(cellLanguage(model.sharedModel.source, model), service)),
     EditorState.transactionExtender.of(({ docChanged, newDoc, startState }) => {
       if (!docChanged) return null;
       const language = cellLanguage(newDoc.toString(), model);
       if (language === cellLanguage(startState.doc.toString(), model)) return null;
-      return { effects: compartment.reconfigure(extensions(language, send)) };
+      return { effects: compartment.reconfigure(extensions(language, service)) };
     }),
   ];
 }

@@ -4,7 +4,15 @@ import { INotebookTracker } from "@jupyterlab/notebook";
 import { magicCell } from "./cells.js";
 import { askKernel } from "./kernel.js";
 import { shellPlugin } from "./shell.js";
+import { manifestPath, sourceOf } from "./sources.js";
 import { widgetsPlugin } from "./widgets.js";
+
+/** Returns the path and the text of each manifest that a notebook has above a cell. */
+function manifestsAbove(model, { content: { widgets } }) {
+  const position = widgets.findIndex((cell) => cell.model === model);
+  const sources = widgets.slice(0, position).map(sourceOf).filter(manifestPath);
+  return sources.map((source) => [manifestPath(source), source.replace(/^.*\n?/, "")]);
+}
 
 const cellsPlugin = {
   id: "k8scourse:cells",
@@ -29,7 +37,12 @@ const cellsPlugin = {
           const kernel = panel?.sessionContext.session?.kernel;
           return inUse && kernel ? askKernel(kernel, kind, request) : null;
         };
-        return EditorExtensionRegistry.createImmutableExtension(magicCell(model, send));
+        const findChanges = async (request) => {
+          const panel = notebooks.find(({ content }) => content.widgets.some((cell) => cell.model === model));
+          const kernel = panel?.hasClass("k8s-lesson") && panel.sessionContext.session?.kernel;
+          return kernel ? askKernel(kernel, "changes", { ...request, earlier: manifestsAbove(model, panel) }) : null;
+        };
+        return EditorExtensionRegistry.createImmutableExtension(magicCell(model, { send, findChanges }));
       },
     });
   },

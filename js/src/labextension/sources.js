@@ -21,6 +21,9 @@ export const isIndependent = (source) => /^%task |^%%answer\b/m.test(source) || 
 export const magicLine = (source, name) =>
   source.startsWith("%%") ? undefined : new RegExp(`^%${name} +(.+)$`, "m").exec(source)?.[1].trim();
 
+/** Returns the file that a `%%manifest` cell writes, or undefined. */
+export const manifestPath = (source) => /^%%manifest +(\S+)/.exec(source)?.[1];
+
 /** Returns the task of a `%task` cell, with its variant if it has one, or undefined. */
 export function taskOf(source) {
   const target = magicLine(source, "task")?.split(/ +/).join(" ");

@@ -106,6 +106,8 @@ class ClusterMagics(Magics):
         def respond(message: dict[str, Any]) -> None:
             request = message["content"]["data"]
             cluster = self._find_cluster() or self._default_cluster
+            if "earlier" in request and isinstance(cluster.workspace, LessonFolder):
+                request["earlier"][:0] = cluster.workspace.starting_files.items()
             with cluster.view.lock:
                 channel.send({"id": request["id"], **HANDLERS[request["kind"]](cluster, request)})
 

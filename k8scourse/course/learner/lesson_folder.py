@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import posixpath
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from itertools import count
 from pathlib import Path, PurePosixPath
@@ -31,6 +31,8 @@ class LessonFolder(HostWorkspace):
         self._previous = root.with_name(root.name + PREVIOUS_SUFFIX).absolute()
         self._backups: dict[str, str] | None = None
         self._has_earlier_run = False
+        self.starting_files: Mapping[str, str] = {}
+        """The files with which the lesson opens. A manifest cell highlights how it differs from them."""
 
     def begin_run(self) -> None:
         """Let the next cell start without the unedited files that cells have written so far.
