@@ -44,7 +44,7 @@ class Check:
 
 @dataclass(frozen=True)
 class Result:
-    """The outcome of a check. A command other than pytest counts as one test."""
+    """The outcome of a check. A command that writes no JUnit report counts as one test."""
 
     name: str
     counts: Counter[str]
@@ -63,6 +63,8 @@ def fast_stages(folder: Path) -> list[list[Check]]:
     """Return the checks of `make test`. The first stage also provides the solutions and the browser's packages."""
     solutions = str(folder / "solutions")
     notebooks = ("-p", "tests.notebooks.forked_kernels", "notebooks", "--ignore=notebooks/files", solutions)
+    log = ("--test-reporter=spec", "--test-reporter-destination=stdout")
+    report = ("--test-reporter=junit", f"--test-reporter-destination={folder / 'js-tests.xml'}")
     return [
         [
             Check("lint", (*_MAKE, "lint")),
@@ -70,6 +72,7 @@ def fast_stages(folder: Path) -> list[list[Check]]:
         ],
         [
             Check("fast-tests", (*_PYTHON_TESTS, "-m", "not slow and not long")),
+            Check("js-tests", (_PYTHON, "tools/run_js_tests.py", *log, *report)),
             Check("nbval", (*_NBVAL, *notebooks)),
             Check("browser-journey", (*_PYTEST, "tests/browser", "-m", "journey")),
         ],

@@ -84,7 +84,7 @@ export class CourseBar extends Widget {
     const lesson = this.#navigator.waitingLesson;
     if (!lesson) return undefined;
     const onclick = () => this.#navigator.goBack();
-    const label = lesson.unfinishedDock ? "Back to your task" : `Back to ${lesson.title}`;
+    const label = lesson.docks.unfinished ? "Back to your task" : `Back to ${lesson.title}`;
     return h("button", { type: "button", class: "k8s-bar-action", "data-key": "back", onclick }, label);
   }
 

@@ -1,6 +1,14 @@
 const COMM_TARGET = "k8scourse.editor";
 export const LOAD_COURSE = '__import__("k8scourse").load_ipython_extension(get_ipython())';
 const TIMEOUT_MS = 15000;
+export const QUIET = { store_history: false, stop_on_error: false, allow_stdin: false };
+
+/** @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel */
+export const runSilently = (kernel, code) => kernel.requestExecute({ code, silent: true, ...QUIET });
+
+/** Runs a line magic. `line` is passed as a string, so it cannot be taken for Python. */
+export const runMagic = (kernel, name, line) =>
+  runSilently(kernel, `get_ipython().run_line_magic("${name}", ${JSON.stringify(line)});`);
 
 /** The open comm of each kernel connection. @type {WeakMap<object, Promise<any>>} */
 const comms = new WeakMap();
@@ -32,12 +40,7 @@ async function connect(kernel) {
     comms.delete(kernel);
     kernel.statusChanged.disconnect(forget);
   });
-  const reply = await kernel.requestExecute({
-    code: LOAD_COURSE,
-    silent: true,
-    store_history: false,
-    stop_on_error: false,
-  }).done;
+  const reply = await runSilently(kernel, LOAD_COURSE).done;
   if (reply.content.status !== "ok") return null;
   const comm = kernel.createComm(COMM_TARGET);
   comm.onMsg = ({ content }) => pending.get(Number(content.data.id))?.(content.data);

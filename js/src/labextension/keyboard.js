@@ -35,7 +35,7 @@ export function redirectTyping(navigator) {
     event.preventDefault();
     event.stopPropagation();
     if (isText) navigator.type(lesson, key);
-    else if (taskOf(sourceOf(cell))) lesson.startTask(taskOf(sourceOf(cell)));
+    else if (taskOf(sourceOf(cell))) lesson.docks.startTask(taskOf(sourceOf(cell)));
   };
   addEventListener("keydown", onKeyDown, { capture: true });
 }

@@ -82,7 +82,7 @@ export class Navigator {
 
   /** Returns the lesson whose notebook or dock contains `node`. */
   lessonAt(node) {
-    return this.lessons.find(({ panel, docks }) => [panel, ...docks].some((widget) => widget.node.contains(node)));
+    return this.lessons.find(({ panel, docks }) => [panel, ...docks.all].some((widget) => widget.node.contains(node)));
   }
 
   /**
@@ -98,7 +98,7 @@ export class Navigator {
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
       claimDocks: () => {
-        this.#keptDock = lesson === this.currentLesson ? undefined : lesson.taskDock;
+        this.#keptDock = lesson === this.currentLesson ? undefined : lesson.docks.task;
         this.#showDocks();
       },
       revealTask: (task) => this.open(lesson.path, { task }),
@@ -151,20 +151,20 @@ export class Navigator {
     const panel = this.#notebooks.currentWidget;
     const lesson = this.#lessons.get(panel);
     const kept = panel && !this.#keptDock?.isDisposed ? this.#keptDock : undefined;
-    const docks = new Set(lesson?.docks);
+    const docks = new Set(lesson?.docks.all);
     if (kept) docks.add(kept);
     const rearrange = () => {
-      this.#layout.show(panel, [...docks], kept ?? lesson?.selectedDock);
-      for (const open of this.lessons) open.showGoalsIn(panel);
+      this.#layout.show(panel, [...docks], kept ?? lesson?.docks.selected);
+      for (const open of this.lessons) open.docks.showGoalsIn(panel);
     };
-    if (lesson && !panel.isDisposed) lesson.keepPlace(rearrange);
+    if (lesson && !panel.isDisposed) lesson.docks.keepPlace(rearrange);
     else rearrange();
   }
 
   /** Types `text` in the terminal that is beside `lesson`. */
   type(lesson, text) {
     if (this.#keptDock?.isVisible) this.#keptDock.focus(text);
-    else lesson.type(text);
+    else lesson.docks.type(text);
   }
 
   /**
@@ -183,14 +183,14 @@ export class Navigator {
 
   goBack() {
     const lesson = this.waitingLesson;
-    return this.moveOn(lesson.path, lesson.unfinishedDock?.target);
+    return this.moveOn(lesson.path, lesson.docks.unfinished?.target);
   }
 
   /** Returns the lesson that stays open while the learner consults `path`, or null. */
   #lessonToKeep(path) {
     if (this.#course.stepAt(path)?.id) return null; // An exercise needs the workbench for its own task.
     const open = [this.currentLesson, this.waitingLesson].filter((lesson) => lesson && lesson.path !== path);
-    const unfinished = open.find((lesson) => lesson.unfinishedDock);
+    const unfinished = open.find((lesson) => lesson.docks.unfinished);
     if (unfinished || !this.#course.isReference(path)) return unfinished ?? null;
     return open.find((lesson) => !this.#course.isReference(lesson.path)) ?? null;
   }
@@ -201,7 +201,7 @@ export class Navigator {
     const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);
     const replaced = this.lessons.filter((open) => open === previous || open === this.#waiting || isUnreachable(open));
     this.#waiting = movesOn ? null : this.#lessonToKeep(path);
-    this.#keptDock = this.#waiting?.unfinishedDock;
+    this.#keptDock = this.#waiting?.docks.unfinished;
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
     if (!panel) return;

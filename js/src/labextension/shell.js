@@ -216,7 +216,7 @@ function listen(course, navigator) {
     const target = event.target.closest?.("[data-k8s-task], .k8scourse-widget a[href]");
     const lesson = target && navigator.lessonAt(target);
     if (!lesson || event.ctrlKey || event.metaKey) return;
-    if (target.dataset.k8sTask) lesson.startTask(target.dataset.k8sTask);
+    if (target.dataset.k8sTask) lesson.docks.startTask(target.dataset.k8sTask);
     else if (!navigator.follow(lesson, target)) return;
     event.preventDefault();
     event.stopPropagation();

@@ -10,6 +10,9 @@ export const sourceOf = (cell) => (cell.model.type === "code" ? cell.model.share
 
 export const isTaskTarget = (text) => TASK_TARGET.test(text);
 
+/** Returns a task without its variant. */
+export const taskId = (target) => target?.split(" ")[0];
+
 export const isSetup = (source) => SETUP.test(source);
 
 export const usesCourse = (source) => COURSE_MAGIC.test(source) || isSetup(source);

@@ -1,0 +1,221 @@
+import { terminalIcon } from "@jupyterlab/ui-components";
+import { Dock } from "./dock.js";
+import { taskIcon } from "./elements.js";
+import { GoalPlacement } from "./goals.js";
+import { remember } from "./memory.js";
+import { Reader } from "./reader.js";
+import { isTaskTarget, taskId } from "./sources.js";
+
+/** The docks of a lesson: its cluster and one task. The one in front follows what the reader is looking at. */
+export class Docks {
+  /** @type {Reader} */
+  reader;
+  #page;
+  #course;
+  #connection;
+  #host;
+  #goals;
+  /** The notebook beside which the docks are shown: this one, or one that is being consulted. */
+  #besidePanel;
+  /** Whether to scroll to the task's card when its goals have arrived. */
+  #revealsGoals = false;
+  /** @type {{cluster?: Dock, task?: Dock}} */
+  #docks = {};
+  #selected;
+  /** The tasks in view from which the learner has turned away. They are not opened again until they return to view. */
+  #declined = [];
+
+  /**
+   * @param {import("./page.js").Page} page
+   * @param {import("./course.js").Course} course
+   * @param {import("./connection.js").KernelConnection} connection
+   * @param {object} host
+   * @param {() => void} host.showDocks Called when the docks or the selected one change.
+   * @param {() => void} host.claimDocks Called when the learner turns from reading this lesson to working in it.
+   * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
+   */
+  constructor(page, course, connection, host) {
+    this.#page = page;
+    this.#besidePanel = page.panel;
+    this.#course = course;
+    this.#connection = connection;
+    this.#host = host;
+    this.#goals = new GoalPlacement({
+      reveal: () => host.revealTask(this.task.target),
+      close: page.exercise ? undefined : () => this.task.close(),
+    });
+    this.reader = new Reader(
+      page.panel.content,
+      (hasMoved) => this.#followReader(hasMoved),
+      () => this.#placeGoals(),
+    );
+    page.panel.disposed.connect(() => {
+      this.#goals.hide();
+      for (const dock of this.all) dock.dispose();
+    });
+  }
+
+  get all() {
+    return [this.#docks.cluster, this.#docks.task].filter((dock) => dock && !dock.isDisposed);
+  }
+
+  get cluster() {
+    return this.all.find((dock) => dock === this.#docks.cluster);
+  }
+
+  get task() {
+    return this.all.find((dock) => dock === this.#docks.task);
+  }
+
+  get selected() {
+    return this.all.includes(this.#selected) ? this.#selected : this.all.at(-1);
+  }
+
+  /** The dock of the open task, if the learner has begun it and has not solved it. */
+  get unfinished() {
+    return this.task?.hasUnfinishedWork ? this.task : undefined;
+  }
+
+  /** The element of the notebook that describes the open task. */
+  get #card() {
+    return this.task && this.#page.cardOf(this.task.target);
+  }
+
+  /** Calls `rearrange`, which moves the docks, without losing the reader's place. */
+  keepPlace(rearrange) {
+    this.reader.keepPlace(this.selected === this.task ? this.#card : undefined, rearrange);
+    if (!this.#revealsGoals || !this.task?.isReady || !this.#page.panel.isVisible) return;
+    this.#revealsGoals = false;
+    if (!this.#page.exercise) this.#card?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Shows the goals of the task, if its dock is in front, in the notebook `panel`. */
+  showGoalsIn(panel) {
+    this.#besidePanel = panel;
+    this.#placeGoals();
+  }
+
+  #placeGoals() {
+    const dock = this.task;
+    const panel = this.#besidePanel;
+    if (!dock?.isVisible || !dock.isReady) this.#goals.hide();
+    else if (!panel?.isVisible) this.#goals.show(dock, undefined, dock.node);
+    else this.#goals.show(dock, panel === this.#page.panel ? this.#card : undefined, panel.node);
+  }
+
+  openCluster() {
+    this.#open("cluster", "", "Lesson's cluster", terminalIcon);
+  }
+
+  openTask(target) {
+    if (!isTaskTarget(target)) return;
+    const { exercise, path } = this.#page;
+    const title = this.#titleOf(target);
+    const withVariant = taskId(exercise) === taskId(target) ? exercise : target;
+    remember(`task ${path}`, target);
+    this.#open("task", withVariant, title ? `Task: ${title}` : "Task", taskIcon);
+  }
+
+  /** Opens a task because the learner asked for it, and types `text` in its terminal. */
+  startTask(target, text = "") {
+    if (!isTaskTarget(target)) return;
+    this.reader.hold();
+    this.#host.claimDocks();
+    this.openTask(target);
+    this.#revealsGoals = true;
+    this.#host.showDocks();
+    this.selected.focus(text);
+  }
+
+  /** Closes the task, and lets the next card in view open its own. */
+  leaveTask() {
+    if (this.#docks.cluster) this.openCluster();
+    this.task?.close();
+    this.#declined = [];
+    this.reader.follow();
+  }
+
+  /** Types `text` in the visible terminal or, if there is none, in that of the task in view. */
+  type(text) {
+    this.reader.look();
+    this.#host.showDocks();
+    if (this.selected) this.selected.focus(text);
+    else this.startTask(this.reader.tasksInView[0] ?? this.#page.exercise, text);
+  }
+
+  /** Brings the lesson's cluster forward for a cell that uses it. */
+  followCell() {
+    this.#host.claimDocks();
+    this.reader.hold();
+    this.#declined = [];
+    const isBehind = this.cluster && this.cluster !== this.selected;
+    if (isBehind && this.selected.isVisible && !this.selected.isTyping) this.openCluster();
+  }
+
+  #titleOf(target) {
+    return this.#course.stepAt(this.#page.path)?.tasks.find(({ id }) => id === taskId(target))?.title;
+  }
+
+  /** Shows the unsolved task that the reader has reached. Where switching would disturb, the dock only offers it. */
+  #followReader(hasMoved) {
+    const dock = this.selected;
+    if (!dock?.isVisible) return; // Showing a dock would reflow or cover the text that is being read.
+    const tasks = this.reader.tasksInView.filter((target) => !this.#course.isSolved({ id: target }));
+    this.#declined = this.#declined.filter((target) => tasks.includes(target));
+    const [target] = tasks;
+    const isOccupied = dock.isTyping || dock === this.unfinished || this.reader.hasCellToRun;
+    if (!target || tasks.includes(dock.target)) {
+      dock.offer(null);
+    } else if (hasMoved && !isOccupied && !this.#declined.includes(target)) {
+      this.openTask(target);
+    } else {
+      this.reader.hold();
+      dock.offer({ target, title: this.#titleOf(target) ?? target, start: (text) => this.startTask(target, text) });
+    }
+  }
+
+  #create(kind, icon) {
+    const page = this.#page;
+    const dock = new Dock(page.panel.content.rendermime, icon);
+    if (kind === "cluster") dock.node.dataset.k8sStorageKey = page.path;
+    else if (!page.exercise) dock.node.dataset.k8sClosable = "true";
+    dock.changed.connect(() => this.#host.showDocks());
+    const respectChoice = () => {
+      this.#declined = this.reader.tasksInView;
+      this.reader.lookSoon();
+    };
+    dock.chosen.connect(() => {
+      this.#selected = dock;
+      respectChoice();
+      this.#host.claimDocks();
+    });
+    dock.disposed.connect(() => {
+      if (page.panel.isDisposed) return;
+      if (kind === "task") remember(`task ${page.path}`, null);
+      respectChoice();
+      void this.#course.refresh();
+      this.#host.showDocks();
+    });
+    // A solved task stays until the reader moves on, even if the next card is already in view.
+    dock.node.addEventListener("keydown", () => this.reader.hold(), { capture: true });
+    return dock;
+  }
+
+  #open(kind, target, label, icon) {
+    const hadFocus = this.selected?.hasFocus;
+    const isNew = !this.all.includes(this.#docks[kind]);
+    if (isNew) this.#docks[kind] = this.#create(kind, icon);
+    const dock = this.#docks[kind];
+    const isCurrent = !isNew && dock.target === target;
+    dock.target = target;
+    dock.title.label = label;
+    this.#selected = dock;
+    this.#host.showDocks();
+    const { kernel, isInterrupted } = this.#connection;
+    if (kernel && !isCurrent) dock.connect(kernel);
+    else if (isInterrupted) void this.#connection.reconnect();
+    if (hadFocus && !dock.hasFocus) dock.focus();
+    dock.offer(null);
+    this.reader.lookSoon();
+  }
+}

@@ -1,0 +1,51 @@
+import { CodeCell } from "@jupyterlab/cells";
+import { isTaskTarget, magicLine, sourceOf, taskId, taskOf } from "./sources.js";
+
+/** Finds the course's parts in a notebook. It changes nothing. */
+export class Page {
+  /** @param {import("@jupyterlab/notebook").NotebookPanel} panel */
+  constructor(panel) {
+    this.panel = panel;
+  }
+
+  get path() {
+    return this.panel.context.path;
+  }
+
+  get cells() {
+    return this.panel.content.widgets;
+  }
+
+  get codeCells() {
+    return this.cells.filter((cell) => cell instanceof CodeCell);
+  }
+
+  get hasCluster() {
+    return Boolean(this.cellWithMagic("lesson"));
+  }
+
+  /** The task of an exercise notebook or handout, or undefined. */
+  get exercise() {
+    const { exercise, variant } = this.panel.model.getMetadata("k8scourse") ?? {};
+    const target = [exercise, variant].filter(Boolean).join(" ");
+    return isTaskTarget(target) ? target : undefined;
+  }
+
+  /** Returns the first cell that uses the line magic `name`. */
+  cellWithMagic(name) {
+    return this.cells.find((cell) => magicLine(sourceOf(cell), name));
+  }
+
+  /** Returns the `%task` cell of a task, whatever its variant. */
+  taskCell(target) {
+    return target && this.cells.find((cell) => taskId(taskOf(sourceOf(cell))) === taskId(target));
+  }
+
+  /** Returns the element that describes a task. */
+  cardOf(target) {
+    if (this.exercise) return this.cells[0]?.node;
+    const cell = this.taskCell(target);
+    const selector = cell ? "[data-k8s-task]" : `[data-k8s-task="${CSS.escape(target)}"]`;
+    return (cell ?? this.panel).node.querySelector(selector)?.parentElement;
+  }
+}

@@ -1,0 +1,137 @@
+import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
+import { addCellButtons } from "./cell-buttons.js";
+import { h, redraw } from "./elements.js";
+import { QUIET } from "./kernel.js";
+import { coverExplanations, presentPredictions } from "./predictions.js";
+import { cardLine, isOnly, sourceOf, taskOf } from "./sources.js";
+
+/** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
+
+const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
+
+/** Shows a notebook's cells as a lesson: with buttons, cards, predictions and an ending, and without its set-up. */
+export class Presenter {
+  #page;
+  #course;
+  #host;
+  #ending = h("section", { class: "k8s-ending", "aria-label": "Your progress" });
+  #decorated = new WeakSet();
+  #firstUsesOfTerms = new Map();
+  #activeIndex = -1;
+
+  /**
+   * @param {import("./page.js").Page} page
+   * @param {import("./course.js").Course} course
+   * @param {object} host
+   * @param {(step: object) => unknown[]} host.ending Returns the content of the card at the end.
+   * @param {(prediction: object) => void} host.predicted Called when the learner answers a prediction.
+   */
+  constructor(page, course, host) {
+    this.#page = page;
+    this.#course = course;
+    this.#host = host;
+    const { panel } = page;
+    panel.addClass("k8s-lesson");
+    panel.model.contentChanged.connect(() => coverExplanations(page.cells));
+    panel.model.cells.changed.connect(this.#decorateCells, this);
+    panel.content.activeCellChanged.connect(() => this.#skipSetup());
+    course.changed.connect(this.showProgress, this);
+    panel.disposed.connect(() => course.changed.disconnect(this.showProgress, this));
+    this.#decorateCells();
+    this.hideSetup();
+  }
+
+  /** Replaces all cells with `cells`, which are in the notebook's file format. */
+  replaceCells(cells) {
+    const { model } = this.#page.panel;
+    model.sharedModel.deleteCellRange(0, model.cells.length);
+    this.#firstUsesOfTerms.clear();
+    model.sharedModel.insertCells(0, cells);
+    this.hideSetup();
+    this.showProgress();
+  }
+
+  showProgress() {
+    const step = this.#course.stepAt(this.#page.path);
+    if (step) redraw(this.#ending, this.#host.ending(step));
+    for (const cell of this.#page.cells) {
+      cell.toggleClass("k8s-task-solved", this.#course.isSolved({ id: taskOf(sourceOf(cell)) }));
+    }
+  }
+
+  /**
+   * Shows each `%task` or `%review` cell as its card, so that the learner need not run it.
+   * @param {Kernel.IKernelConnection} kernel
+   */
+  showCards(kernel) {
+    for (const cell of this.#page.codeCells) {
+      const code = cardLine(sourceOf(cell));
+      if (!code) continue;
+      const request = kernel.requestExecute({ code, ...QUIET });
+      request.onIOPub = ({ header, content }) => {
+        if (!["display_data", "execute_result"].includes(header.msg_type) || cell.isDisposed) return;
+        const { data } = /** @type {KernelMessage.IDisplayDataMsg["content"]} */ (content);
+        const { outputs } = cell.model;
+        if (cell.model.trusted && outputs.length === 1 && outputs.get(0).data["text/html"] === data["text/html"])
+          return;
+        outputs.clear();
+        cell.model.trusted = true; // Its only output is now the course's own.
+        outputs.add({ output_type: "display_data", data, metadata: {} });
+      };
+    }
+  }
+
+  /** A widget that was saved with the notebook belongs to an earlier kernel, and would show an error. */
+  clearStaleWidgets() {
+    for (const { model } of this.#page.codeCells) {
+      if (model.outputs.toJSON().some(({ data }) => data?.[WIDGET_VIEW])) model.clearExecution();
+    }
+  }
+
+  hideSetup() {
+    const magics = this.#page.exercise ? ["lesson", "exercise", "handout"] : ["lesson"];
+    for (const cell of this.#page.cells) {
+      const source = sourceOf(cell);
+      const isHidden = magics.some((name) => isOnly(source, name)) || source.trim() === "%reload_ext k8scourse";
+      cell.toggleClass("k8s-task-cell", Boolean(cardLine(source)));
+      cell.toggleClass("k8s-setup-cell", isHidden);
+    }
+    this.#skipSetup();
+  }
+
+  #decorateCells() {
+    const { cells, panel, path } = this.#page;
+    for (const cell of cells) {
+      if (this.#decorated.has(cell)) continue;
+      this.#decorated.add(cell);
+      if (cell instanceof CodeCell) void addCellButtons(cell, panel);
+      // Beside the workbench, a wide table scrolls sideways, which must be possible with the keyboard.
+      if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
+      if (cell instanceof MarkdownCell && this.#course.stepAt(path)) {
+        this.#course.glossary?.watch(cell, this.#firstUsesOfTerms);
+        cell.toggleClass("k8s-still-cell", cell.model.sharedModel.source.includes("](../figures/stills/"));
+      }
+      presentPredictions(cell, this.#host.predicted);
+    }
+    coverExplanations(cells);
+    void this.#placeEnding();
+  }
+
+  /** The card replaces the links to the neighboring pages, which do not know the learner's path. */
+  async #placeEnding() {
+    const last = this.#page.cells.findLast((cell) => cell.model.sharedModel.source.trim());
+    if (!last || !this.#course.stepAt(this.#page.path)) return;
+    last.toggleClass("k8s-navigation-cell", last.model.sharedModel.source.startsWith("---\n\nPrevious: "));
+    await last.ready;
+    if (!last.isDisposed && this.#ending.parentNode !== last.node) last.node.append(this.#ending);
+  }
+
+  /** Running the invisible cell by accident would replace the cluster. */
+  #skipSetup() {
+    const { content } = this.#page.panel;
+    const index = content.activeCellIndex;
+    const step = index < this.#activeIndex && index > 0 ? -1 : 1;
+    this.#activeIndex = index;
+    if (content.activeCell?.node.matches(".k8s-setup-cell, .k8s-still-cell")) content.activeCellIndex = index + step;
+  }
+}

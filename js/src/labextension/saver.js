@@ -1,0 +1,59 @@
+const SAVE_DELAY_MS = 500;
+
+/** Saves a notebook shortly after each change. */
+export class Saver {
+  /** False while the last attempt to save the notebook has failed. */
+  isSaved = true;
+  #context;
+  #onChange;
+  #timer;
+  #saving = Promise.resolve(true);
+
+  /**
+   * @param {import("@jupyterlab/notebook").NotebookPanel["context"]} context
+   * @param {() => void} onChange Called when `isSaved` changes.
+   */
+  constructor(context, onChange) {
+    this.#context = context;
+    this.#onChange = onChange;
+    queueSaves(context);
+    context.model.contentChanged.connect(() => this.saveSoon());
+  }
+
+  saveSoon() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.save(), SAVE_DELAY_MS);
+  }
+
+  /** Saves the notebook if it has changed, and resolves to whether that worked. JupyterLab reports a failure. */
+  save() {
+    this.#saving = this.#saving.then(() => this.#saveChanges()).catch(() => false);
+    void this.#saving.then((isSaved) => {
+      if (isSaved === this.isSaved) return;
+      this.isSaved = isSaved;
+      this.#onChange();
+    });
+    return this.#saving;
+  }
+
+  async #saveChanges() {
+    const context = this.#context;
+    if (context.isDisposed || !context.model.dirty) return true;
+    if (!context.contentsModel?.writable) return false;
+    await context.save();
+    return true;
+  }
+}
+
+/**
+ * Makes each save of a document wait for the previous one. If Ctrl+S overlaps with an automatic save, JupyterLab takes the
+ * other save for a change on disk, and asks whether to overwrite it.
+ */
+function queueSaves(context) {
+  const save = context.save.bind(context);
+  let previous = Promise.resolve();
+  context.save = () => {
+    previous = previous.then(save, save);
+    return previous;
+  };
+}

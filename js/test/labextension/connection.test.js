@@ -1,0 +1,58 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { KernelConnection } from "../../src/labextension/connection.js";
+import { Signal } from "../signal.js";
+
+const newKernel = (name) => ({ name, status: "idle", connectionStatus: "connected" });
+
+/** A notebook's session whose kernel is still starting, and what its connection has reported. */
+function openNotebook() {
+  const kernel = { ...newKernel("python3"), status: "starting", connectionStatus: "connecting" };
+  const context = {
+    session: { kernel },
+    kernelChanged: new Signal(),
+    statusChanged: new Signal(),
+    connectionStatusChanged: new Signal(),
+    sessionManager: { refreshRunning: async () => {} },
+    changeKernel: async ({ name }) => (context.session = { kernel: newKernel(name) }),
+  };
+  const events = [];
+  const connection = new KernelConnection(context, {
+    ready: () => events.push("ready"),
+    waiting: (isRestart) => events.push(isRestart ? "restarting" : "waiting"),
+    lost: () => events.push("lost"),
+  });
+  const change = (state) => {
+    Object.assign(kernel, state);
+    context.statusChanged.emit();
+  };
+  return { context, connection, events, change };
+}
+
+test("a kernel is prepared once, when it is first idle", () => {
+  const { events, change } = openNotebook();
+  change({ status: "starting" });
+  change({ connectionStatus: "connected" });
+  assert.deepEqual(events, []);
+  for (const status of ["idle", "busy", "idle"]) change({ status });
+  assert.deepEqual(events, ["ready"]);
+});
+
+test("a kernel is prepared again after a restart", () => {
+  const { events, change } = openNotebook();
+  change(newKernel("python3"));
+  change({ status: "autorestarting" });
+  change({ status: "idle" });
+  assert.deepEqual(events, ["ready", "restarting", "ready"]);
+});
+
+test("reconnecting replaces a kernel that is gone with one of the same name", async () => {
+  const { context, connection, events, change } = openNotebook();
+  change(newKernel("course"));
+  context.session = null;
+  context.kernelChanged.emit();
+  assert.equal(connection.isInterrupted, true);
+  await Promise.all([connection.reconnect(), connection.reconnect()]);
+  assert.deepEqual(events, ["ready", "lost", "waiting", "ready"]);
+  assert.equal(connection.kernel.name, "course");
+});

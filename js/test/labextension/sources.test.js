@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { cardLine, magicLine, takeTyped, taskOf } from "../../src/labextension/sources.js";
+
+test("a task cell names its task and variant", () => {
+  assert.equal(taskOf("%task rbac/read-pods"), "rbac/read-pods");
+  assert.equal(taskOf("%reload_ext k8scourse\n%task  rbac/read-pods   ada "), "rbac/read-pods ada");
+});
+
+test("a task that IPython would evaluate is not a task", () => {
+  for (const target of ["a/{open('x')}", "a/$name", "a/b; import os", "a/b c d", "../../a/b"]) {
+    assert.equal(taskOf(`%task ${target}`), undefined, target);
+  }
+});
+
+test("a line magic inside a cell magic is only text", () => {
+  assert.equal(magicLine("%%shell\n%lesson a/b", "lesson"), undefined);
+});
+
+test("a cell that also holds Python is not replaced by a card", () => {
+  assert.equal(cardLine("%task a/b"), "%task a/b");
+  assert.equal(cardLine("%task a/b\nimport os"), undefined);
+  assert.equal(cardLine("%task a/b\rimport os"), undefined);
+});
+
+test("a typed command stands in for one cell only", () => {
+  const cell = "%%shell\nkubectl create namespace shop\nsleep 5\nkubectl get namespaces";
+  const typed = new Set(["kubectl create namespace shop"]);
+  assert.equal(takeTyped(cell, typed), true);
+  assert.equal(takeTyped(cell, typed), false);
+});
+
+test("a cell of which only a part was typed must still run", () => {
+  const typed = new Set(["kubectl create namespace shop"]);
+  assert.equal(takeTyped("%%shell\nkubectl create namespace shop\nkubectl get pods > pods.txt", typed), false);
+  assert.equal(typed.size, 1);
+});
