@@ -76,11 +76,12 @@ export class Runner {
     const { codeCells, panel } = this.#page;
     delete cell.node.dataset.k8sNote;
     const upToCell = codeCells.slice(0, codeCells.indexOf(cell) + 1);
-    const entries = upToCell.map((widget) => ({ widget, id: widget.model.id, source: sourceOf(widget) }));
+    const entries = upToCell.map((each) => ({ id: each.model.id, source: sourceOf(each) }));
     const plan = planRun(entries, recall(this.#memoryKey)?.ids ?? [], typedLines);
     if (!plan) return false;
-    const { missing, ranIds, replacesCluster } = plan;
-    for (const { widget } of missing) CodeCell.execute(widget, panel.sessionContext).catch(() => {});
+    const { missingIds, ranIds, replacesCluster } = plan;
+    const missing = upToCell.filter(({ model }) => missingIds.includes(model.id));
+    for (const earlier of missing) CodeCell.execute(earlier, panel.sessionContext).catch(() => {});
     if (missing.length) {
       const cells = missing.length === 1 ? "1 earlier cell" : `${missing.length} earlier cells`;
       cell.node.dataset.k8sNote = `Ran ${cells} of this lesson first.`;

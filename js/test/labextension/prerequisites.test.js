@@ -13,21 +13,20 @@ const LESSON = [
 
 function plan(id, ranIds, typed = []) {
   const cells = LESSON.slice(0, LESSON.findIndex((cell) => cell.id === id) + 1);
-  const result = planRun(cells, ranIds, new Set(typed));
-  return result && { ...result, missing: result.missing.map((cell) => cell.id) };
+  return planRun(cells, ranIds, new Set(typed));
 }
 
 test("skipped cells run first, except for tasks", () => {
-  const expected = { missing: ["create"], ranIds: ["setup", "create", "label"], replacesCluster: false };
+  const expected = { missingIds: ["create"], ranIds: ["setup", "create", "label"], replacesCluster: false };
   assert.deepEqual(plan("label", ["setup"]), expected);
 });
 
 test("a cell that has run does not run again for a later one", () => {
-  assert.deepEqual(plan("label", ["setup", "create"]).missing, []);
+  assert.deepEqual(plan("label", ["setup", "create"]).missingIds, []);
 });
 
 test("a cell that was typed in the terminal counts as run", () => {
-  assert.deepEqual(plan("label", ["setup"], ["kubectl create namespace shop"]).missing, []);
+  assert.deepEqual(plan("label", ["setup"], ["kubectl create namespace shop"]).missingIds, []);
 });
 
 test("a task needs no earlier cell", () => {
@@ -35,15 +34,15 @@ test("a task needs no earlier cell", () => {
 });
 
 test("a cell starts from the nearest set-up", () => {
-  const expected = { missing: ["second setup"], ranIds: ["second setup", "look"], replacesCluster: true };
+  const expected = { missingIds: ["second setup"], ranIds: ["second setup", "look"], replacesCluster: true };
   assert.deepEqual(plan("look", ["setup", "create"]), expected);
 });
 
 test("going back to an earlier cluster runs all of its cells again", () => {
   const typed = ["kubectl create namespace shop"];
-  assert.deepEqual(plan("label", ["second setup", "look"], typed).missing, ["setup", "create"]);
+  assert.deepEqual(plan("label", ["second setup", "look"], typed).missingIds, ["setup", "create"]);
 });
 
 test("running the set-up forgets the cells that have run", () => {
-  assert.deepEqual(plan("setup", ["setup", "create"]), { missing: [], ranIds: ["setup"], replacesCluster: true });
+  assert.deepEqual(plan("setup", ["setup", "create"]), { missingIds: [], ranIds: ["setup"], replacesCluster: true });
 });
