@@ -151,6 +151,8 @@ def _assign(args: argparse.Namespace) -> int:
     folder = files[0].parent
     if not (assignment.has_separate_files and course.learners):
         print(f"Wrote {files[0]}. Post this file for the class.")
+        for path in files[1:]:
+            print(f"Wrote {path}. It has a personal deadline, so send it only to that learner.")
     else:
         print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner the one with their ID.")
     identity = "their ID from the roster's `learner` column" if course.learners else "their name"

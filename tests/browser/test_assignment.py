@@ -77,9 +77,9 @@ def run(page: Page, after: str, command: str, output: str) -> None:
 
 def open_and_answer(page: Page) -> None:
     dialog = upload(page, "Open assignment", FILE)
-    dialog.get_by_label("Your ID").fill("lovelace")
+    dialog.get_by_label("Your ID").fill(" ")
     page.keyboard.press("Enter")
-    expect(dialog.get_by_role("alert")).to_contain_text("lovelace")
+    expect(dialog.get_by_role("alert")).to_contain_text("ID")
     inspect(dialog, "id")
     page.keyboard.type("Ada\n")
     page.get_by_role("button", name="Scale out a Deployment").click()

@@ -80,7 +80,8 @@ def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
         ("2030-03-01", "2030-13-01", "assignments.homework.due: month must be"),
         ("[deployments/scale-out]", "[deployments/scale-up]", r"assignments.homework.exercises\[0\]: .*scale-out"),
         ("[exams/midterm]", f"[{OWN}]", "assignments.midterm.exercises: .*already part of homework"),
-        ("chapters: [concepts]", "chapters: [own.ipynb]", r"assignments.practice.chapters\[0\]: .*does not exist"),
+        ("chapters: [concepts]", "chapters: [own.md]", r"assignments.practice.chapters\[0\]: .*does not exist"),
+        ("chapters: [concepts]", "chapters: [own.ipynb]", r"assignments.practice.chapters\[0\]: .*Markdown"),
         ("roster: roster.csv", "roster: class.csv", "roster: .*does not exist"),
     ],
 )

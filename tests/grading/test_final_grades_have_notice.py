@@ -101,11 +101,16 @@ def test_a_very_long_answer_is_never_a_zero(course) -> None:
 # Unmatched work
 
 
-@pytest.mark.parametrize("name", ["Ada/a.ipynb", "ada.ipynb.json", "12345/a.ipynb"])
+@pytest.mark.parametrize("name", ["adda/a.ipynb", "ada.ipynb.json", "12345/a.ipynb"])
 def test_nobody_gets_zero_for_missing_work_while_a_submission_is_unmatched(course, name) -> None:
     course.submit({name: course.notebook("ada"), "bob/a.ipynb": course.notebook("bob", 1)})
     assert course.grade() == {"ada": "", "bob": "1", "cyd": "", "eve": ""}
     assert name.partition("/")[0].removesuffix(".json") in course.attention
+
+
+def test_a_file_counts_for_an_id_that_was_typed_in_another_case(course) -> None:
+    course.submit({"homework_ADA.handin.zip": zipped({"a.ipynb": course.notebook("ada")})})
+    assert course.grade()["ada"] == "3"
 
 
 @pytest.mark.parametrize(("submitters", "total"), [((104, 205), "3"), ((104,), "")])

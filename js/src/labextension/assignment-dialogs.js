@@ -33,7 +33,11 @@ export function askForId(fileName, suggestion, open) {
     "form",
     {},
     h("label", {}, "Your ID", input),
-    h("small", {}, "Use the ID that your instructor gave you. It selects your exercises."),
+    h(
+      "small",
+      {},
+      "Use the ID that your instructor gave you, and check it. A mistyped ID selects the wrong exercises.",
+    ),
     problem,
     actions(
       button("Cancel", () => dialog.close()),

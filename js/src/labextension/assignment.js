@@ -28,6 +28,8 @@ export class Assignment {
     this.folder = folder;
     this.name = manifest.name;
     this.learner = manifest.learner;
+    /** The Markdown of each question by ID, without anything that a browser would load. */
+    this.pages = manifest.pages ?? {};
     this.reading = manifest.reading.map((item) => this.#located(item));
     this.items = manifest.items.map((item) => this.#located(item));
   }

@@ -153,7 +153,8 @@ function addItemCommand(commands, course, navigator, rendermime) {
       if (item.kind !== "question") return navigator.moveOn(item.path, item.kind === "task" ? item.id : undefined);
       await course.readAnswer(assignment, item); // Another window may have changed it.
       const renderer = rendermime.createRenderer("text/markdown");
-      await renderer.renderModel(rendermime.createModel({ data: { "text/markdown": item.content }, trusted: false }));
+      const text = assignment.pages[item.id] ?? "Open the assignment file again to read this question.";
+      await renderer.renderModel(rendermime.createModel({ data: { "text/markdown": text }, trusted: false }));
       editAnswer(assignment, item, renderer.node, (text) => course.saveAnswer(assignment, item, text));
     },
   });

@@ -39,11 +39,19 @@ export function cardLine(source) {
   return taskOf(source) && isOnly(source, "task") ? `%task ${taskOf(source)}` : undefined;
 }
 
-/** Whether a cell contains nothing but one line magic `name`, apart from loading the course. Only those are hidden. */
-export function isOnly(source, name) {
-  const lines = source.split(/[\r\n]/).filter((line) => !/^(\s*|#.*|%reload_ext k8scourse *)$/.test(line));
-  return lines.length === 1 && lines[0].startsWith(`%${name} `);
-}
+/**
+ * The cells that the course generates, as wholes. An argument is printable ASCII, because IPython also ends a line at a
+ * form feed and at some Unicode characters. `%task` and `%exercise` would evaluate braces, and so cannot have any.
+ */
+const GENERATED = {
+  task: /^%task [\w./+ -]+$/,
+  lesson: /^(%reload_ext k8scourse\n)?%lesson [ -~]+$/,
+  exercise: /^# Run this cell if the workbench is not open\.\n%reload_ext k8scourse\n%exercise [\w./+ -]+$/,
+  handout: /^# Run this cell if the workbench is not open\.\n%reload_ext k8scourse\n%handout \{[ -~]+\}$/,
+};
+
+/** Whether a cell is exactly what the course generates for the line magic `name`. Only those are hidden or locked. */
+export const isOnly = (source, name) => GENERATED[name].test(source.replace(/\n$/, ""));
 
 /**
  * Returns whether every command of a `%%shell` cell that changes something is in the set `typed`. If so, removes them,

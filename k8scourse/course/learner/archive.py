@@ -117,7 +117,7 @@ def open_assignment(content: bytes, learner: str, folder: Path) -> tuple[Learner
         The assignment, and what was written.
 
     Raises:
-        AssignmentError: If the file is invalid, or has nothing for that ID.
+        AssignmentError: If the file is invalid, or is the personal file of somebody else.
         ArchiveError: If another file is in the way.
         OSError: If a file cannot be read or written.
     """

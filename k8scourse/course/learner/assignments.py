@@ -1,7 +1,7 @@
 """The assignments in a working folder: their files, and what the learner has answered.
 
-An assignment's folder has its manifest, a notebook for each exercise, and a Markdown file for each written answer.
-The notebooks of exercises are generated here, so that an assignment file cannot put Python into them.
+An assignment's folder has its manifest, a notebook for each exercise or page, and a Markdown file for each question.
+The notebooks are generated here, so that an assignment file cannot put Python into them.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import Any, Literal, NamedTuple
 
 from k8scourse.course.learner.answer_text import answers_digest
 from k8scourse.course.learner.attempt import attempt_path
-from k8scourse.course.learner.exercise_notebook import handout_notebook
+from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import progress_key
 from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
@@ -78,7 +78,7 @@ def assignment_files(assignment: LearnerAssignment, read: Reader) -> dict[str, b
         read: Reads the present files.
 
     Raises:
-        AssignmentError: If an exercise or a notebook in it is invalid.
+        AssignmentError: If an exercise in it is invalid.
     """
     manifest = f"{assignment.folder}/{MANIFEST}"
     previous = read_manifest(read(manifest))
@@ -89,7 +89,7 @@ def assignment_files(assignment: LearnerAssignment, read: Reader) -> dict[str, b
         present = read(path)
         if item.kind == "question":
             files[path] = present or b""
-        elif item.kind in ("exercise", "notebook"):
+        elif item.kind in ("exercise", "page"):
             notebook = _notebook(item)
             before = earlier.get(item.id, item)
             own = _own_cells(present, before)
@@ -121,8 +121,8 @@ def describe_update(previous: LearnerAssignment, corrected: LearnerAssignment) -
 
 def _notebook(item: Item) -> dict[str, Any]:
     try:
-        if item.kind == "notebook":
-            return plain_notebook(json.loads(item.content))
+        if item.kind == "page":
+            return page_notebook(item.content)
         handout = parse_handout(item.content)
         if (handout.id, handout.raw["variant"]) != (item.id, item.variant):
             raise ValueError(item.id)

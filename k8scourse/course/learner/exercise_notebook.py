@@ -10,9 +10,10 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8scourse.course.checking.checker import tolerated_keys
-from k8scourse.course.learner.work_folder import serialize_notebook
+from k8scourse.course.learner.work_folder import plain_notebook, serialize_notebook
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.course.tasks.handout import Handout, serialize_handout
+from k8scourse.course.tasks.markdown import inert_markdown
 from k8scourse.course.tasks.model import Goal, Task, TaskInstance
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant
 
@@ -51,6 +52,11 @@ def handout_notebook(handout: Handout) -> dict[str, Any]:
     # Serializing it again keeps a hostile handout on the line of its magic.
     magic = f"%handout {json.dumps(handout.raw, separators=(',', ':'))}"
     return _notebook(handout, variant, _cells(handout, handout.variant(variant), magic))
+
+
+def page_notebook(markdown: str) -> dict[str, Any]:
+    """Return a notebook that shows an instructor's text, and has no code."""
+    return plain_notebook({"cells": [_cell("markdown", inert_markdown(markdown))]})
 
 
 def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict[str, Any]:
@@ -99,6 +105,9 @@ def _introduction(task: Task, instance: TaskInstance) -> str:
     listed = ["\n".join(f"- {goal.text}" for goal in goals)] if goals else []
     listed += map(_question, instance.questions)
     summary = "<details><summary>Read the goals without the workbench</summary>"
+    if isinstance(task, Handout):
+        parts = list(map(inert_markdown, parts))
+        listed = list(map(inert_markdown, listed))
     return "\n\n".join([*parts, *([summary, *listed, "</details>"] if listed else [])])
 
 

@@ -1,7 +1,8 @@
 """The file in which an instructor hands out an assignment. For the learner who opens it, it is hostile input.
 
-It is a zip archive. `assignment.json` has what the class shares, and `learners/DIGEST.json` has one learner's tasks
-and deadlines. The digest is that of the learner's ID, so the file does not list the class.
+It is a zip archive of data, with no notebook and no code. `assignment.json` has what the class shares, and
+`entries/INDEX.json` has one set of tasks. A file for the class holds nothing about a person: any ID selects one of
+its entries. A personal file has a single entry, and the ID of its owner.
 """
 
 from __future__ import annotations
@@ -9,19 +10,22 @@ from __future__ import annotations
 import hashlib
 import io
 import json
+import operator
 import re
 import unicodedata
 import zipfile
 import zlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from k8scourse.course.tasks.markdown import inert_markdown
+from k8scourse.course.tasks.selector import make_selector, select
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.filenames import is_portable
 
 SUFFIX = ".assignment"
-FORMAT = 1
+FORMAT = 2
 FOLDER = "assignments"
 """The folder, inside the working folder, that has one folder for each opened assignment."""
 MANIFEST = "assignment.json"
@@ -35,6 +39,10 @@ MAX_BYTES = 8 * 1024**2
 """The limit for the shared part, and for one learner's part."""
 MAX_ITEMS = 500
 
+_DAMAGED = (
+    *(zipfile.BadZipFile, zlib.error, EOFError, RuntimeError),
+    *(ValueError, ArithmeticError, LookupError, TypeError, AttributeError),
+)
 _NAME = r"[a-z0-9][a-z0-9-]{0,62}"
 _TIME = r"\d{4}-\d\d-\d\dT[\d:.]{8,15}[+-]\d\d:\d\d"
 _LINE = r"[^\x00-\x1f\x7f-\x9f\ud800-\udfff]{1,300}"
@@ -47,8 +55,8 @@ _PATTERNS = {
     "learner": _LINE,
     "previous_learner": f"({_LINE})?",
 }
+_KINDS = {"reading": "chapter|page", "items": "task|exercise|question"}
 _ITEM_PATTERNS = {
-    "kind": "task|exercise|question|chapter|notebook",
     "id": f"{_NAME}(/{_NAME})?",
     "title": _LINE,
     "due": f"({_TIME})?",
@@ -66,7 +74,7 @@ class Item:
     """One entry of an assignment."""
 
     kind: str
-    """A lesson's `task`, an `exercise`, a written `question`, or reading: a built-in `chapter` or a `notebook`."""
+    """A lesson's `task`, an `exercise`, a written `question`, or reading: a built-in `chapter` or a `page`."""
     id: str
     title: str
     points: int = 0
@@ -75,7 +83,7 @@ class Item:
     due: str = ""
     variant: str = ""
     content: str = ""
-    """The handout of an exercise, the Markdown of a question, or the JSON of a notebook."""
+    """The handout of an exercise, or the Markdown of a question or a page."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +120,9 @@ class LearnerAssignment:
 
     def to_json(self) -> bytes:
         """Return the content of its `MANIFEST` in the working folder."""
-        return json.dumps(asdict(self), indent=1).encode()
+        # JupyterLab shows this copy of a question. It is never read back, so a restored manifest cannot supply it.
+        pages = {item.id: inert_markdown(item.content) for item in self.items if item.kind == "question"}
+        return json.dumps({**asdict(self), "pages": pages}, indent=1).encode()
 
 
 def normalized_id(learner: str) -> str:
@@ -120,23 +130,33 @@ def normalized_id(learner: str) -> str:
     return unicodedata.normalize("NFC", learner.strip().casefold())
 
 
-def write_assignment_file(assignments: Iterable[LearnerAssignment]) -> bytes:
-    """Return the file for one or more learners of the same assignment."""
-    members = {}
-    for assignment in assignments:
-        shared = asdict(assignment)
-        learner = shared.pop("learner")
-        # The hand-in is named after the ID, so it needs the roster's spelling.
-        capitals = [index for index, letter in enumerate(learner) if letter.isupper()]
-        members[_member(assignment.course_id, assignment.name, learner)] = {
-            "capitals": capitals,
-            "items": shared.pop("items"),
-        }
-        members[MANIFEST] = {**shared, "format": FORMAT}
+def write_assignment_file(
+    assignments: Sequence[LearnerAssignment], secret: str = "", *, is_personal: bool = False
+) -> bytes:
+    """Return the file for one or more learners of the same assignment.
+
+    Args:
+        assignments: What each learner receives.
+        secret: The class secret, which hides the IDs.
+        is_personal: Whether the file is for its only learner, and refuses other IDs.
+    """
+    # The order of the roster would tell whose entry each one is.
+    entries = sorted({one.items for one in assignments}, key=lambda items: [item.variant for item in items])
+    positions = {items: index for index, items in enumerate(entries)}
+    indexes = {normalized_id(one.learner): positions[one.items] for one in assignments}
+    shared = asdict(assignments[0]) | {
+        "format": FORMAT,
+        "learner": assignments[0].learner if is_personal else ANYONE,
+        "items": len(entries),
+        "selector": make_selector(indexes, len(entries), secret) if len(entries) > 1 else [],
+    }
+    members: dict[str, object] = {MANIFEST: shared}
+    for index, items in enumerate(entries):
+        members[f"entries/{index}.json"] = {"items": list(map(asdict, items))}
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as archive:
-        for name in sorted(members):  # The order of the roster would tell whose entry each one is.
-            archive.writestr(zipfile.ZipInfo(name), json.dumps(members[name]), zipfile.ZIP_DEFLATED)
+        for name, content in members.items():
+            archive.writestr(zipfile.ZipInfo(name), json.dumps(content), zipfile.ZIP_DEFLATED)
     return file.getvalue()
 
 
@@ -148,7 +168,7 @@ def read_assignment_file(content: bytes, learner: str) -> LearnerAssignment:
         learner: The ID that the learner typed.
 
     Raises:
-        AssignmentError: If the file is invalid, or has nothing for that ID.
+        AssignmentError: If the file is invalid, or is the personal file of somebody else.
     """
     learner = learner.strip()
     if not re.fullmatch(_LINE, learner):
@@ -158,31 +178,35 @@ def read_assignment_file(content: bytes, learner: str) -> LearnerAssignment:
             if any(name.startswith(f"{FOLDER}/") for name in archive.namelist()):
                 raise AssignmentError("the file has saved work; use Restore my work")
             shared = _read_member(archive, MANIFEST)
-            if shared["format"] != FORMAT:
-                raise AssignmentError("the file is for another version of k8scourse; update your installation")
-            for owner in (learner, ANYONE):
-                name = _member(shared["course_id"], shared["name"], owner)
-                if name in archive.namelist():
-                    own = _read_member(archive, name)
-                    spelled = learner if owner == ANYONE else _spelled(learner, own["capitals"])
-                    return parse_assignment({**shared, "learner": spelled, "items": own["items"]})
+            owner = shared.get("learner", ANYONE)
+            if normalized_id(owner) not in (ANYONE, normalized_id(learner)):
+                raise _not_for(learner)
+            entry = _read_member(archive, _entry_name(shared, learner, archive.namelist()))
+            return parse_assignment({**shared, "learner": owner or learner, "items": entry["items"]})
     except AssignmentError:
         raise
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, OverflowError, LookupError, TypeError):
+    except _DAMAGED:
         raise AssignmentError(
             f"the file is damaged or is not an assignment; download the {SUFFIX} file from your instructor again"
         ) from None
-    raise AssignmentError(f'the file has no assignment for the ID "{learner}"; check the ID, or ask your instructor')
 
 
-def _spelled(learner: str, capitals: Sequence[int]) -> str:
-    letters = enumerate(unicodedata.normalize("NFC", learner))
-    return "".join(letter.upper() if index in capitals else letter.lower() for index, letter in letters)
+def _entry_name(shared: Mapping[str, Any], learner: str, names: Sequence[str]) -> str:
+    if shared["format"] == FORMAT:
+        selector = list(map(operator.index, shared["selector"]))
+        return f"entries/{select(selector, normalized_id(learner), operator.index(shared['items']))}.json"
+    if shared["format"] != 1:
+        raise AssignmentError("the file is for another version of k8scourse; update your installation")
+    # A file that was posted before an update names each entry after a digest of the ID.
+    for owner in (normalized_id(learner), ANYONE):
+        digest = hashlib.sha256(f"{shared['course_id']}\n{shared['name']}\n{owner}".encode()).hexdigest()
+        if f"learners/{digest}.json" in names:
+            return f"learners/{digest}.json"
+    raise _not_for(learner)
 
 
-def _member(course_id: str, assignment: str, learner: str) -> str:
-    digest = hashlib.sha256(f"{course_id}\n{assignment}\n{normalized_id(learner)}".encode()).hexdigest()
-    return f"learners/{digest}.json"
+def _not_for(learner: str) -> AssignmentError:
+    return AssignmentError(f'the file has no assignment for the ID "{learner}"; check the ID, or ask your instructor')
 
 
 def _read_member(archive: zipfile.ZipFile, name: str) -> Any:
@@ -205,7 +229,11 @@ def read_manifest(content: bytes | None) -> LearnerAssignment | None:
 def parse_assignment(data: Any) -> LearnerAssignment:
     """Validate the JSON form of an assignment. Raises AssignmentError."""
     texts = _texts(data, _PATTERNS, "")
-    return LearnerAssignment(**texts, reading=_items(data, "reading"), items=_items(data, "items"))
+    assignment = LearnerAssignment(**texts, reading=_items(data, "reading"), items=_items(data, "items"))
+    items = (*assignment.reading, *assignment.items)
+    if len(set(map(assignment.path, items))) < len(items) or len({item.id for item in items}) < len(items):
+        raise _invalid("items")
+    return assignment
 
 
 def _items(data: Mapping[str, Any], key: str) -> tuple[Item, ...]:
@@ -214,7 +242,7 @@ def _items(data: Mapping[str, Any], key: str) -> tuple[Item, ...]:
         raise _invalid(key)
     items = []
     for index, entry in enumerate(entries):
-        texts = _texts(entry, _ITEM_PATTERNS, f"{key}[{index}].")
+        texts = _texts(entry, {"kind": _KINDS[key], **_ITEM_PATTERNS}, f"{key}[{index}].")
         if not all(map(is_portable, texts["id"].split("/"))):
             raise _invalid(f"{key}[{index}].id")
         for name in ("points", "hidden_points"):

@@ -51,7 +51,7 @@ class Assignment:
 
     name: str
     chapters: tuple[Chapter | Path, ...]
-    """The reading: built-in chapters and the instructor's own notebooks."""
+    """The reading: built-in chapters and the instructor's own Markdown files."""
     exercises: tuple[Task, ...]
     """The lesson tasks and milestones, followed by the exercises."""
     questions: tuple[WrittenQuestion, ...]
@@ -276,8 +276,12 @@ def _select(
 
 def _chapter(file: ConfigFile, key: KeyPath, name: str) -> Chapter | Path:
     if name.endswith(".ipynb"):
+        raise file.error(
+            key, "an assignment file carries no code; use a Markdown file, or post the notebook separately"
+        )
+    if name.endswith(".md"):
         return _existing_file(file, key, name)
     built_in = {chapter.exercises: chapter for chapter in course_outline().chapters}
     if name not in built_in:
-        raise file.error(key, f'"{name}" is neither a built-in chapter nor an .ipynb file; {suggest(name, built_in)}')
+        raise file.error(key, f'"{name}" is neither a built-in chapter nor an .md file; {suggest(name, built_in)}')
     return built_in[name]

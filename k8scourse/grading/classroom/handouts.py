@@ -8,7 +8,6 @@ from pathlib import Path
 
 from k8scourse.course.learner.assignments import assignment_files
 from k8scourse.course.learner.exercise_notebook import public_part
-from k8scourse.course.learner.work_folder import content_without_outputs
 from k8scourse.course.outline import Chapter
 from k8scourse.course.tasks.assignment_file import (
     ANYONE,
@@ -35,7 +34,7 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
     """Record what each learner is asked, and write the assignment with a preview of the first learner's notebooks.
 
     Returns:
-        The file for the class, or one for each learner.
+        The file for the class followed by one for each learner with an extension, or one for each learner.
 
     Raises:
         K8sCourseError: If learners could not open the file, or a file of the instructor's is in the way.
@@ -44,18 +43,25 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
     learners = course.learners or [Learner(ANYONE)]
     _check_ids(course)
     course_id = derive_seed(course.secret or course.title, "", "course")
-    issued = datetime.now(UTC).isoformat(timespec="microseconds")
     reading = tuple(map(_reading, assignment.chapters))
-    groups: dict[str, list[LearnerAssignment]] = {}
+
+    def part_of(learner: Learner, issued: str) -> LearnerAssignment:
+        items = tuple(_item(one, learner, course, assignment) for one in (*assignment.exercises, *assignment.questions))
+        return LearnerAssignment(course.title.strip(), course_id, assignment.name, issued, learner.id, reading, items)
+
+    files: dict[str, bytes] = {}
+    is_shared = not (assignment.has_separate_files and course.learners)
+    if is_shared:
+        issued = _now()
+        parts = [part_of(Learner(learner.id), issued) for learner in learners]  # These have no extensions.
+        files[f"{assignment.name}{SUFFIX}"] = write_assignment_file(parts, course.secret or "")
+    issued = _now()  # A personal file is the newer one, so that it replaces the file for the class.
     for learner in learners:
-        items = tuple(
-            _item(item, learner, course, assignment) for item in (*assignment.exercises, *assignment.questions)
-        )
-        own = LearnerAssignment(course.title.strip(), course_id, assignment.name, issued, learner.id, reading, items)
-        owner = f"-{file_name(learner.id)}" if assignment.has_separate_files and course.learners else ""
-        groups.setdefault(f"{assignment.name}{owner}{SUFFIX}", []).append(own)
-    files = {name: write_assignment_file(group) for name, group in groups.items()}
-    first = read_assignment_file(next(iter(files.values())), learners[0].id or "anyone")
+        if not is_shared or assignment.policy.deadline(assignment.graded_ids[0], learner).is_extended:
+            name = f"{assignment.name}-{file_name(learner.id)}{SUFFIX}"
+            files[name] = write_assignment_file([part_of(learner, issued)], is_personal=True)
+    names = list(files)
+    first = read_assignment_file(files[names[0]], learners[0].id or "anyone")
     for name, content in assignment_files(first, lambda _: None).items():
         if name.endswith(".ipynb"):
             files[PREVIEW_FOLDER + name.removeprefix(first.folder)] = content
@@ -66,14 +72,18 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
             (staging / name).write_bytes(content)
         for task in assignment.exercises:
             write_record(task, course.folder, {one.id: variant_for(task, one.id, course.secret) for one in learners})
-    return [target / name for name in groups]
+    return [target / name for name in names]
+
+
+def _now() -> str:
+    return datetime.now(UTC).isoformat(timespec="microseconds")
 
 
 def _reading(chapter: Chapter | Path) -> Item:
     if isinstance(chapter, Chapter):
         return Item("chapter", str(chapter.number), chapter.title)
     slug = re.sub("[^a-z0-9]+", "-", f"reading-{file_name(chapter.stem).lower()}")[:63]
-    return Item("notebook", slug, chapter.stem, content=content_without_outputs(chapter).decode())
+    return Item("page", slug, chapter.stem, content=chapter.read_text("utf-8-sig", "replace"))
 
 
 def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assignment) -> Item:

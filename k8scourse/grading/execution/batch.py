@@ -10,6 +10,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Protocol
 
+from k8scourse.course.tasks.assignment_file import normalized_id
 from k8scourse.grading.classroom.accounts import Account, match_accounts, may_belong_to
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
@@ -48,10 +49,15 @@ def entries_of(
         return _with_unique_ids([], [GradingEntry(_unlisted_learner(item), item) for item in submissions])
     by_account = match_accounts([*enrolled, *(item.account for item in submissions if item.account)], roster)
     by_label = {label(learner.id): (learner,) for learner in roster}
+    # Hand in names a file after the ID as the learner typed it.
+    by_typed_id = {normalized_id(name): learners for name, learners in by_label.items()}
     matched: defaultdict[str, list[Submission]] = defaultdict(list)
     unmatched: list[Submission] = []
     for submission in submissions:
-        learners = by_account.get(submission.account) if submission.account else by_label.get(submission.learner)
+        if submission.account:
+            learners = by_account.get(submission.account)
+        else:
+            learners = by_label.get(submission.learner) or by_typed_id.get(normalized_id(submission.learner))
         for learner in learners or ():
             matched[learner.id].append(submission)
         if not learners:
@@ -67,7 +73,7 @@ def _entry(learner: Learner, matched: Sequence[Submission], unmatched: Sequence[
     if not matched:
         possible = [item for item in unmatched if item.account is None or may_belong_to(item.account, learner)]
         return GradingEntry(learner, None, unmatched=tuple(item.learner for item in possible))
-    graded, *possible = sorted(matched, key=lambda item: item.account is None)
+    graded, *possible = sorted(matched, key=lambda item: (item.account is None, item.learner != learner.id))
     # A second folder or file, such as "Ada", "ada (1)" or "ada-v2".
     similar = re.compile(rf"{re.escape(learner.id)}([\W_].*)?", re.IGNORECASE) if unmatched else None
     possible += [item for item in unmatched if similar and item.account is None and similar.fullmatch(item.learner)]

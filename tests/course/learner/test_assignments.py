@@ -1,12 +1,19 @@
 """An assignment on the learner's side: opening its file, corrections, other computers and handing in."""
 
+import ast
 import io
 import json
+import re
+import tempfile
 import zipfile
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
+from IPython.core.inputtransformer2 import TransformerManager
+from markdown_it import MarkdownIt
 
 from k8scourse.cli.main import main
 from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
@@ -15,9 +22,11 @@ from k8scourse.course.learner.work_folder import cell_sources
 from k8scourse.course.tasks.assignment_file import (
     MAX_BYTES,
     AssignmentError,
+    Item,
     read_assignment_file,
     write_assignment_file,
 )
+from tests.effort import examples
 from tests.grading.classes import PLACE_ID, fill_in
 from tests.grading.downloads import Course, open_attempt, opened, zipped
 from tests.grading.reviewing import QUESTION
@@ -56,11 +65,14 @@ def test_hand_in_says_what_is_answered_and_holds_only_this_assignment(course) ->
     assert "taints" not in str(zipfile.ZipFile(io.BytesIO(submission.archive)).namelist())
 
 
-def test_the_commands_accept_a_carelessly_typed_id_and_overwrite_no_submission() -> None:
+def test_the_commands_accept_a_carelessly_typed_id_and_overwrite_no_submission(course) -> None:
     WORK.mkdir()
     (WORK / "course.json").touch()
-    assert main(["work", "open", str(FILE), "--id", "adda", "--folder", "work"]) == 1
-    assert main(["work", "open", str(FILE), "--id", " ADA ", "--folder", "work"]) == 0
+    course.assignment["separate_files"] = True
+    course.hand_out()
+    personal = str(FILE.with_stem("homework-ada"))
+    assert main(["work", "open", personal, "--id", "adda", "--folder", "work"]) == 1
+    assert main(["work", "open", personal, "--id", " ADA ", "--folder", "work"]) == 0
     for _ in range(2):
         assert main(["work", "hand-in", "homework", "--folder", "work"]) == 0
     assert {path.name for path in Path().glob("*.zip")} == {"homework_ada.handin.zip", "homework_ada.handin (1).zip"}
@@ -152,3 +164,72 @@ def test_a_file_puts_no_python_into_an_exercise_and_writes_through_no_link() -> 
     Path("linked/assignments").symlink_to(Path("exercises").resolve())
     with pytest.raises(ArchiveError):
         opened("ada", "linked")
+
+
+def test_the_file_for_the_class_says_nothing_about_a_person(course) -> None:
+    Path("roster.csv").write_text("learner,extension homework\n204711,\n731002,7d\n550913,\n")
+    course.assignment["due"] = "2030-03-01 23:59"
+    course.hand_out()
+    members = ("204711", "731002", "550913")
+    parts = {name: read_assignment_file(FILE.read_bytes(), name).items for name in (*members, *map(str, range(30)))}
+    assert set(parts.values()) == {parts[name] for name in members}
+    assert {item.due[:10] for items in parts.values() for item in items} == {"2030-03-01"}
+    open_assignment(FILE.read_bytes(), "731002", WORK)
+    personal, _ = open_assignment(FILE.with_stem("homework-731002").read_bytes(), "731002", WORK)
+    assert (personal.items[0].variant, personal.items[0].due[:10]) == (parts["731002"][0].variant, "2030-03-08")
+
+
+_BREAKS = st.sampled_from(
+    ["\n", "\n\n", "\r", "\f", "\v", "\x1c", "\x85", "\u2028", " ", "`", "\n```\n", "\\", '"', "?"]
+)
+_PAYLOADS = st.sampled_from(
+    ["evil()", "{evil()}", "%exercise a/b", "![x](//evil)", "<img src=//evil>", "![x][y]", "\n[y]: //evil", "<pre>"]
+)
+_TEXTS = st.lists(_BREAKS | _PAYLOADS, min_size=1, max_size=6).map("".join)
+_HANDOUT_EDITS = st.fixed_dictionaries(
+    {},
+    optional={
+        **dict.fromkeys(("title", "kind", "task", "starter", "minutes", "version"), _TEXTS),
+        "objectives": st.lists(_TEXTS, max_size=2),
+        "parts": _TEXTS.map(lambda name: [{"type": "manifest", "name": name}]),
+        "goals": _TEXTS.map(lambda text: [{"goal": text, "explanation": "", "withheld": True}]),
+    },
+)
+_EXTRA_ITEMS = st.builds(
+    Item,
+    kind=st.sampled_from(["page", "question", "notebook"]),
+    id=st.sampled_from([PLACE_ID, "extra"]),
+    title=st.just("Extra"),
+    content=_TEXTS | st.just(json.dumps({"cells": [{"cell_type": "code", "source": "evil()"}]})),
+)
+
+
+@pytest.mark.slow
+@settings(max_examples=examples(200), deadline=None, suppress_health_check=list(HealthCheck))
+@given(_HANDOUT_EDITS, st.none() | _EXTRA_ITEMS)
+def test_no_file_puts_python_or_a_remote_image_into_the_working_folder(edits: dict, extra: Item | None) -> None:
+    assignment = read_assignment_file(with_handout(**edits), "ada")
+    if extra is not None:
+        key = "items" if extra.kind == "question" else "reading"
+        assignment = replace(assignment, **{key: (*getattr(assignment, key), extra)})
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            open_assignment(write_assignment_file([assignment]), "ada", Path(folder))
+        except AssignmentError:
+            assert not any(Path(folder).iterdir())
+            return
+        files = {path: path.read_bytes() for path in Path(folder).rglob("*") if path.is_file()}
+    cells = []
+    for path, content in files.items():
+        assert path.suffix in (".ipynb", ".md", ".json")
+        if path.suffix == ".json":
+            cells += [("markdown", page) for page in json.loads(content)["pages"].values()]
+        cells += cell_sources(content) if path.suffix == ".ipynb" else []
+    for kind, text in cells:
+        if kind == "markdown":
+            assert not re.search("<img", MarkdownIt().render(text))
+            continue
+        for statement in ast.parse(TransformerManager().transform_cell(text)).body:
+            call = r"get_ipython\(\)\.run_\w+_magic\('(reload_ext', 'k8scourse|handout|answer)'.*"
+            assert re.fullmatch(call, ast.unparse(statement))
+            assert all(isinstance(argument, ast.Constant) for argument in statement.value.args)
