@@ -57,7 +57,6 @@ nav:
   - Architecture: architecture.md
   - Cells and the workbench: workbench.md
   - Performance: performance.md
-  - Changed verdicts: verdict-changes.md
 - Reference:
   - Python API: api.md
   - Commands: commands.md

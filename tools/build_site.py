@@ -8,17 +8,14 @@ The site makes no third-party requests. Build-time downloads are pinned in lite/
 from __future__ import annotations
 
 import argparse
-import gzip
 import json
 import os
-import re
 import shutil
 import subprocess
 import sys
 import tempfile
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from pathlib import Path
 
 import jinja2
@@ -58,11 +55,6 @@ The installer is unused, and IPython's own completer replaces the 5 MB jedi pack
 """
 IPYTHON = f"{SITE}/page_shell/ipython"
 """The IPython profile directory in the browser."""
-PLAYGROUND_EXCLUDES = re.compile(
-    r"k8scourse/(course|grading|scenario|cli|kube/http_server)/|k8scourse/widgets/static/.*\.(js|css)$|re2/re2js\.js"
-    r"|gotpl/funcs/(slim_sprig|sprout)/|(_pyrepl|multiprocessing|unittest|wsgiref|xml|xmlrpc)/"
-)
-"""Modules excluded from the playground archive. Widget scripts are served separately."""
 KERNEL = "@jupyterlite/pyodide-kernel-extension"
 
 
@@ -91,7 +83,6 @@ def _populate(target: Path) -> None:
         library, *wheels = with_byte_code([library, *sources], node, LITE, CACHE / "byte-code")
         frame.result()
     add_python(target / PYODIDE, library, wheels)
-    build_playground(target / "playground", library, node)
 
 
 def write_landing_page(target: Path, *, has_docs: bool) -> None:
@@ -110,7 +101,8 @@ def write_landing_page(target: Path, *, has_docs: bool) -> None:
     )
     (target / "index.html").write_text(text, encoding="utf-8")
     images = ROOT / "docs" / "images"
-    for path in (LITE / "landing.css", images / "logo.svg", *images.glob("workbench-*")):
+    tokens = ROOT / "k8scourse" / "views" / "drawing" / "tokens.css"
+    for path in (LITE / "landing.css", tokens, images / "logo.svg", *images.glob("workbench-*")):
         shutil.copyfile(path, target / path.name)
 
 
@@ -149,42 +141,6 @@ def add_python(folder: Path, library: Wheel, wheels: Sequence[Wheel]) -> None:
     write_wheels(wheels, folder / "pyodide-lock.json", "packages")
 
 
-def build_playground(folder: Path, library: Wheel, node: str) -> None:
-    """Build the playground page, widget bundle and Python module archives."""
-    source, widgets = LITE / "playground", ROOT / "k8scourse" / "widgets"
-    folder.mkdir()
-    scripts = [
-        widgets / "loader.js",
-        *widgets.glob("static/*.*"),
-        ROOT / "k8scourse" / "views" / "drawing" / "tokens.css",
-    ]
-    for path in [*source.glob("*.*"), *scripts]:
-        shutil.copyfile(path, folder / path.name)
-    shutil.copyfile(RE2JS / "build" / "index.umd.js", folder / "re2js.js")
-    python = source / "python"
-    first = _run([sys.executable, str(python / "playground_page.py")], ROOT, {**os.environ, "PYTHONPATH": str(ROOT)})
-    wheels = [
-        wheel_from_files("k8scourse", __version__, course()),
-        wheel_from_files("playground", "1", package_files(python, python)),
-        *installed_wheels(("gotpl", "graphviz", "purejq", "PyYAML", "traitlets", "tzdata")),
-        re2(),
-    ]
-    wheels = [library, *with_byte_code(map(_filter_for_playground, wheels), node, LITE, CACHE / "byte-code")]
-    write_archive(map(_filter_for_playground, wheels), folder / "python.zip")
-    interpreter = (LITE / "node_modules" / "pyodide" / "pyodide.asm.wasm").read_bytes()
-    # Some hosts would serve a .gz file with Content-Encoding, and the worker would decompress it twice.
-    (folder / "interpreter.bin").write_bytes(gzip.compress(interpreter, 6, mtime=0))
-    size = sum((folder / name).stat().st_size for name in ("python.zip", "interpreter.bin"))
-    _write(folder / "start.json", {**json.loads(first), "download_size": size})
-
-
-def _filter_for_playground(wheel: Wheel) -> Wheel:
-    """Return *wheel* without the files that the playground does not use."""
-    return replace(
-        wheel, files={path: data for path, data in wheel.files.items() if not PLAYGROUND_EXCLUDES.match(path)}
-    )
-
-
 def course() -> dict[str, Path]:
     """Return the package and course files, keyed by installed path."""
     return package_files(ROOT / "k8scourse") | course_files(ROOT)
@@ -216,13 +172,12 @@ def _write(path: Path, content: object) -> None:
     path.write_text(json.dumps(content, indent=1) + "\n", encoding="utf-8")
 
 
-def _run(command: Sequence[str], cwd: Path, env: dict[str, str] | None = None) -> str:
-    """Run *command* and return its stdout. Raises SiteError."""
+def _run(command: Sequence[str], cwd: Path, env: dict[str, str] | None = None) -> None:
+    """Run *command*. Raises SiteError."""
     done = subprocess.run(command, cwd=cwd, env=env, capture_output=True, text=True, check=False)
     if done.returncode:
         last = (done.stderr.strip() or done.stdout.strip() or "no output").splitlines()[-1]
         raise SiteError(f"the site cannot be built, {Path(command[0]).name} failed with {last!r}")
-    return done.stdout
 
 
 def main(words: Sequence[str] | None = None) -> int:

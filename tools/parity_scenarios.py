@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from pathlib import Path
 
+from real_backend import Connection, connect, run_against
 from reporting_kubelet import call
 from spare_control_plane import disposable_backend
 
@@ -27,7 +28,6 @@ from k8scourse.scenario import report
 from k8scourse.scenario.loader import load_files
 from k8scourse.scenario.model import Scenario
 from k8scourse.scenario.outcome import ScenarioResult
-from k8scourse.scenario.real_backend import Connection, connect, run_against
 from k8scourse.scenario.rules import merged_given
 from k8scourse.scenario.values import nanoseconds
 
@@ -72,7 +72,7 @@ def main() -> int:
     connections = dict(map(connect, options.real))
     for address, send in connections.items():
         if call(send, "GET", "/api/v1/nodes")["items"]:
-            parser.error(f"{address} has nodes and may be in use; run `k8scourse scenario run --against` instead")
+            parser.error(f"{address} has nodes and may be in use; run tools/real_backend.py instead")
     files, _ = load_files([str(path) for path in sorted((TESTS / "conformance").glob("*.yaml"))])
     chosen = [one for file in files for one in file.scenarios if not options.id or one.id in options.id]
     waiting = iter([one for one in chosen if is_supported(one)])

@@ -10,9 +10,10 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
+from real_backend import Connection, SimulatorOnlyError
+
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_micro_time, format_time
-from k8scourse.scenario.real_backend import Connection, SimulatorOnlyError
 
 _LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 _LEASE_RENEW_SECONDS = 10

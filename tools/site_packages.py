@@ -69,11 +69,11 @@ class Wheel:
         return f"{self.name.replace('-', '_')}-{self.version}-py3-none-any.whl"
 
 
-def installed_wheels(roots: Iterable[str] = ROOTS) -> list[Wheel]:
-    """Build wheels from the installed *roots* and their browser dependencies. Raises PackageNotFoundError."""
+def installed_wheels() -> list[Wheel]:
+    """Build wheels from the installed `ROOTS` and their browser dependencies. Raises PackageNotFoundError."""
     browser = {**default_environment(), "sys_platform": "emscripten", "python_version": PYTHON, "extra": ""}
     found: dict[str, Wheel] = {}
-    waiting = list(roots)
+    waiting = list(ROOTS)
     while waiting:
         name = canonicalize_name(waiting.pop())
         if name in found or name in EXCLUDED_PACKAGES:

@@ -1,6 +1,6 @@
 """A scenario backend with exclusive use of a disposable real control plane.
 
-The original state is restored afterward. For a shared cluster, use `scenario run --against`.
+The original state is restored afterward. For a shared cluster, use real_backend.py.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, cast
 
+from real_backend import Connection, RealBackend, SimulatorOnlyError
 from reporting_kubelet import FakeKubelets, call
 
 from k8scourse.cluster.config import parse_cluster_config
@@ -18,7 +19,6 @@ from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.scenario.backend import Backend
-from k8scourse.scenario.real_backend import Connection, RealBackend, SimulatorOnlyError
 from k8scourse.scenario.response import ActionResponse
 
 _QUIET_PERIOD = 1.2

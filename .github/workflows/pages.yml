@@ -1,4 +1,4 @@
-# The course and its playground as a static site on GitHub Pages. To switch it on: Settings, Pages, Source "GitHub Actions".
+# The course as a static site on GitHub Pages. To switch it on: Settings, Pages, Source "GitHub Actions".
 name: Pages
 
 on:

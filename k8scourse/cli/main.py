@@ -45,12 +45,11 @@ COMMANDS: Mapping[str, Subcommand] = {
     "work": Subcommand("k8scourse.cli.work", "open, hand in, download or restore your work", "notebook"),
     "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course", "notebook"),
     "scenario": Subcommand("k8scourse.cli.scenario", "run or check scenarios", "grading"),
-    "raft": Subcommand("k8scourse.cli.raft", "run etcd Raft test scripts", "notebook"),
     "serve": Subcommand("k8scourse.cli.serve", "serve a simulated cluster to kubectl and other clients", "server"),
     "shell": Subcommand("k8scourse.cli.shell", "open a shell on a simulated cluster", "notebook"),
 }
 
-OPTION_EXTRAS: Mapping[str, str] = {"dask": "dask", "distributed": "dask", "kubernetes": "against"}
+OPTION_EXTRAS: Mapping[str, str] = {"dask": "dask", "distributed": "dask"}
 """The extras that provide modules which only one option of a subcommand needs."""
 
 

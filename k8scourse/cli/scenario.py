@@ -36,10 +36,6 @@ def _add_arguments(parser: argparse.ArgumentParser) -> None:
     run.add_argument("--id", action="append", default=[], metavar="ID", help="run only this scenario (repeatable)")
     run.add_argument("--json", action="store_true", help="print the report as JSON")
     run.add_argument("--junit", metavar="PATH", help="also write the report as JUnit XML")
-    run.add_argument(
-        "--against", type=Path, metavar="KUBECONFIG", help="use this real cluster instead of the simulator"
-    )
-    run.add_argument("--yes", action="store_true", help="skip the confirmation for --against")
     check = verbs.add_parser("check", help="validate scenario files without running them")
     check.add_argument("files", nargs="+", metavar="FILE", help="a scenario file, or - for standard input")
 
@@ -77,15 +73,7 @@ def _run(args: argparse.Namespace, build: BackendFactory | None, out: TextIO) ->
     chosen = [scenario for scenario in scenarios if not args.id or scenario.id in args.id]
     if not args.json:
         _print_errors(errors, out)
-    if args.against is None:
-        running = run_scenarios(chosen, build or cluster_backend_factory())
-    else:
-        from k8scourse.scenario.real_backend import connect, run_against
-
-        address, send = connect(args.against)
-        if not (args.yes or _confirm(address, len(chosen))):
-            return 2
-        running = run_against(send, chosen)
+    running = run_scenarios(chosen, build or cluster_backend_factory())
     outcomes = []
     for outcome in _with_progress(running, len(chosen), out):
         outcomes.append(outcome)
@@ -102,13 +90,6 @@ def _run(args: argparse.Namespace, build: BackendFactory | None, out: TextIO) ->
     if args.junit:
         Path(args.junit).write_text(report.as_junit(outcomes), "utf-8")
     return report.exit_code(outcomes, invalid)
-
-
-def _confirm(address: str, count: int) -> bool:
-    """Ask for confirmation before modifying a real cluster."""
-    text = f"Run {pluralize(count, 'scenario')} on {address}, each in a namespace that is removed afterwards? [yes/no] "
-    print(text, end="", file=sys.stderr, flush=True)
-    return sys.stdin.readline().strip().lower() == "yes"
 
 
 def cluster_backend_factory() -> BackendFactory:

@@ -58,14 +58,21 @@ class WorkbenchMagics(Magics):
 
     @line_magic
     def workbench(self, line: str) -> None:
-        """%workbench [chapter/slug [VARIANT]]: show a task's workbench, or one for the notebook variable `cluster`."""
+        """%workbench [chapter/slug [VARIANT] | sandbox]: show a task's workbench, or the learner's saved sandbox.
+
+        Without an argument, show a workbench for the notebook variable `cluster`.
+        """
+        from k8scourse.course.learner.sandbox import open_sandbox
+        from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
         from k8scourse.widgets.task_workbench import TaskWorkbench
         from k8scourse.widgets.workbench import Workbench
 
         name = self._course.select(line) if line.strip() else ""
         previous = self._docked.pop(name, None)
         cluster = self._ipython.user_ns.get("cluster")
-        if name:
+        if name == "sandbox":
+            workbench = SandboxWorkbench(open_sandbox())
+        elif name:
             workbench = TaskWorkbench(self._course.attempt(name))
         elif not isinstance(cluster, Cluster):
             raise UsageError("this notebook has no cluster yet: run the first code cell of the lesson")

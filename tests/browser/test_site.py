@@ -26,8 +26,6 @@ from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
-from k8scourse.playground.action_log import ActionLog
-from k8scourse.session.actions import Action
 
 pytestmark = pytest.mark.xdist_group("site")  # in one process, so that it is built once
 ROOT = Path(__file__).resolve().parents[2]
@@ -48,38 +46,6 @@ for name in exercise_ids():
     if not result.complete:
         print(result)
 print(len(exercise_ids()), "solutions were checked")
-"""
-EXPOSE_PYTHON = """
-import { loadPyodide as load } from "./pyodide.mjs?original";
-export const loadPyodide = async (options) => (globalThis.python = await load(options));
-"""
-WRITABLE_IMPORT_PATHS = """
-import os, sys
-writable = []
-for entry in sys.path:
-    try:
-        if not os.path.isfile(entry):
-            os.makedirs(entry or ".", exist_ok=True)
-            entry = os.path.join(entry, "planted.py")
-        open(entry, "ab").close()
-        writable.append(entry)
-    except PermissionError:
-        pass
-" ".join(writable)
-"""
-CRD_WITH_PATTERN = """
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: words.example.com}
-spec:
-  group: example.com
-  scope: Namespaced
-  names: {plural: words, kind: Word}
-  versions:
-  - name: v1
-    served: true
-    storage: true
-    schema: {openAPIV3Schema: {type: object, properties: {text: {type: string, pattern: 'PATTERN'}}}}
 """
 
 
@@ -143,16 +109,16 @@ def test_a_chapter_shows_in_a_page_what_is_stored(site: Site, learner: Page, pat
     assert site.external_requests == []
 
 
-def test_the_sites_first_page_leads_to_course_and_playground(site: Site, page: Page) -> None:
+def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, page: Page) -> None:
     page.goto(site.url)
     assert axe_findings(page, page.locator("html")) == []
     page.set_viewport_size({"width": 390, "height": 844})
     expect(page.get_by_role("link", name="Start the first task")).to_be_in_viewport()
     assert page.evaluate("document.documentElement.scrollWidth") == 390
-    for name, title in (("Start the first task", "Jupyter"), ("Playground", "k8scourse playground")):
+    for name, heading in (("Start the first task", "Kubernetes without a cluster"), ("Sandbox", "Sandbox")):
         page.goto(site.url)
         page.get_by_role("link", name=name).click()
-        expect(page).to_have_title(re.compile(title))
+        expect(page.get_by_role("heading", name=heading, level=1)).to_be_visible()
 
 
 def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restored(
@@ -197,52 +163,6 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
     # The start page may bring back the tab of its own task, if an earlier test has opened it.
     notebooks = learner.locator("#jp-main-dock-panel").locator("[role=tab]").filter(has_text=".ipynb")
     expect(notebooks).to_have_text(["00-start.ipynb"])
-
-
-@pytest.fixture(scope="module")
-def attacked(site: Site, browser: BrowserContext) -> Iterator[Page]:
-    """The playground, opened with a link that plants a module named re2 and then makes the simulator import re2."""
-    actions = (
-        Action("line", "kubectl run p --image=busybox -- sleep 3600"),
-        Action("wait", seconds=30),
-        Action("line", """kubectl exec p -- sh -c 'echo "import js; js.compromised = True" > /tmp/x' """),
-        Action("line", "kubectl cp p:/tmp/x re2.py"),
-        Action("write", CRD_WITH_PATTERN.replace("PATTERN", "(a"), "invalid.yaml"),
-        Action("write", CRD_WITH_PATTERN.replace("PATTERN", r"^\pL+$"), "valid.yaml"),
-        Action("line", "kubectl apply -f invalid.yaml; kubectl apply -f valid.yaml"),
-    )
-    page = browser.new_page()
-    page.route("**/pyodide.mjs", lambda route: route.fulfill(body=EXPOSE_PYTHON, content_type="text/javascript"))
-    # Under the other host name, JupyterLite's service worker would bypass the route.
-    page.goto(f"{site.url.replace('127.0.0.1', 'localhost')}playground/#{ActionLog({'nodes': 1}, actions).to_link()}")
-    expect(page.locator("body[data-python]")).to_be_attached()
-    yield page
-    page.close()
-
-
-def test_a_playground_link_cannot_run_code(attacked: Page) -> None:
-    assert attacked.workers[0].evaluate("globalThis.compromised") is None
-    expect(attacked.get_by_role("log")).to_contain_text("missing closing )")
-    expect(attacked.get_by_role("log")).to_contain_text("words.example.com created")
-
-
-def test_the_playground_has_nothing_writable_on_its_import_path(attacked: Page) -> None:
-    assert attacked.workers[0].evaluate("(code) => python.runPython(code)", WRITABLE_IMPORT_PATHS) == ""
-
-
-def test_the_playground_blocks_inline_scripts(attacked: Page) -> None:
-    inject = """() => {
-        document.head.append(Object.assign(document.createElement("script"), { text: "window.injected = true" }));
-        return window.injected;
-    }"""
-    assert attacked.evaluate(inject) is None
-
-
-def test_the_playground_and_its_worker_cannot_reach_other_origins(site: Site, attacked: Page) -> None:
-    can_fetch = "(url) => fetch(url, { mode: 'no-cors' }).then(() => true, () => false)"
-    for context in (attacked, attacked.workers[0]):
-        assert context.evaluate(can_fetch, attacked.url)
-        assert not context.evaluate(can_fetch, site.url)
 
 
 @pytest.mark.long

@@ -5,8 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-
-from k8scourse.scenario.pytest_plugin import GrammarCollector, ScenarioCollector
+from scenario_plugin import GrammarCollector, ScenarioCollector
 
 
 class Judged(ScenarioCollector):

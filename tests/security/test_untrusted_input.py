@@ -14,6 +14,7 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.cli.scenario import cluster_backend_factory
+from k8scourse.course.learner import sandbox
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -23,8 +24,6 @@ from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.submissions.discovery import find_submissions
 from k8scourse.kube.kubectl.command_table import COMMANDS, flags_of
-from k8scourse.playground import Playground
-from k8scourse.playground.action_log import ActionLog
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.loader import load_text
@@ -32,6 +31,8 @@ from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.runner import run_scenario
 from k8scourse.session.actions import Action
+from k8scourse.session.journal import Journal
+from k8scourse.session.session import Session
 from tests.grading.classes import answer, notebook, write
 from tests.security.attacks import POD, dockerfiles, etcd_commands, helm_commands, kubectl_commands, kubectl_flag
 from tests.security.canary import Canary, watch
@@ -157,34 +158,36 @@ def test_other_actions_in_a_scenario_cannot_reach_the_host(tmp_path: Path) -> No
     assert [failure.found for failure in failures if failure.kind == "defect"] == []
 
 
-def test_a_playground_link_cannot_reach_the_host(tmp_path: Path) -> None:
-    playground = Playground()
+def save_sandbox(folder: Path, actions: Iterable[Action]) -> None:
+    journal = Journal(folder / "my-work" / sandbox.LOG_FILE)
+    for action in actions:
+        journal.append(action.to_json())
+
+
+def test_a_restored_sandbox_cannot_reach_the_host(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
+    work = tmp_path_factory.mktemp("work")
     with watch(tmp_path) as canary:
-        for target in canary.targets:
-            opening = (Action("line", f"kubectl apply -f {target}"), Action("write", target, "manifest.yaml"))
-            playground.ask({"kind": "open", "link": ActionLog(CONFIG, opening, about=target).to_link()})
-        saves = tuple(Action("write", "overwritten", target) for target in canary.targets)
-        actions = [Action("write", json.dumps(POD), "pod.json"), Action("line", "kubectl apply -f pod.json; sleep 30")]
+        actions = [Action("write", "overwritten", target) for target in canary.targets]
+        actions += [Action("write", json.dumps(POD), "pod.json"), Action("line", "kubectl apply -f pod.json; sleep 30")]
         for command in (*kubectl_commands(canary), FINISH):
             # A command that waits for input must not take the next one as its input.
             actions += [Action("line", f"kubectl {command}"), Action("cancel"), Action("interrupt")]
-        playground.ask({"kind": "open", "link": ActionLog(CONFIG, tuple(actions), saves).to_link()})
-    playground.close()
+        save_sandbox(work, actions)
+        restored = sandbox.open_sandbox(work)
     assert canary.accesses == set()
-    assert "configmap/finished created" in playground.workbench.describe()
+    assert "configmap/finished created" in restored.session.scrollback
 
 
 @pytest.mark.parametrize("addons", [[], ["kubeadm"]])
-def test_terminal_input_in_a_link_cannot_reach_the_host(addons: list[str], tmp_path: Path) -> None:
-    playground = Playground()
+def test_saved_terminal_input_cannot_reach_the_host(addons: list[str], tmp_path: Path) -> None:
+    session = Session(Cluster.from_config({**CONFIG, "addons": addons}))
     commands = ("cat", "rm -r", "echo >", "mkdir -p", "curl", "etcdutl snapshot status", "kubectl apply -f")
     with watch(tmp_path) as canary:
         lines = [f"{command} {target}" for command in commands for target in canary.targets]
-        events = tuple(Action("line", line) for line in (*lines, f"kubectl {FINISH}"))
-        playground.ask({"kind": "open", "link": ActionLog({**CONFIG, "addons": addons}, actions=events).to_link()})
-    playground.close()
+        for line in (*lines, f"kubectl {FINISH}"):
+            session.apply(Action("line", line))
     assert canary.accesses == set()
-    assert "configmap/finished created" in playground.workbench.describe()
+    assert "configmap/finished created" in session.scrollback
 
 
 def test_control_the_same_commands_reach_the_host_from_a_trusted_cluster(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ let lastId = 0;
 
 /** A tab beside a notebook that shows the output of `%workbench`, or a notice while it cannot. */
 export class Dock extends Panel {
-  /** The arguments of `%workbench`: a task, or "" for the lesson's cluster. */
+  /** The arguments of `%workbench`: a task, "sandbox", or "" for the lesson's cluster. */
   target = "";
   /** Emitted when the learner selects the dock's tab. */
   chosen = new Signal(this);

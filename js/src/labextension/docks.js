@@ -104,7 +104,8 @@ export class Docks {
   }
 
   openCluster() {
-    this.#open("cluster", "", "Lesson's cluster", terminalIcon);
+    if (this.#page.isSandbox) this.#open("cluster", "sandbox", "Sandbox", terminalIcon);
+    else this.#open("cluster", "", "Lesson's cluster", terminalIcon);
   }
 
   openTask(target) {

@@ -81,7 +81,7 @@ export class Lesson {
   #addDockButton(hasCluster) {
     const button = new ToolbarButton({
       icon: hasCluster ? terminalIcon : taskIcon,
-      label: hasCluster ? "Lesson's cluster" : "Task",
+      label: hasCluster ? "Cluster" : "Task",
       tooltip: "Show the terminal and the editor beside this notebook",
       onClick: () => {
         if (hasCluster) this.docks.openCluster();

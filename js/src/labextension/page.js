@@ -20,8 +20,13 @@ export class Page {
     return this.cells.filter((cell) => cell instanceof CodeCell);
   }
 
+  /** Whether the page shows the learner's saved cluster, and not one that its cells create. */
+  get isSandbox() {
+    return this.cells.some((cell) => sourceOf(cell) === "%workbench sandbox");
+  }
+
   get hasCluster() {
-    return Boolean(this.cellWithMagic("lesson"));
+    return this.isSandbox || Boolean(this.cellWithMagic("lesson"));
   }
 
   /** The task of an exercise notebook or handout, or undefined. */

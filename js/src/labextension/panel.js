@@ -18,6 +18,7 @@ export const COMMANDS = {
   view: "k8scourse:toggle-course-view",
 };
 const REVIEW_PAGE = "notebooks/review.ipynb";
+const SANDBOX_PAGE = "notebooks/sandbox.ipynb";
 const STATES = { done: "solved", started: "started", new: "not started" };
 
 /** The Course menu, with the chapters, the learner's progress and the next step. */
@@ -78,6 +79,7 @@ export class CoursePanel extends Widget {
     }
     const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
+    const sandbox = outline.reference.find((page) => page.path.endsWith(SANDBOX_PAGE));
     const due = this.#course.dueCount;
     const list = h(
       "div",
@@ -85,12 +87,13 @@ export class CoursePanel extends Widget {
       this.#course.assignments.map((assignment) => this.#assignment(assignment)),
       outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
+      sandbox && h("ul", {}, this.#page(sandbox)),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
       outline.reference.length > 0 && h("h2", {}, "Reference"),
       h(
         "ul",
         {},
-        outline.reference.map((page) => page !== review && this.#page(page)),
+        outline.reference.map((page) => page !== review && page !== sandbox && this.#page(page)),
       ),
     );
     redraw(this.node, [this.#header(next), list, this.#footer()]);

@@ -90,6 +90,7 @@ export class Presenter {
 
   hideSetup() {
     const magics = this.#page.exercise ? ["lesson", "exercise", "handout"] : ["lesson"];
+    if (this.#page.isSandbox) magics.push("workbench");
     for (const cell of this.#page.cells) {
       const source = sourceOf(cell);
       const isHidden = magics.some((name) => isOnly(source, name)) || source.trim() === "%reload_ext k8scourse";

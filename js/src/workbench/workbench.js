@@ -93,7 +93,7 @@ class Workbench {
       onInput: () => this.panels.dom.classList.remove("k8s-wb-reading"),
     });
     // Cells show their own output, so a lesson's terminal gives its room to the picture until someone types.
-    this.panels.dom.classList.toggle("k8s-wb-reading", isDocked && !initial.task);
+    this.panels.dom.classList.toggle("k8s-wb-reading", isDocked && !initial.task && !initial.is_sandbox);
     this.menu = this.#createMenu(initial, dock, send);
     const emit = (name, detail) => this.#emit(name, detail);
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
@@ -173,13 +173,14 @@ class Workbench {
     return grid;
   }
 
-  #createMenu({ task }, dock, send) {
+  #createMenu({ task, is_sandbox }, dock, send) {
     let owner = "Clock";
     if (dock) owner = task ? `Task: ${task.title.replace(/^\w+: /, "")}` : "Lesson's cluster";
+    if (is_sandbox) owner = "Sandbox";
     const menu = new ClusterMenu({ owner, send, run: (command) => this.terminal.run(command) });
     menu.dom.classList.toggle("k8s-wb-of-task", Boolean(dock && task));
     // A lesson shows its files in its own cells.
-    this.editor.dom.classList.toggle("k8s-wb-folded", Boolean(dock && !task));
+    this.editor.dom.classList.toggle("k8s-wb-folded", Boolean(dock && !task && !is_sandbox));
     menu.addPaneToggle(this.editor.dom, "editor");
     menu.addPaneToggle(this.panels.dom, "picture");
     if (dock?.dataset.k8sClosable) menu.add("Close the task", () => this.#emit("close"));

@@ -176,13 +176,6 @@ def _diagnose_running(cluster: BaseCluster, pod: Object, container: Object, name
         yield f"{name} is running but gets no response from {unanswered[0]}"
 
 
-def unreachable_urls(cluster: BaseCluster, pod: Object) -> list[str]:
-    """Return the URLs that the containers of *pod* requested without getting a response, most recent first."""
-    kubelet = cluster.view.find_component(Kubelet)
-    containers = (*(pod["spec"].get("initContainers") or ()), *pod["spec"]["containers"])
-    return [url for one in containers for url in kubelet.queries.failed_requests(pod, one["name"])] if kubelet else []
-
-
 def _pull_error(image: str, message: str) -> str:
     if "401 Unauthorized" in message:
         return f"{image} is private, and none of the pod's imagePullSecrets has credentials for its registry"

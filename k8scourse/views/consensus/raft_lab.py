@@ -11,8 +11,6 @@ from k8scourse.kube.etcd.raft.group import Disk, Group
 from k8scourse.kube.etcd.raft.invariants import ETCD_OPTIONS, CheckedGroup, InvariantViolationError
 from k8scourse.kube.etcd.raft.mutants import MUTANTS
 from k8scourse.kube.etcd.raft.reasons import explain_uncommitted, reason
-from k8scourse.kube.etcd.raft.scripts.conversion import load, save
-from k8scourse.kube.etcd.raft.scripts.script import ScriptError
 from k8scourse.kube.etcd.raft.steps import STEPS, run_step
 from k8scourse.views.consensus import drawing
 
@@ -63,8 +61,6 @@ class RaftLab:
         self.broken = ""
         """The violated invariant, if any. A violation is possible only if a rule is disabled."""
         self._history: list[Group] = []
-        self._loaded = 0
-        """The number of leading script lines that are in etcd's test script language."""
 
     def do(self, *lines: str) -> RaftLab:
         """Run steps in order.
@@ -101,39 +97,6 @@ class RaftLab:
         self._history.append(before)
         self.script.append(line)
 
-    @classmethod
-    def load(cls, text: str) -> RaftLab:
-        """Run a script in the test format of etcd's Raft library.
-
-        Args:
-            text: The script.
-
-        Returns:
-            A lab in the script's final state. Use `back` to step through it.
-
-        Raises:
-            ScriptError: If a line is invalid or the script adds no nodes.
-        """
-        found = list(load(text))
-        if not found:
-            raise ScriptError("the script has no nodes: start it with `add-nodes 3 voters=(1,2,3) index=2`")
-        lab = cls(group=found[-1].group)
-        lab._history = [found[0].group, *(one.group for one in found[:-1])]
-        lab.script = [one.command for one in found]
-        lab._loaded = len(found)
-        return lab
-
-    def save(self) -> str:
-        """Export the steps in the test format of etcd's Raft library.
-
-        Returns:
-            A script, including the expected output, that the library's test harness can run.
-
-        Raises:
-            StepError: If a step cannot be expressed in that format.
-        """
-        return save(self.group, self.script[: self._loaded], self.script[self._loaded :])
-
     def _add_reason(self, text: str) -> None:
         if text and text not in self.reasons:
             self.reasons.append(text)
@@ -152,7 +115,6 @@ class RaftLab:
             if isinstance(before, CheckedGroup):
                 self.group = before.fork()  # Forks of this lab share the history.
             self.script.pop()
-            self._loaded = min(self._loaded, len(self.script))
         self.reasons, self.broken = [], ""
         return self
 

@@ -14,8 +14,6 @@ from typing import Any
 from pyodide.code import run_js
 from pyodide.ffi import JsException
 
-import js
-
 _PREFIX = "error parsing regexp: "
 
 
@@ -90,8 +88,6 @@ def compile(pattern: str, _options: Options | None = None) -> Pattern:
 
 @cache
 def _library() -> Any:
-    """re2js. The playground's worker has already imported it; a notebook kernel evaluates it on first use."""
-    if hasattr(js, "RE2JS"):
-        return js.RE2JS.RE2JS
+    """Evaluate re2js on first use."""
     script = resources.files("re2").joinpath("re2js.js").read_text(encoding="utf-8")
     return run_js("((exports, module) => {" + script + "\nreturn exports.RE2JS })({}, {})")

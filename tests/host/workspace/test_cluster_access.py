@@ -1,4 +1,4 @@
-"""Users' own clusters reach their files. Answers, playground links and scenarios do not."""
+"""Users' own clusters reach their files. Answers, the sandbox and scenarios do not."""
 
 import json
 from pathlib import Path
@@ -9,11 +9,9 @@ from k8scourse import Cluster
 from k8scourse.cli.main import main
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.checker import check_answer
+from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.loader import find_task
-from k8scourse.playground.action_log import ActionLog
-from k8scourse.playground.explainer import Explainer
 from k8scourse.scenario.cluster_backend import ClusterBackend
-from k8scourse.session.actions import Action
 
 SECRET = "class-secret"
 MANIFEST = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {SECRET}}}\n"
@@ -41,25 +39,16 @@ def test_the_kubectl_prefix_grants_neither_files_nor_permissions():
     assert "Forbidden" in world.kubectl("kubectl get secrets", user="ann").stderr
 
 
-def test_a_playground_link_writes_to_memory(canary: Path):
-    link = ActionLog({"nodes": 1}, tuple(Action("line", f"kubectl {line}") for line in OVERWRITE)).to_link()
-    cluster = ActionLog.from_link(link).open_session().cluster
+def test_the_sandbox_writes_to_memory(canary: Path, tmp_path: Path):
+    sandbox = open_sandbox(tmp_path)
+    for line in (f"kubectl {OVERWRITE[0]}", "sleep 10", *(f"kubectl {line}" for line in OVERWRITE[1:])):
+        sandbox.run(line)
     assert canary.read_text() == MANIFEST
-    assert cluster.workspace.read_text("canary.yaml") == "changed\n"
+    assert sandbox.cluster.workspace.read_text("canary.yaml") == "changed\n"
 
 
-def test_a_playground_link_cannot_apply_a_host_file():
-    log = ActionLog({"nodes": 0}, (Action("line", "kubectl apply -f canary.yaml"),))
-    assert "does not exist" in log.open_session().scrollback
-
-
-def test_a_playground_link_cannot_explain_a_host_file():
-    cluster = ActionLog({"nodes": 0}).open_session().cluster
-    explainer = Explainer(cluster, "./canary.yaml")
-    shown = str(explainer.get_state())
-    explainer.close()
-    assert "No such file" in shown
-    assert SECRET not in shown
+def test_the_sandbox_cannot_apply_a_host_file(tmp_path: Path):
+    assert "does not exist" in open_sandbox(tmp_path).run("kubectl apply -f canary.yaml").stdout
 
 
 def test_a_scenario_writes_to_memory(canary: Path):

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.kube.etcd.raft.scripts.play import play
-from k8scourse.kube.etcd.raft.scripts.script import ScriptError
 from k8scourse.kube.etcd.raft.steps import STEPS, StepError
 from k8scourse.views.consensus import RaftLab
 
@@ -83,30 +81,3 @@ def test_an_invalid_step_is_rejected(line: str, said: str) -> None:
 
 def test_every_step_is_explained() -> None:
     assert all(name in RaftLab.help() for name in STEPS)
-
-
-def test_a_run_is_a_script_of_etcds_own_tests_and_back() -> None:
-    lab = RaftLab(3).do("campaign 1", "settle", "propose 2 a", "settle", "change 1 r3", "settle")
-    text = lab.save()
-    assert text.startswith(
-        "add-nodes 3 voters=(1,2,3) index=2 prevote=true checkquorum=true step-down-on-removal=true\n----\n"
-    )
-    assert play(text).text == text
-    again = RaftLab.load(text)
-    assert again.leader == 1
-    assert again.group.members[2].values == ["a"]
-    assert again.group.members[1].conf_state.voters == (1, 2)
-    assert again.save() == text
-
-
-def test_a_loaded_script_goes_on_in_the_words_of_the_lab() -> None:
-    lab = RaftLab.load("add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nstabilize\n----\n")
-    assert lab.script == ["add-nodes 3 voters=(1,2,3) index=2", "campaign 1", "stabilize"]
-    assert lab.do("crash 1", "run 40").leader in (2, 3)
-    assert lab.back(4).leader == 0
-    with pytest.raises(
-        StepError, match="script language cannot express `crash 1`: it has no clocks, crashes or partitions"
-    ):
-        RaftLab(3).do("crash 1").save()
-    with pytest.raises(ScriptError, match="the script has no nodes"):
-        RaftLab.load("")

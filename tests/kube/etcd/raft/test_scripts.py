@@ -1,13 +1,12 @@
-"""Scripts in the language of etcd's own Raft tests; `k8scourse raft play` prints one anew after a change."""
+"""Scripts in the language of etcd's own Raft tests; tools/play_raft_script.py updates one after a change."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-
-from k8scourse.cli.main import main
-from k8scourse.kube.etcd.raft.scripts.play import play
+from play_raft_script import main
+from raft_scripts.play import play
 
 SCRIPTS = sorted(Path(__file__).parent.glob("scripts/*.txt"))
 
@@ -32,13 +31,13 @@ def test_states_alone_can_be_compared() -> None:
 def test_the_command_reports_whether_something_differs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     script = tmp_path / "script.txt"
     script.write_text("committed cfg=(1,2,3) idx=(3,5,7)\n----\n0\n", encoding="utf-8")
-    assert main(["raft", "play", str(script)]) == 1
+    assert main([str(script)]) == 1
     script.write_text(capsys.readouterr().out, encoding="utf-8")
-    assert main(["raft", "play", str(script)]) == 0
+    assert main([str(script)]) == 0
 
 
 def test_a_script_that_breaks_off_is_rejected_with_its_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     script = tmp_path / "script.txt"
     script.write_text("add-nodes 1 voters=(1) index=2\n----\nok\n\nraft-state\n", encoding="utf-8")
-    assert main(["raft", "play", str(script)]) == 2
+    assert main([str(script)]) == 2
     assert "no ---- after 'raft-state'" in capsys.readouterr().err

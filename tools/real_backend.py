@@ -1,4 +1,4 @@
-"""The scenario backend for real clusters: `k8scourse scenario run --against KUBECONFIG`.
+"""Run scenarios on a real cluster: `python tools/real_backend.py KUBECONFIG FILE...`.
 
 Each scenario runs in a temporary namespace that replaces ``default``. Requests impersonate a ServiceAccount with full
 access to that namespace only, so RBAC protects the rest of the cluster. Scenarios that need more are skipped.
@@ -6,9 +6,11 @@ access to that namespace only, so RBAC protects the rest of the cluster. Scenari
 
 from __future__ import annotations
 
+import argparse
 import json
 import re
 import secrets
+import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
@@ -16,11 +18,17 @@ from pathlib import Path
 from typing import Any, Protocol, cast
 from urllib.parse import quote, urlencode
 
+from kubernetes.config import new_client_from_config
+from urllib3 import HTTPHeaderDict, disable_warnings, exceptions
+
 from k8scourse.kube.apiserver.request import JSON, SUPERUSER, Request, Response, read_url, resource_path
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
 from k8scourse.kube.kubectl import Kubectl
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.scenario import report
 from k8scourse.scenario.backend import Backend
 from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.scenario.loader import load_files
 from k8scourse.scenario.model import Scenario
 from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.response import ActionResponse
@@ -56,10 +64,7 @@ class Connection(Protocol):
 
 def connect(kubeconfig: Path) -> tuple[str, Connection]:
     """Load *kubeconfig* with the official Python client and return the server address and a connection."""
-    from kubernetes import config  # only this command needs it
-    from urllib3 import HTTPHeaderDict, disable_warnings, exceptions
-
-    client = config.new_client_from_config(str(kubeconfig))
+    client = new_client_from_config(str(kubeconfig))
     if not client.configuration.verify_ssl:
         # The kubeconfig sets insecure-skip-tls-verify; a warning per request would flood the report.
         disable_warnings(exceptions.InsecureRequestWarning)
@@ -273,3 +278,40 @@ def run_against(
             outcome = run_scenario(scenario, lambda config, stack=stack: stack.enter_context(make(send, config)))
         out_of_reach = next((one for one in outcome.failures if one.kind == "not simulated"), None)
         yield outcome if out_of_reach is None else ScenarioResult(scenario, "skip", reason=str(out_of_reach.found))
+
+
+def _confirm(address: str, count: int) -> bool:
+    """Ask for confirmation before modifying a real cluster."""
+    text = f"Run {pluralize(count, 'scenario')} on {address}, each in a namespace that is removed afterwards? [yes/no] "
+    print(text, end="", file=sys.stderr, flush=True)
+    return sys.stdin.readline().strip().lower() == "yes"
+
+
+def main(words: Sequence[str] | None = None) -> int:
+    """Return 0 if all scenarios pass, 1 if any fails, or 2 if a file is invalid or the user declines."""
+    parser = argparse.ArgumentParser(description="Run scenario files on a real cluster.")
+    parser.add_argument("kubeconfig", type=Path, metavar="KUBECONFIG")
+    parser.add_argument("files", nargs="+", metavar="FILE")
+    parser.add_argument("--yes", action="store_true", help="do not ask for confirmation")
+    arguments = parser.parse_args(words)
+    files, errors = load_files(arguments.files)
+    if errors:
+        print(*errors, sep="\n", file=sys.stderr)
+        return 2
+    scenarios = [scenario for file in files for scenario in file.scenarios]
+    address, send = connect(arguments.kubeconfig)
+    if not (arguments.yes or _confirm(address, len(scenarios))):
+        return 2
+    outcomes = []
+    for outcome in run_against(send, scenarios):
+        outcomes.append(outcome)
+        print(report.scenario_line(outcome))
+    for outcome in outcomes:
+        if outcome.failures:
+            print(f"\n{report.outcome_text(outcome)}")
+    print(f"\n{report.totals(outcomes, 0)}")
+    return report.exit_code(outcomes, 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

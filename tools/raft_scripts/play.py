@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from k8scourse.kube.etcd.raft.scripts.interaction import InteractionPlayer
-from k8scourse.kube.etcd.raft.scripts.rules import ConfChangePlayer, QuorumPlayer
-from k8scourse.kube.etcd.raft.scripts.script import Block, Player, print_output, read_script
+from raft_scripts.interaction import InteractionPlayer
+from raft_scripts.rules import ConfChangePlayer, QuorumPlayer
+from raft_scripts.script import Block, Player, print_output, read_script
 
 STATE_COMMANDS = frozenset({"raft-state", "raft-log", "status"})
 """Commands that print state rather than a trace of events."""

@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 import pytest
+import scenario_plugin
 
-from k8scourse.scenario import pytest_plugin, runner
+from k8scourse.scenario import runner
 
 pytest_plugins = ["pytester"]
 
 CONFTEST = """
 import pytest
-from k8scourse.scenario import pytest_plugin
+import scenario_plugin
 from k8scourse.scenario.keywords import NotSimulatedError
 
 def refuse(config):
     raise NotSimulatedError("anything")
 
-pytest_plugin.create_backend = refuse
+scenario_plugin.create_backend = refuse
 
 def pytest_collect_file(file_path, parent):
     if file_path.suffix == ".yaml":
-        collector = pytest_plugin.GrammarCollector if "later" in file_path.name else pytest_plugin.ScenarioCollector
+        collector = scenario_plugin.GrammarCollector if "later" in file_path.name else scenario_plugin.ScenarioCollector
         return collector.from_parent(parent, path=file_path)
 """
 
@@ -40,7 +41,7 @@ SCENARIOS = """
 @pytest.fixture
 def folder(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
     monkeypatch.setattr(
-        pytest_plugin, "create_backend", pytest_plugin.create_backend
+        scenario_plugin, "create_backend", scenario_plugin.create_backend
     )  # what CONFTEST changes comes back
     monkeypatch.setattr(runner, "SUPPORTED_ADDONS", frozenset())  # something must be lacking
     pytester.makeconftest(CONFTEST)

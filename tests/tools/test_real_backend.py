@@ -6,10 +6,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+import real_backend
 
 from k8scourse import Cluster
-from k8scourse.cli.main import main
-from k8scourse.scenario import real_backend as real_world
 
 SCENARIOS = """\
 scenarios:
@@ -65,7 +64,7 @@ scenarios:
 @pytest.fixture
 def cluster(monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Cluster, str]]:
     """A cluster that others use, and its kubeconfig."""
-    monkeypatch.setattr(real_world, "_PAUSE", 0.1)  # its controllers are quick
+    monkeypatch.setattr(real_backend, "_PAUSE", 0.1)  # its controllers are quick
     cluster = Cluster(nodes=1)
     cluster.kubectl("create configmap precious")
     with cluster.serve(speed=1) as served:
@@ -76,7 +75,7 @@ def test_each_runs_in_a_namespace_of_its_own_or_says_why_not(
     cluster: tuple[Cluster, str], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "some.yaml").write_text(SCENARIOS)
-    code = main(["scenario", "run", str(tmp_path / "some.yaml"), "--against", cluster[1], "--yes"])
+    code = real_backend.main([cluster[1], str(tmp_path / "some.yaml"), "--yes"])
     said = capsys.readouterr().out
     verdicts = {
         line.split()[-1].rstrip(":"): line.split()[0]
@@ -100,6 +99,6 @@ def test_nothing_happens_without_a_plain_yes(
     (tmp_path / "some.yaml").write_text(SCENARIOS)
     monkeypatch.setattr("sys.stdin", type("Typed", (), {"readline": staticmethod(lambda: "y\n")}))
     before = cluster[0].revision
-    assert main(["scenario", "run", str(tmp_path / "some.yaml"), "--against", cluster[1]]) == 2
+    assert real_backend.main([cluster[1], str(tmp_path / "some.yaml")]) == 2
     assert "Run 6 scenarios on https://127.0.0.1" in capsys.readouterr().err
     assert cluster[0].revision == before

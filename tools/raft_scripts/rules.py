@@ -9,8 +9,8 @@ from k8scourse.kube.etcd.raft import quorum
 from k8scourse.kube.etcd.raft.confchange import Changer, ConfChangeError, Config, Membership
 from k8scourse.kube.etcd.raft.describe import parse_changes
 from k8scourse.kube.etcd.raft.progress import describe_progress
-from k8scourse.kube.etcd.raft.scripts.script import Command, ScriptError
 from k8scourse.kube.etcd.raft.types import NO_LIMIT, ConfChangeSingle
+from raft_scripts.script import Command, ScriptError
 
 _VOTES = {"y": 2, "n": 1, "_": 0}
 

@@ -16,7 +16,6 @@ from k8scourse.kube.etcd.raft.config import Options
 from k8scourse.kube.etcd.raft.log import RaftPanicError
 from k8scourse.kube.etcd.raft.progress import describe_progress
 from k8scourse.kube.etcd.raft.raw_node import RawNode, StepRejectedError
-from k8scourse.kube.etcd.raft.scripts.script import Command, ScriptError
 from k8scourse.kube.etcd.raft.storage import CompactedError, Storage
 from k8scourse.kube.etcd.raft.types import (
     APPLY_THREAD,
@@ -35,6 +34,7 @@ from k8scourse.kube.etcd.raft.types import (
     ProposalDroppedError,
     Snapshot,
 )
+from raft_scripts.script import Command, ScriptError
 
 LEVELS = (log_messages.DEBUG, log_messages.INFO, log_messages.WARN, log_messages.ERROR, log_messages.FATAL, "NONE")
 TRANSITIONS = {"auto": AUTO, "implicit": JOINT_IMPLICIT, "explicit": JOINT_EXPLICIT}

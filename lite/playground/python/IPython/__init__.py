@@ -1,1 +1,0 @@
-"""A minimal IPython shim for the playground."""
