@@ -9,7 +9,7 @@ from k8scourse.widgets.base import Message
 from k8scourse.widgets.panels import find_panel
 from k8scourse.widgets.workbench import BaseWorkbench
 
-_PANEL_TITLES = ("Cluster",)
+_PANEL_TITLES = ("Cluster", "Connections", "Storage")
 
 
 class SandboxWorkbench(BaseWorkbench):

@@ -1,5 +1,5 @@
 import { CodeCell } from "@jupyterlab/cells";
-import { isTaskTarget, magicLine, sourceOf, taskId, taskOf } from "./sources.js";
+import { isTaskTarget, magicLine, SANDBOX_LINE, sourceOf, taskId, taskOf } from "./sources.js";
 
 /** Finds the course's parts in a notebook. It changes nothing. */
 export class Page {
@@ -22,7 +22,7 @@ export class Page {
 
   /** Whether the page shows the learner's saved cluster, and not one that its cells create. */
   get isSandbox() {
-    return this.cells.some((cell) => sourceOf(cell) === "%workbench sandbox");
+    return this.cells.some((cell) => sourceOf(cell) === SANDBOX_LINE);
   }
 
   get hasCluster() {

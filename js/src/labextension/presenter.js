@@ -3,7 +3,7 @@ import { addCellButtons } from "./cell-buttons.js";
 import { h, redraw } from "./elements.js";
 import { QUIET } from "./kernel.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
-import { cardLine, isOnly, sourceOf, taskOf } from "./sources.js";
+import { cardLine, isOnly, SANDBOX_LINE, sourceOf, taskOf } from "./sources.js";
 
 /** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
 
@@ -90,10 +90,10 @@ export class Presenter {
 
   hideSetup() {
     const magics = this.#page.exercise ? ["lesson", "exercise", "handout"] : ["lesson"];
-    if (this.#page.isSandbox) magics.push("workbench");
     for (const cell of this.#page.cells) {
       const source = sourceOf(cell);
-      const isHidden = magics.some((name) => isOnly(source, name)) || source.trim() === "%reload_ext k8scourse";
+      const isFixedLine = ["%reload_ext k8scourse", SANDBOX_LINE].includes(source.trim());
+      const isHidden = isFixedLine || magics.some((name) => isOnly(source, name));
       cell.toggleClass("k8s-task-cell", Boolean(cardLine(source)));
       cell.toggleClass("k8s-setup-cell", isHidden);
     }

@@ -6,6 +6,8 @@ const COURSE_MAGIC = /^(%%(shell|manifest|answer)|%(lesson|task|review|handout|k
 const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
 const ONLY_WATCHES = /^(#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$)/;
 
+export const SANDBOX_LINE = "%workbench sandbox";
+
 export const sourceOf = (cell) => (cell.model.type === "code" ? cell.model.sharedModel.source : "");
 
 export const isTaskTarget = (text) => TASK_TARGET.test(text);
