@@ -71,7 +71,7 @@ class WorkbenchMagics(Magics):
         previous = self._docked.pop(name, None)
         cluster = self._ipython.user_ns.get("cluster")
         if name == "sandbox":
-            workbench = SandboxWorkbench(open_sandbox())
+            workbench = previous or SandboxWorkbench(open_sandbox())
         elif name:
             workbench = TaskWorkbench(self._course.attempt(name))
         elif not isinstance(cluster, Cluster):
