@@ -28,7 +28,7 @@ from typing import Any
 import yaml
 
 from k8scourse import Cluster, HostWorkspace
-from k8scourse.course.learner.cluster_magics import lesson_cluster
+from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.outline import course_notebooks
 
@@ -50,6 +50,9 @@ class RealShell:
         stack.enter_context(cluster.serve(kubeconfig=self._home / "config"))
         work = self._home / "work"
         work.mkdir()
+        for name in cluster.workspace.listdir("/"):  # The files of the lesson's stage.
+            if cluster.workspace.kind(name) == "file":
+                (work / name).write_bytes(cluster.workspace.read_bytes(name))
         cluster.internals.workspace = HostWorkspace(work, network=False)
         self._bash: Any = stack.enter_context(
             subprocess.Popen("bash", cwd=work, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
@@ -89,7 +92,7 @@ def _run_python(source: str, variables: dict[str, Any]) -> None:
     """Run a cell that may create or change the cluster. Cells that only show widgets or tasks are skipped."""
     modules = {name: module for name, module in preloaded_names().items() if re.search(rf"\b{name}\b", source)}
     if lesson := re.search(r"(?m)^%lesson (\S+)(.*)", source):
-        variables["cluster"] = lesson_cluster(lesson[1], yaml.safe_load(lesson[2]) or {})
+        variables["cluster"] = lesson_cluster(lesson[1], lesson_start(lesson[1], yaml.safe_load(lesson[2]) or {}))
     elif not source.startswith("%") and "k8scourse.widgets" not in modules.values():
         imports = "".join(f"from {module} import {name}\n" for name, module in modules.items())
         with redirect_stdout(StringIO()):

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Self
+from urllib.parse import urljoin
 
 from k8scourse.cluster.components import COMPONENT_NAMES, create_components
 from k8scourse.cluster.config import ClusterConfig
@@ -131,6 +132,10 @@ class ControlPlane:
             from k8scourse.cluster.visitors import Visitors  # Imported on first use, to keep startup fast.
 
             self.visitors = Visitors(config)
+
+    def mark_start(self) -> None:
+        """Count everything so far as a part of the new cluster, and not as the work of a client."""
+        self.initial_revision = self.store.revision
 
     def power_off(self, node: str) -> None:
         """Stop the containers of a node permanently, without telling Kubernetes."""
@@ -259,6 +264,10 @@ class ControlPlane:
     def visits(self, time: int) -> list[Visit]:
         """The results of a few of the visitors' requests at *time*."""
         return self.visitors.visits(self, time) if self.visitors else []
+
+    def trace_visit(self, path: str, attempt: int) -> RequestTrace | None:
+        """Trace a visitor's request for another path, or return None if there are no visitors."""
+        return self.visitors and self.visitors.trace(self, urljoin(self.visitors.config.url, path), attempt)
 
     @property
     def servers(self) -> ContainerServers:

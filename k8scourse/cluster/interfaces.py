@@ -189,6 +189,10 @@ class ClusterView(Protocol):
         """Return the results of a few of the visitors' requests at *time*."""
         ...
 
+    def trace_visit(self, path: str, attempt: int) -> RequestTrace | None:
+        """Trace a visitor's request for another path, or return None if there are no visitors."""
+        ...
+
     def scheduling(self, pod: str, *, namespace: str = ...) -> Scheduling:
         """Replay a Pod's last scheduling cycle. Raises LookupError if there is none."""
         ...
@@ -230,6 +234,10 @@ class ClusterControl(Protocol):
 
     def set_visitors(self, config: VisitorsConfig | None) -> None:
         """Replace the visitors with new ones, whose counts start at zero, or with none."""
+        ...
+
+    def mark_start(self) -> None:
+        """Make the present revision the `initial_revision`, so that pictures do not play the set-up."""
         ...
 
     def power_off(self, node: str) -> None:

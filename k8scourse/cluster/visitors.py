@@ -152,19 +152,23 @@ class Visitors:
             self._serving_revision = kubelet.serving_revision
             self._is_current = False
 
-    def _visit(self, cluster: ControlPlane, place: int) -> Visit:
+    def trace(self, cluster: ControlPlane, url: str, attempt: int) -> request_trace.RequestTrace:
+        """Trace a request from where the visitors are. Raises ApiError if their Pod is not running."""
         source = self.config.source
+        return Tracer(
+            cluster.informers,
+            cluster.servers,
+            source or "visitor",
+            url,
+            network=cluster.network,
+            attempt=attempt,
+            sender=None if source else _CLIENT,
+        ).trace()
+
+    def _visit(self, cluster: ControlPlane, place: int) -> Visit:
         servers = cluster.servers
         try:
-            trace = Tracer(
-                cluster.informers,
-                servers,
-                source or "visitor",
-                self.config.url,
-                network=cluster.network,
-                attempt=place,
-                sender=None if source else _CLIENT,
-            ).trace()
+            trace = self.trace(cluster, self.config.url, place)
         except ApiError:  # The Pod that sends the requests is not running.
             return Visit(request_trace.NO_SUCH_NAME)
         path = []

@@ -5,17 +5,19 @@ All errors are reported at once, in the format of scenario files: `FILE:LINE: ID
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from functools import lru_cache
 from pathlib import Path as FilePath
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8scourse.course.content import content_dir
 from k8scourse.course.exam.generator import Exam, create_exam
 from k8scourse.course.exam.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
-from k8scourse.course.tasks import project
+from k8scourse.course.tasks import project, shop_stage
 from k8scourse.course.tasks.model import Task
-from k8scourse.course.tasks.schema import is_private_exam, task_schema, task_violations
+from k8scourse.course.tasks.schema import consistency_violations, is_private_exam, key_violations, task_schema
+from k8scourse.course.tasks.shop_stage import ShopStage, StageError
 from k8scourse.course.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
 from k8scourse.course.tasks.variants import UnknownVariableError
 from k8scourse.errors import K8sCourseError
@@ -28,10 +30,19 @@ from k8scourse.scenario.model import ScenarioFile, show_path
 
 EXERCISE_FILE = "exercise.yaml"
 LESSON_FOLDER = "tasks"
+STARTS_FOLDER = "lessons"
+_START_KEYS = ("stage", "about", "changes", "prepare", "cluster", "addons", "panels")
 
 
 class TaskNotFoundError(K8sCourseError, LookupError):
     """Raised for an unknown task ID. The message suggests the closest match."""
+
+
+class LessonStart(NamedTuple):
+    """What a lesson opens with: a stage, and the options of `%lesson`."""
+
+    stage: ShopStage
+    options: dict[str, Any]
 
 
 def exercise_ids(root: FilePath | None = None) -> list[str]:
@@ -113,8 +124,13 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     identity = f"{chapter.name}/{folder.absolute().name if has_notebook else path.stem}"
     text, document = _read(path)
     content = document.value
+    if strict and (violations := key_violations(content)):
+        _raise_violations(path, document, identity, [*violations, *repeated_keys(text)])
+    if "stage" in content:
+        with _locating_stage_errors(path, document, identity):
+            content = shop_stage.staged_task(content, find_stage(content["stage"]))
     if strict:
-        violations = [*task_violations(content, has_notebook=has_notebook), *repeated_keys(text)]
+        violations = [*consistency_violations(content, has_notebook=has_notebook), *repeated_keys(text)]
         _raise_violations(path, document, identity, violations)
     if "topics" in content:
         return create_exam(identity, content, folder)
@@ -126,6 +142,45 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
     return Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution, has_notebook)
+
+
+@lru_cache(maxsize=32)
+def find_stage(name: str) -> ShopStage:
+    """Return a stage of the shop. Raises StageError if there is no such stage."""
+    folder = content_dir("exercises") / "project"
+    definitions = _read(folder / shop_stage.FILE)[1].value
+    if name not in definitions:
+        raise StageError(("stage",), f"is not a stage; {suggest(name, list(definitions))}")
+    milestones = {slug: _read(folder / LESSON_FOLDER / f"{slug}.yaml")[1].value for slug in definitions[name]["from"]}
+    return shop_stage.stage_of(definitions[name], milestones)
+
+
+def find_lesson_start(name: str, root: FilePath | None = None) -> LessonStart | None:
+    """Load `<chapter>/lessons/<slug>.yaml` for the lesson chapter/slug, or return None if it has no such file.
+
+    Raises InvalidScenarioFileError.
+    """
+    chapter, _, slug = name.partition("/")
+    path = (root or content_dir("exercises")) / chapter / STARTS_FOLDER / f"{slug}.yaml"
+    if not path.is_file():
+        return None
+    document = _read(path)[1]
+    content = document.value
+    unknown = [key for key in content if key not in _START_KEYS]
+    violations = [Violation((key,), True, f"is unknown; {suggest(key, _START_KEYS)}") for key in unknown]
+    _raise_violations(path, document, name, violations)
+    with _locating_stage_errors(path, document, name):
+        stage = (find_stage(content["stage"]) if "stage" in content else ShopStage()).changed_by(content)
+    options = {**content.get("cluster", {}), "addons": list(stage.addons), "panels": content.get("panels", ())}
+    return LessonStart(stage, options)
+
+
+@contextmanager
+def _locating_stage_errors(path: FilePath, document: Document, identity: str) -> Iterator[None]:
+    try:
+        yield
+    except StageError as error:
+        _raise_violations(path, document, identity, [error.violation])
 
 
 def load_all(paths: Sequence[FilePath], *, with_solutions: bool = False) -> list[Task]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 import traitlets
@@ -32,6 +32,10 @@ _RESTORED = News(
     "**etcd** started from other data, such as a restored snapshot.",
     cause="The cluster is what etcd stores: the objects in that data are back, and all later changes are lost.",
 )
+_MS_PER_CHARACTER = 30
+_MIN_TEST_MS = 1800
+"""Each step of a test stays long enough to read its caption and to look at the picture."""
+_TEST_HEADING = element("div", element("b", "Test"), " on a copy of your cluster", class_="k8s-lp-test")
 _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 
 
@@ -130,6 +134,30 @@ class LivePicture(CourseWidget):
             self.story = story[-MAX_STORY_LENGTH:]
             self.present = {**present, "heading": self._heading_html, "invitation": self._stage.invitation}
             self.html = self.static_html()
+
+    def play_test(self, moments: Sequence[tuple[str, Cluster]], verdict: News, *, interrupts: bool) -> None:
+        """Play a test that has run on a copy of the cluster, and then return to the present state.
+
+        Args:
+            moments: The caption and the state of each step.
+            verdict: The result, which stays in view.
+            interrupts: Whether the test replaces the steps that may still be playing. Otherwise it follows them.
+        """
+        own_stage = self._stage
+        self._stage = own_stage.fork()
+        steps = []
+        for index, (caption, cluster) in enumerate(moments):
+            changes = list(self._stage.observe(cluster))
+            objects = self._stage.objects_of(cluster)
+            traffic = self.present["traffic"] and traffic_at(cluster, objects, cluster.now)
+            # The first moment differs from the present only because the copy has had time to settle.
+            observed = " ".join(change.caption for change in changes) if index else ""
+            step = self._numbered(self._frame(self._stage.scene(objects, {}), traffic), News(caption, cause=observed))
+            duration = _MS_PER_CHARACTER * len(caption + observed)
+            steps.append(step | {"heading": _TEST_HEADING, "duration": max(duration, _MIN_TEST_MS), "is_main": True})
+        self._stage = own_stage
+        steps.append(self._numbered(self.present, verdict) | {"is_main": True})
+        self.story = [*([] if interrupts else self.story), *steps][-MAX_STORY_LENGTH:]
 
     def show_preview(self, path: str) -> None:
         """Show what applying a manifest would change. The cluster itself does not change.

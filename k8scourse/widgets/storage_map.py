@@ -5,11 +5,13 @@ from __future__ import annotations
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 from k8scourse.views.live.storage import StorageStage
-from k8scourse.widgets.live_picture import ChapterPicture
+from k8scourse.widgets.live_picture import LivePicture
 
 
-class StorageMap(ChapterPicture):
+class StorageMap(LivePicture):
     """Shows where volumes are located, which pods use them, and which pods are waiting for one.
+
+    If the photo shop is running, it also shows where the pictures and the orders are, and what visitors get.
 
     It takes the arguments of `LivePicture`.
 

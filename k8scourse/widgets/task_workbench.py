@@ -8,7 +8,7 @@ import time
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import asdict, replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
@@ -24,7 +24,10 @@ from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.views.live.scene import News
+from k8scourse.views.live.wording import as_sentence
 from k8scourse.widgets.base import Message
+from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import PANELS, LivePanel
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
@@ -32,6 +35,7 @@ if TYPE_CHECKING:
     from k8scourse.widgets.shop_picture import Finale
 
 _FINALE = "Finale"
+_Occasion = Literal["opened", "checked", "solved"]
 
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
@@ -89,10 +93,14 @@ class TaskWorkbench(BaseWorkbench):
         self._solution: Message | None = None
         self._answer: Message | None = None
         self._answer_signature: object = None
+        # A new task shows its problem at once, and every task shows the recovery when it is solved.
+        self._due_test: _Occasion | None = None if has_work(attempt.journal.actions) else "opened"
+        self._was_solved = attempt.setting("solved", bool)
         attempt.terminal_check = self._check_for_terminal
         if attempt.setting("solved", bool) and not self._is_timed:
             self._check({})
             self._has_feedback = False
+            self._due_test = None
         known = {**PANELS, _FINALE: self._finale} if self._finale else PANELS
         panels = {title: known[title] for title in self._panel_titles() if title in known}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
@@ -114,7 +122,8 @@ class TaskWorkbench(BaseWorkbench):
             if self._live_check is not None:
                 state["task"]["summary"] = self._finale.progress
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
-        state["stale"] |= self._needs_live_check() or self._answer_signature != self._cell_signature()
+        state["stale"] |= self._needs_live_check() or self._is_test_due()
+        state["stale"] |= self._answer_signature != self._cell_signature()
         state["versions"]["answer"] = self._answer and self._answer["version"]
         if self._answer is not None and known.get("answer") != self._answer["version"]:
             state["answer"] = self._answer
@@ -193,10 +202,25 @@ class TaskWorkbench(BaseWorkbench):
     def _update_in_background(self) -> None:
         if self.panels.is_stale(self.cluster):
             super()._update_in_background()
+        elif self._is_test_due():
+            self._play_test()
         elif self._needs_live_check():
             self._continue_live_check()
         else:
             self._update_answer()
+
+    def _is_test_due(self) -> bool:
+        return self._due_test is not None and self.attempt.result is not None
+
+    def _play_test(self) -> None:
+        occasion, self._due_test = self._due_test, None
+        picture = self.panels.widget
+        if not isinstance(picture, LivePicture) or self._is_timed or not (test := self.attempt.record_test()):
+            return
+        verdict = News("**The test passed.**", cause=test.goal.text)
+        if test.result.verdict == "failed":
+            verdict = News("**The test failed.**", cause=as_sentence(test.result.found))
+        picture.play_test(test.moments, verdict, interrupts=occasion == "checked")
 
     def _continue_live_check(self) -> None:
         if self._live_check is None or self._checked_work != self._work_signature():
@@ -236,6 +260,7 @@ class TaskWorkbench(BaseWorkbench):
         self._live_check = None
         self._checked_work = self._work_signature()
         self._has_feedback = True
+        self._due_test = "checked"
         result = self.attempt.check()
         goals = zip(self.attempt.instance.goals, result.goals, strict=True)
         if not self._is_timed and any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
@@ -257,6 +282,9 @@ class TaskWorkbench(BaseWorkbench):
         if attempt.result is not None:
             problems = problems_of(attempt.task, attempt.session, attempt.result)
             self._problems = [problem._asdict() for problem in problems]
+            if attempt.result.complete and not self._was_solved:
+                self._due_test = self._due_test or "solved"
+            self._was_solved = attempt.result.complete
         self._update_answer()
 
     def _start_over(self, _message: Message) -> None:

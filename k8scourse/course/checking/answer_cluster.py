@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from k8scourse.analysis.explain.checks import CHECKS
 from k8scourse.api import Cluster
@@ -29,6 +29,13 @@ if TYPE_CHECKING:
     from k8scourse.scenario.context import ScenarioContext
 
 
+class Moment(NamedTuple):
+    """A state in a goal's test, with a caption in Markdown."""
+
+    caption: str
+    cluster: Cluster
+
+
 class AnswerBackend(ClusterBackend):
     """A cluster backend without host access, because an untrusted answer may name any file on the grading machine."""
 
@@ -42,6 +49,8 @@ class AnswerBackend(ClusterBackend):
         """The storage keys of the objects that the learner has created."""
         self.pending_phase: PollingPhase | None = None
         """The polling phase to apply when load first arrives. None once applied, or if not needed."""
+        self.moments: list[Moment] | None = None
+        """What the action `show` has kept, or None unless a test is being recorded."""
 
     @classmethod
     def with_max_steps(cls, config: Mapping[str, Any], max_steps: int) -> Self:

@@ -8,7 +8,7 @@ counted in simulation steps.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
@@ -179,10 +179,15 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
         checked.append(known[work])
         if known[work].evaluation.is_solved:
             break
-    best = max(reversed(checked), key=lambda work: work.evaluation.earned)
+    best = best_work(checked)
     if snapshot is None:
         return best.evaluation
     return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
+
+
+def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
+    """Return the checkpoint that counts: the one with the most points, or the latest of equal ones."""
+    return max(reversed(list(checked)), key=lambda work: work.evaluation.earned)
 
 
 def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:

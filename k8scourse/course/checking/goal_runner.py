@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import NamedTuple, TypeVar
 
-from k8scourse.course.checking.answer_cluster import AnswerBackend
+from k8scourse.course.checking.answer_cluster import AnswerBackend, Moment
 from k8scourse.course.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PHASES, PollingPhase, first_load, has_loops
@@ -106,6 +106,15 @@ class GoalRunner:
             if not has_load:
                 break
         return GoalResult(goal.id, "passed", goal.points, goal.explanation)
+
+    def record(self, goal: Goal) -> list[Moment]:
+        """Run a goal's test again, and return the moments that it shows. A step that fails ends the test."""
+        backend = self.final_state.fork()
+        backend.moments = []
+        if backend.cluster.view.visitors is None:  # Milestones are checked without them.
+            backend.cluster.control.set_visitors(backend.cluster.view.config.visitors)
+        self._run_goal_actions(backend, goal.do, goal.expect)
+        return backend.moments
 
     def _with_repairs(self, goal: Goal, failed: GoalResult) -> GoalResult:
         """Give a goal that is not met an equal share of its points for each fault that is repaired."""

@@ -14,8 +14,8 @@ from IPython.display import display
 
 from k8scourse.api import Cluster
 from k8scourse.course.learner.lesson_folder import LessonFolder
+from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
 from k8scourse.course.learner.namespace import import_names_on_use
-from k8scourse.course.learner.notebook import new_cluster
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.workspace import Workspace
 from k8scourse.kube.kubectl import Output
@@ -45,7 +45,8 @@ class ClusterMagics(Magics):
         The configuration is a YAML flow mapping with the arguments of `new_cluster`, such as `{nodes: 2}`.
         Containers take a few seconds to start, unless it sets `start_delays: false`. `panels` names the pictures
         beside the lesson, such as `[Storage, Cluster]`. `incident: [NUMBER, TOPIC, ...]` starts from the broken
-        shop of that `Incident`.
+        shop of that `Incident`. Without a configuration, a lesson of the course opens as its file in
+        `exercises/CHAPTER/lessons` says.
         """
         folder, _, configuration = line.strip().partition(" ")
         try:
@@ -53,12 +54,10 @@ class ClusterMagics(Magics):
             options = documents[0].value if documents else None
             if not folder or not isinstance(options, Mapping) or "workspace" in options:
                 raise UsageError("usage: %lesson FOLDER [CONFIGURATION], for example: %lesson demo/pods {nodes: 2}")
-            self.panels = list(options.get("panels", ()))
-            self.hides_causes = "incident" in options
-            cluster = lesson_cluster(folder, options)
-            if isinstance(cluster.workspace, LessonFolder):
-                cluster.workspace.begin_run()
-            self._ipython.user_ns["cluster"] = cluster
+            start = lesson_start(folder, options)
+            self.panels = list(start.options.get("panels", ()))
+            self.hides_causes = "incident" in start.options
+            self._ipython.user_ns["cluster"] = lesson_cluster(folder, start)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
 
@@ -127,25 +126,6 @@ class ClusterMagics(Magics):
         if cluster is None:
             raise UsageError("this notebook has no cluster yet: run the first code cell of the lesson")
         return cluster
-
-
-def lesson_cluster(folder: str, options: Mapping[str, Any]) -> Cluster:
-    """Create the cluster that a `%lesson` line describes. Raises ValueError if the options are invalid."""
-    settings = {key: value for key, value in options.items() if key != "panels"}
-    if "incident" not in settings:
-        settings.setdefault("start_delays", True)
-        return new_cluster(folder, **settings)
-
-    from k8scourse.course.learner.practice_exam import Incident  # Imported on first use, to keep startup fast.
-
-    match settings.pop("incident"):
-        case [int(number), *topics] if settings.keys() <= {"visitors"}:
-            incident = Incident(number, *map(str, topics), **settings)
-        case _:
-            raise ValueError("write `incident: [NUMBER, TOPIC, ...]`, and combine it only with visitors and panels")
-    cluster = new_cluster(folder)
-    cluster.restore(incident.cluster)
-    return cluster
 
 
 @contextmanager

@@ -34,13 +34,18 @@ class LessonFolder(HostWorkspace):
         self.starting_files: Mapping[str, str] = {}
         """The files with which the lesson opens. A manifest cell highlights how it differs from them."""
 
-    def begin_run(self) -> None:
+    def begin_run(self, starting_files: Mapping[str, str]) -> None:
         """Let the next cell start without the unedited files that cells have written so far.
 
         They come from later cells or from an older version of the lesson, and would change what commands do.
         Until a cell runs, they stay available to a learner who has come back to type in the terminal.
+        *starting_files* are written wherever the folder has no file of that name, now and for the next cell.
         """
-        self._has_earlier_run = self._record.is_file()
+        has_earlier_run = self._record.is_file()
+        self.starting_files = starting_files
+        with self.running_cell():
+            self._write_starting_files()
+        self._has_earlier_run = has_earlier_run
 
     def is_edited(self, path: str) -> bool:
         """Return whether *path* is a file with content that no cell wrote."""
@@ -53,11 +58,12 @@ class LessonFolder(HostWorkspace):
     @contextmanager
     def running_cell(self) -> Iterator[dict[str, str]]:
         """Attribute all writes to a cell. Yields the name of the copy of each edited file that is overwritten."""
-        if self._has_earlier_run:
-            self._has_earlier_run = False
-            self._set_aside_written_files("/")
         self._backups = {}
         try:
+            if self._has_earlier_run:
+                self._has_earlier_run = False
+                self._set_aside_written_files("/")
+                self._write_starting_files()
             yield self._backups
         finally:
             self._backups = None
@@ -72,6 +78,11 @@ class LessonFolder(HostWorkspace):
         if not self._was_written(path, content):
             with self._record.open("a", encoding="utf-8") as record:
                 record.write(f"{_version_hash(self.absolute(path), content)}\n")
+
+    def _write_starting_files(self) -> None:
+        for name, text in self.starting_files.items():
+            if self.kind(f"/{name}") is None:
+                self.write_text(f"/{name}", text)
 
     def _set_aside_written_files(self, directory: str) -> None:
         for name in self.listdir(directory):

@@ -132,6 +132,11 @@ class Goal:
     """From where to look to what to change."""
     causes: tuple[Cause, ...] = ()
 
+    @property
+    def is_shown(self) -> bool:
+        """Whether the picture can play the test."""
+        return any("show" in action.value for action in self.do)
+
 
 @dataclass(frozen=True, slots=True)
 class TaskInstance:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse.course.tasks.faults import fault_names
 from k8scourse.course.tasks.model import DEFAULT_PARTS
-from k8scourse.course.tasks.solution import as_text, goal_id, has_files
+from k8scourse.course.tasks.solution import SOLUTION_KEYS, as_text, goal_id, has_files
 from k8scourse.course.tasks.variants import FAULT, UnknownVariableError, choose_variant, substitute_variables
 from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario import grammar
@@ -38,12 +38,16 @@ def is_private_exam(content: Content) -> bool:
     return "manifest" in content or any("manifest" in goal for goal in content.get("goals", ()))
 
 
-def task_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
-    """Return the errors in a task. Its keys are compared with each other only if each is valid by itself."""
+def key_violations(content: Content) -> list[Violation]:
+    """Return the errors in single keys of a task, as it is written."""
     if "hints" in content:
         return [Violation(("hints",), True, "belongs to a goal; expected `hints` in each goal that they help with")]
-    if violations := _schema_violations(content):
-        return violations
+    return _schema_violations(content) or list(_missing_stage(content))
+
+
+def consistency_violations(content: Content, *, has_notebook: bool) -> list[Violation]:
+    """Return the errors between the keys of a task, each of which is valid. Its stage must be written out."""
+    violations = []
     if "topics" in content:
         return list(_unused_keys(content, (), _EXAM_KEYS))
     if is_private_exam(content):
@@ -85,6 +89,15 @@ def _schema_violations(content: Content) -> list[Violation]:
             remedy = "YAML reads the names y, n, yes, no, on and off as booleans, so rename such a variable"
         return [Violation(_unknown_variable_path(content, values), False, f"{error}; {remedy}")]
     return grammar.violations(filled, _validator())
+
+
+def _missing_stage(content: Content) -> Iterator[Violation]:
+    if "stage" in content:
+        return
+    for path, value in all_fields(content):
+        is_file_edit = path[-2:-1] == ("files",) and isinstance(value, Mapping)
+        if path in (("changes",), ("prepare",)) or (is_file_edit and path[0] in ("files", *SOLUTION_KEYS)):
+            yield Violation(path, True, "refers to a stage; expected `stage` with its name")
 
 
 def _fault_violations(faults: Sequence[Content]) -> Iterator[Violation]:

@@ -34,7 +34,7 @@ def count_orders(cluster: BaseCluster) -> Orders:
     applications = cluster.view.component(Kubelet).tools.processes.applications
     waiting = 0
     printed = 0
-    for pod in running_pods(cluster.view.informers.list("pods", NAMESPACE), "redis"):
+    for pod in running_pods(cluster.view.informers.list("pods"), "redis"):
         if lists := applications.lists_of(pod):
             waiting += lists.length(WAITING)
             printed += lists.length(PRINTED)

@@ -14,7 +14,10 @@ from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
 @action("start_visitors")
 def start_visitors(context: ScenarioContext, url: str) -> None:
     """Send requests from now on, in place of any earlier visitors."""
-    answer_backend(context).cluster.control.set_visitors(VisitorsConfig(url, is_watched=False))
+    backend = answer_backend(context)
+    # A picture shows the starting state and the recorded tests, but not the forks on which goals are checked.
+    is_watched = backend.cluster is backend.start or backend.moments is not None
+    backend.cluster.control.set_visitors(VisitorsConfig(url, is_watched=is_watched))
 
 
 @expectation("failed_requests")

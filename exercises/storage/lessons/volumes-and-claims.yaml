@@ -1,0 +1,3 @@
+stage: gallery
+cluster: {nodes: 1}
+panels: [Storage, Cluster]

@@ -1,0 +1,50 @@
+title: Before the reinstallation
+variables:
+  count: [4, 2, 7]
+task: >-
+  Tonight, your colleague will reinstall Redis, and will delete the claim `orders` with it. That disk has the shop's only record of
+  $(count) printed orders, and it was created long before anyone thought of reclaim policies.
+stage: orders-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
+setup: [{order_prints: $(count)}, {run: 30s}]
+opening: [kubectl get pvc orders]
+rules:
+  allow: [{kind: PersistentVolume}, {kind: StorageClass}, {kind: Pod}]
+goals:
+- goal: The $(count) orders are still on a volume after Redis and its claim are deleted.
+  feedback: Compare `VOLUME` in `kubectl get pvc` with `RECLAIM POLICY` in `kubectl get pv`.
+  causes:
+  - when: [{field: {kind: StorageClass, name: standard, path: reclaimPolicy, equals: Retain}}]
+    text: >-
+      The disk was deleted with its claim. Your new policy in the class `standard` applies only to future volumes. This one has kept the
+      policy that it copied when it was created.
+  do:
+  - show: The shop has printed **$(count) orders**.
+  - shell: kubectl delete deployment redis --ignore-not-found; kubectl delete pvc orders --ignore-not-found --wait=false; sleep 40
+  - show: Your colleague deletes **Redis** and the claim **orders**.
+  expect: [{on_volume: {orders: $(count)}}]
+  hints:
+  - A class affects only new disks. Which object has the policy of this one?
+  - Run `kubectl edit pv NAME` for the volume of the claim `orders`, and change `persistentVolumeReclaimPolicy`.
+takeaway: >-
+  The claim was deleted, and the disk stayed, with its $(count) orders. You changed the volume itself, because a class has no influence on a
+  disk that already exists.
+solution: |
+  volume=$(kubectl get pvc orders -o jsonpath='{.spec.volumeName}')
+  kubectl patch pv $volume -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
+walkthrough:
+- diagnose: The volume of the claim `orders` would be deleted with it.
+  run: kubectl get pv
+  shows: Delete*default/orders
+- fix: Change the policy in that volume. The first line only looks up its name.
+- verify: The volume is retained from now on.
+  run: kubectl get pv
+  shows: Retain*default/orders
+wrong_answers:
+- replace: [pvc orders, pvc pictures]
+  fails: [1]
+  misconception: One volume's policy protects the others of its class.
+- answer: kubectl get storageclass standard -o yaml | sed s/Delete/Retain/ | kubectl replace --force -f -
+  fails: [1]
+  misconception: A volume follows the policy of its class.

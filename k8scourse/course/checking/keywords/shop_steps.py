@@ -1,0 +1,93 @@
+"""The keywords that check what the photo shop's customers get, and what it has stored (see docs/tasks.md)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from http import HTTPStatus
+from typing import Any
+
+from k8scourse.course.checking.answer_cluster import Moment, answer_backend
+from k8scourse.kube.apiserver.storage import object_key
+from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
+from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
+from k8scourse.scenario.response import ActionResponse
+from k8scourse.views.live.shop import count_orders
+from k8scourse.views.live.storage import stores_of
+
+_PICTURE = re.compile(r"<img alt=")
+
+
+@action("show")
+def show(context: ScenarioContext, caption: str) -> None:
+    """Keep the present state for the picture, if the test is being recorded."""
+    backend = answer_backend(context)
+    if backend.moments is not None:
+        backend.moments.append(Moment(caption, backend.cluster.fork()))
+
+
+@action("order_prints", has_response=True)
+def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
+    """Let the visitors order prints. The action fails if the shop refuses one."""
+    cluster = answer_backend(context).cluster
+    for attempt in range(count):
+        trace = cluster.view.trace_visit("/orders#method=POST&body=picture%3Dalps", attempt)
+        if trace is None:
+            raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
+        if trace.code != HTTPStatus.ACCEPTED:
+            return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1)
+        cluster.control.deliver(trace)
+    cluster.control.settle()
+    return ActionResponse(ok=True, exit_code=0)
+
+
+@expectation("gallery")
+def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
+    """Check that each of the next visitors sees the pictures, whichever Pods serve them."""
+    cluster = answer_backend(context).cluster
+    visits = cluster.view.visits(cluster.now)
+    if not visits or not all(visit.is_answered for visit in visits):
+        return UnmetExpectation("visitors get an error instead of the gallery")
+    seen = min(len(_PICTURE.findall(visit.page)) for visit in visits)
+    return UnmetExpectation(f"visitors see {pluralize(seen, 'picture')} instead of {count}") if seen < count else None
+
+
+@expectation("printed")
+def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
+    """Check how many orders Redis has recorded as printed."""
+    cluster = answer_backend(context).cluster
+    found = count_orders(cluster).printed
+    return UnmetExpectation(f"{found} of {pluralize(count, 'order')} were printed") if found < count else None
+
+
+@expectation("on_volume")
+def on_volume(context: ScenarioContext, counts: Mapping[str, int]) -> UnmetExpectation | None:
+    """Check that one PersistentVolume, bound or not, has the pictures or the orders."""
+    for owner, holdings in stores_of(answer_backend(context).cluster).values():
+        has_all = all(getattr(holdings, name) >= count for name, count in counts.items())
+        if has_all and owner["kind"] == "PersistentVolume":
+            return None
+    return UnmetExpectation(f"no volume has the {' and the '.join(counts)}")
+
+
+@expectation("provisioned")
+def provisioned(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
+    """Check a parameter of a claim's disk. Its class may have been replaced since, which does not change the disk."""
+    view = answer_backend(context).cluster.view
+    name, parameter = argument["claim"], argument["parameter"]
+    claim = view.informers.get(CLAIMS, name, argument.get("namespace", "default"))
+    record = view.store.get(object_key(VOLUMES, "", get_path(claim, "spec.volumeName") or ""))
+    if record is None:
+        return UnmetExpectation(f"the claim `{name}` has no volume")
+    class_key = object_key(CLASSES, "", record.value["spec"].get("storageClassName", ""))
+    storage_class = view.store.at(max(record.create_revision, view.store.oldest)).get(class_key)
+    if storage_class is None:
+        return UnmetExpectation(f"no StorageClass has created the volume of the claim `{name}`")
+    value = get_path(storage_class.value, ("parameters", parameter)) or argument.get("default")
+    if value in argument["one_of"]:
+        return None
+    setting = f"`{parameter}: {value}`" if value else f"no `{parameter}`"
+    return UnmetExpectation(f"the disk of the claim `{name}` was created with {setting}")

@@ -1,0 +1,56 @@
+"""Creates the cluster with which a lesson opens."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from k8scourse.api import Cluster
+from k8scourse.cluster.config import VisitorsConfig
+from k8scourse.course.learner.lesson_folder import LessonFolder
+from k8scourse.course.learner.notebook import new_cluster
+from k8scourse.course.loader import LessonStart, find_lesson_start
+from k8scourse.course.tasks.shop_stage import FIRST_VISITS, ShopStage
+
+
+def lesson_start(folder: str, options: Mapping[str, Any]) -> LessonStart:
+    """Return what a `%lesson` line describes: its *options*, or without any, the file of the course's lesson."""
+    return (None if options else find_lesson_start(folder)) or LessonStart(ShopStage(), dict(options))
+
+
+def lesson_cluster(folder: str, start: LessonStart) -> Cluster:
+    """Create a lesson's cluster with its stage running. Raises ValueError if the options or the stage are invalid."""
+    cluster = _new_cluster(folder, {key: value for key, value in start.options.items() if key != "panels"})
+    if start.stage.commands:
+        _open(start.stage, cluster)
+    if isinstance(cluster.workspace, LessonFolder):
+        cluster.workspace.begin_run(start.stage.files)
+    return cluster
+
+
+def _new_cluster(folder: str, settings: dict[str, Any]) -> Cluster:
+    if "incident" not in settings:
+        settings.setdefault("start_delays", True)
+        return new_cluster(folder, **settings)
+
+    from k8scourse.course.learner.practice_exam import Incident  # Imported on first use, to keep startup fast.
+
+    match settings.pop("incident"):
+        case [int(number), *topics] if settings.keys() <= {"visitors"}:
+            incident = Incident(number, *map(str, topics), **settings)
+        case _:
+            raise ValueError("write `incident: [NUMBER, TOPIC, ...]`, and combine it only with visitors and panels")
+    cluster = new_cluster(folder)
+    cluster.restore(incident.cluster)
+    return cluster
+
+
+def _open(stage: ShopStage, cluster: Cluster) -> None:
+    # The script has the manifests in it, so the lesson starts alike whatever the learner has done to its files.
+    output = cluster.terminal(separate=True).run(stage.script)
+    if not output.ok:
+        raise ValueError(f"the stage does not start: {output.stderr.strip()}")
+    if stage.url:
+        cluster.control.set_visitors(VisitorsConfig(stage.url))
+        cluster.run(FIRST_VISITS)
+    cluster.control.mark_start()
