@@ -1,4 +1,4 @@
-"""The generated parts of the notebooks and the README: navigation links, tables, sums and links to exercises.
+"""The generated parts of the notebooks and the README: navigation, tables, sums, links to exercises and notes on stages.
 
 Each part is recognized by its form, so the text around it is kept, and it survives being moved to another cell.
 """
@@ -13,7 +13,7 @@ from typing import Any
 
 from execute_notebooks import LessonError, read_notebook, serialize_notebook
 
-from k8scourse.course.loader import TaskNotFoundError, find_task
+from k8scourse.course.loader import TaskNotFoundError, find_lesson_start, find_task
 from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_outline
 
 PROJECT_PART = "Project"
@@ -24,6 +24,8 @@ _LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
 _CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
 _CORE_HOURS = re.compile(r"\*\*core path\*\* takes about \w+ hours")
 _ALL_HOURS = re.compile(r"all lessons about \w+ hours")
+_LESSON_LINE = re.compile(r"^%lesson (\S+) *$", re.M)
+_STAGE_NOTE = "<details><summary>What is running</summary>"
 _EXERCISE_LINK = re.compile(r"^- \[.*?\]\(((?:\.\./)+exercises/([\w-]+/[\w-]+)/[^)]+)\)(?: \(\d+ minutes\))?", re.M)
 
 
@@ -83,8 +85,25 @@ def _chapter_page(root: Path, outline: Outline, chapter: Chapter, page: Page) ->
         if not _replace(notebook, _LESSON_TABLES, tables):
             _append(notebook, "lessons", tables)
     _update_exercise_links(notebook, page, root / "exercises")
+    _put_stage_note(notebook, root / "exercises")
     _put_navigation_last(notebook, _navigation(outline, chapter, page))
     return serialize_notebook(notebook, page.file)
+
+
+def _put_stage_note(notebook: Any, exercises: Path) -> None:
+    """Say below the `%lesson` cell what the lesson opens with, and how to create that on a real cluster."""
+    cells = notebook["cells"] = [cell for cell in notebook["cells"] if not cell["source"].startswith(_STAGE_NOTE)]
+    for index, cell in enumerate(cells):
+        line = _LESSON_LINE.search(cell["source"])
+        if line and (start := find_lesson_start(line[1], exercises)):
+            commands = "\n".join(start.stage.commands)
+            text = (
+                f"{_STAGE_NOTE}\n\n{start.stage.about}\n\nThe manifests are in this lesson's folder. "
+                f"To start from the same state on a [real cluster](../real-cluster.ipynb), run:\n\n"
+                f"```sh\n{commands}\n```\n\n</details>"
+            )
+            cells.insert(index + 1, {"cell_type": "markdown", "id": "stage", "metadata": {}, "source": text})
+            return
 
 
 def _lesson_tables(chapter: Chapter) -> str:

@@ -2,8 +2,8 @@
 
     python tools/lesson_stills.py [NOTEBOOK...]
 
-A lesson marks the moment with a Markdown cell that contains only `![still]()`, below the cell whose result it should
-show. This tool replaces that with the link and a description. JupyterLab hides the cell, because it has the picture.
+A lesson marks the moment with a Markdown cell that contains only `![CAPTION]()`, below the cell whose result it should
+show. This tool adds the link. JupyterLab hides the cell, because it has the picture.
 """
 
 from __future__ import annotations
@@ -12,7 +12,6 @@ import argparse
 import re
 import tempfile
 from contextlib import chdir
-from html import unescape
 from pathlib import Path
 from typing import Any
 
@@ -28,7 +27,7 @@ from k8scourse.widgets.bundle import bundle
 from k8scourse.widgets.panels import find_panel
 
 STILLS = ROOT / "notebooks" / "figures" / "stills"
-_STILL = re.compile(r"!\[still\]\(\)|!\[[^\]]*\]\(\.\./figures/stills/[^)]+\)")
+_STILL = re.compile(r"!\[(?P<caption>[^\]]+)\]\((\.\./figures/stills/[^)]+)?\)")
 _STYLE = """
 .k8scourse-widget.k8s-live { width: 790px; height: 390px }
 .k8s-lp-steps, .k8s-raft-buttons { display: none !important }
@@ -63,13 +62,6 @@ def play(shell: Any, cells: list[Any]) -> Any:
     return picture
 
 
-def description(picture: Any) -> str:
-    """Return the alternative text: the last caption, and the first objects of the scene."""
-    caption = unescape(re.sub("<.*?>", "", picture.story[-1]["caption"])) if picture.story else ""
-    objects = "; ".join(" ".join(line.split()) for line in picture.describe().splitlines()[:10])
-    return re.sub(r'[][<>*`"$\\]', "", f"{caption} The picture shows: {objects}.".strip())
-
-
 def update(path: Path, shell: Any, page: Page) -> None:
     """Take the still of one lesson, if it marks a moment."""
     notebook = read_notebook(path)
@@ -81,7 +73,7 @@ def update(path: Path, shell: Any, page: Page) -> None:
     page.evaluate(_DRAW, {"story": picture.story[-1:], "present": {**picture.present, "invitation": ""}, "preview": {}})
     name = f"{path.parent.name[:2]}-{path.stem.partition('-')[2]}.png"
     page.locator(".k8s-live").screenshot(path=STILLS / name)
-    cells[index]["source"] = f"![{description(picture)}](../figures/stills/{name})"
+    cells[index]["source"] = _STILL.sub(rf"![\g<caption>](../figures/stills/{name})", cells[index]["source"])
     store(path, serialize_notebook(notebook, str(path)))
     picture.close()
     print(name, flush=True)

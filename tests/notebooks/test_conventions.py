@@ -17,7 +17,7 @@ from course_index import outdated_files
 from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.review_schedule import review_seed
-from k8scourse.course.loader import exercise_ids, find_task, task_ids
+from k8scourse.course.loader import exercise_ids, find_lesson_start, find_task, task_ids
 from k8scourse.course.outline import Chapter, course_notebooks, course_outline, unmet_needs
 from k8scourse.course.tasks.variants import SELF_STUDY
 
@@ -231,5 +231,7 @@ def test_each_lesson_can_start_in_a_fresh_kernel(path: Path) -> None:
             assert not missing, f"Define {missing} first (%lesson defines `cluster`):\n{code}"
         text = "\n".join(cells)
         written = re.findall(r"(?:%%manifest|>) (\S+\.yaml)", text)
+        for name in re.findall(r"^%lesson (\S+) *$", text, re.M):
+            written += start.stage.files if (start := find_lesson_start(name)) else ()
         missing = set(re.findall(r"-f ([\w./-]+\.yaml)", text)) - set(written)
         assert not missing, f"Add a %%manifest cell for {missing}, or correct the file name."

@@ -77,10 +77,8 @@ solution:
       provisioner: ebs.csi.aws.com
       parameters:
         type: gp3
-        encrypted: "true"
-      reclaimPolicy: Delete
+      reclaimPolicy: Retain
       volumeBindingMode: WaitForFirstConsumer
-      allowVolumeExpansion: true
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -111,10 +109,8 @@ solution:
       provisioner: ebs.csi.aws.com
       parameters:
         type: st1
-        encrypted: "true"
       reclaimPolicy: Retain
       volumeBindingMode: WaitForFirstConsumer
-      allowVolumeExpansion: true
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim

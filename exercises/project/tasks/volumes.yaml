@@ -1,47 +1,72 @@
 title: Keep the data
 minutes: 20
 task: |
-  Run `kubectl delete pods -l app=albums`, and watch the gallery. Both `albums` and Redis keep their data in `/data`. The StorageClass `shared` provides a network file system, and the driver `ebs.csi.aws.com` provides disks. To upload the pictures again, run:
+  `albums` and Redis both keep their data in `/data`. Give them the claims `pictures` and `orders`, and write these in `shop/storage.yaml`.
+
+  This cluster has no default class. Its class `shared` provides network file systems, and the driver `ebs.csi.aws.com` can create disks. Check uploads the pictures itself. To see them in your own cluster, run:
 
   `kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples`
 files:
   shop/storage.yaml: ""
 goals:
-- goal: The claim `pictures` has the class `shared`, and Pods on several nodes can write to it.
-  expect:
-  - field: {kind: PersistentVolumeClaim, namespace: shop, name: pictures, path: spec.storageClassName, equals: shared}
-  - field: {kind: PersistentVolumeClaim, namespace: shop, name: pictures, path: status.accessModes, includes: ReadWriteMany}
-  hints: ["The access mode is `ReadWriteMany`. To change a claim, delete it and apply the file again."]
 - goal: The gallery keeps its pictures when `albums` moves to another node.
   feedback: Upload the pictures, and read `kubectl logs deployment/albums`.
   do:
-  - shell: kubectl cordon `kubectl get pods -n shop -l app=albums -o jsonpath='{.items[0].spec.nodeName}'`
-  - kubectl: delete pods -n shop -l app=albums
+  - start_visitors: http://web.shop
+  - show: The photographer has uploaded the pictures.
+  - shell: |
+      kubectl cordon $(kubectl get pods -n shop -l app=albums -o jsonpath='{.items[*].spec.nodeName}' | cut -d ' ' -f 1) || true
+      kubectl delete pods -n shop -l app=albums
   - run: 1m
-  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
-  expect: [{output: {contains: "Pictures: alps"}}]
-  hints: ["Mount the claim at `/data`.", "The shop runs as the user 10001. `fsGroup: 10001` in the Pod's `securityContext` lets it write to a new volume."]
-- goal: The claim `orders` has your own class `fast-storage`, with disks of the type `gp3`.
+  - show: The Pod of **albums** is replaced by one on another node.
+  expect: [{gallery: 6}]
+  hints:
+  - Write the claim `pictures`, and mount it at `/data` in `shop/albums.yaml`.
+  - "The shop runs as the user 10001. `fsGroup: 10001` in the Pod's `securityContext` lets it write to a new volume."
+- goal: Pods on several nodes can use the claim `pictures` at once, so that `albums` can have a second replica.
+  after: [1]
+  feedback: Compare `ACCESS MODES` in `kubectl get pvc` with what two nodes need.
   expect:
-  - field: {kind: StorageClass, name: fast-storage, path: parameters.type, equals: gp3}
-  - field: {kind: PersistentVolumeClaim, namespace: shop, name: orders, path: spec.storageClassName, equals: fast-storage}
-  hints: ["The type belongs under `parameters`. A disk supports only `ReadWriteOnce`."]
-- goal: The orders survive when an update moves Redis to another node.
-  after: [3]
+  - field: {kind: PersistentVolumeClaim, namespace: shop, name: pictures, path: status.accessModes, includes: ReadWriteMany}
+  hints:
+  - A disk is attached to one node at a time. Which class provides something else?
+  - "Use the class `shared` and the access mode `ReadWriteMany`. To change the claim in your own cluster, select **Undo** until it is gone."
+- goal: The orders survive an update that moves Redis to another node.
+  feedback: Redis needs a claim at `/data`, and its old Pod must let go of the disk.
   do:
-  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
+  - start_visitors: http://web.shop
+  - order_prints: 3
   - run: 1m
-  - shell: kubectl cordon `kubectl get pods -n shop -l app=redis -o jsonpath='{.items[0].spec.nodeName}'`
-  - kubectl: rollout restart -n shop deployment/redis
-  - kubectl: rollout status -n shop deployment/redis --timeout=2m
-  - run: 10s
-  - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
+  - show: Customers order **3 prints**, and get them.
+  - shell: |
+      kubectl cordon $(kubectl get pods -n shop -l app=redis -o jsonpath='{.items[0].spec.nodeName}')
+      kubectl rollout restart -n shop deployment/redis
+  - run: 1m
+  - show: Redis is updated, and its new Pod has to run on **another node**.
   expect:
-  - output: {contains: 1 printed}
-  - field: {kind: PersistentVolumeClaim, namespace: shop, name: orders, path: status.phase, equals: Bound}
-  hints: ["A disk is attached to one node at a time, so the old Pod must stop before the new one can start.", "Mount the claim at `/data`, and give the Deployment the strategy `Recreate`."]
-takeaway: Pictures and orders now outlive the Pods that store them.
-panels: [Shop, Storage, Cluster]
+  - count: {kind: Pod, namespace: shop, selector: app=redis, equals: 1}
+  - printed: 3
+  hints:
+  - Write a class and the claim `orders`, and mount the claim at `/data` in `shop/redis.yaml`.
+  - The old Pod must stop before the new one can have the disk. Give the Deployment the strategy `Recreate`.
+- goal: The claim `orders` has an SSD.
+  after: [3]
+  feedback: No class in this cluster provides disks yet, so write one.
+  expect:
+  - field: {kind: PersistentVolumeClaim, namespace: shop, name: orders, path: "metadata.annotations['volume.kubernetes.io/storage-provisioner']", equals: ebs.csi.aws.com}
+  - provisioned: {claim: orders, namespace: shop, parameter: type, default: gp3, one_of: [gp3, gp2, io1, io2]}
+  hints: ["Write a StorageClass with the provisioner `ebs.csi.aws.com` and the `type` `gp3`, and name it in the claim."]
+- goal: That disk would survive the deletion of its claim.
+  after: [4]
+  feedback: Look at `RECLAIM POLICY` in `kubectl get pv`.
+  do:
+  - shell: kubectl get pv $(kubectl get pvc -n shop orders -o jsonpath='{.spec.volumeName}') -o jsonpath='{.spec.persistentVolumeReclaimPolicy}'
+  expect: [{output: {stdout: Retain}}]
+  hints: ["The goals apply your files to a new cluster, so here it is enough to set the `reclaimPolicy` of your class."]
+takeaway: >-
+  Pictures and orders now outlive their Pods and their nodes. Neither Deployment names a disk, so on another cloud, only your class would
+  have to change.
+panels: [Storage, Shop, Cluster]
 solution:
   files:
     shop/albums.yaml: |
@@ -138,10 +163,8 @@ solution:
       provisioner: ebs.csi.aws.com
       parameters:
         type: gp3
-        encrypted: "true"
-      reclaimPolicy: Delete
+      reclaimPolicy: Retain
       volumeBindingMode: WaitForFirstConsumer
-      allowVolumeExpansion: true
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -179,8 +202,11 @@ walkthrough:
   shows: Bound
 wrong_answers:
 - replace: ["mountPath: /data", "mountPath: /mnt"]
-  fails: [2, 4]
+  fails: [1, 3]
   misconception: A volume keeps the data wherever it is mounted.
 - replace: ["Recreate", "RollingUpdate"]
-  fails: [4]
+  fails: [3]
   misconception: Two nodes can share a disk during an update.
+- replace: ["reclaimPolicy: Retain", "reclaimPolicy: Delete"]
+  fails: [5]
+  misconception: A persistent volume outlives its claim.

@@ -111,8 +111,6 @@ class GoalRunner:
         """Run a goal's test again, and return the moments that it shows. A step that fails ends the test."""
         backend = self.final_state.fork()
         backend.moments = []
-        if backend.cluster.view.visitors is None:  # Milestones are checked without them.
-            backend.cluster.control.set_visitors(backend.cluster.view.config.visitors)
         self._run_goal_actions(backend, goal.do, goal.expect)
         return backend.moments
 

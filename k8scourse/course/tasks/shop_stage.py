@@ -91,7 +91,8 @@ class ShopStage:
 
 def stage_of(definition: Mapping[str, Any], milestones: Mapping[str, Mapping[str, Any]]) -> ShopStage:
     """Return the stage that an entry of `FILE` describes, given the content of the milestones that it names."""
-    files = dict(definition.get("platform", {}))
+    # Classes and claims come first, so that no Pod begins with a warning that one is missing.
+    files = {**definition.get("platform", {}), **dict.fromkeys(definition.get("changes", ()), "")}
     for slug, names in definition["from"].items():
         reference = {**milestones[slug].get("files", {}), **milestones[slug]["solution"]["files"]}
         files |= {name: reference[f"shop/{name}"] for name in names}

@@ -9,7 +9,7 @@ assignments:
     tasks: [concepts, concepts/write-a-job, concepts/choose-a-workload, project/front-page, project/safe-updates]
   tuesday:   # scheduling and storage
     chapters: [annotations, taints, storage]
-    tasks: [annotations, taints/*, storage, storage/follow-the-disk, storage/protect-before-deleting, project/routing, project/gpu-node, project/volumes]
+    tasks: [annotations, taints/*, storage, storage/follow-the-disk, project/routing, project/gpu-node, project/volumes]
   wednesday:   # security
     chapters: [network-policies, rbac]
     tasks: [network-policies/*, rbac/*, project/policies, project/deployer]
