@@ -373,10 +373,11 @@ class ControlPlane:
         return self.raft or (self.etcd.group if self.etcd.is_replicated else None)
 
     @property
-    def side_revisions(self) -> tuple[int, int]:
-        """Counters for what changes without a write to the store: built images, and Raft."""
+    def side_state(self) -> object:
+        """A value that differs after a change outside the store: to images, Raft, etcd, any disk, or the kubeconfig."""
         group = self.consensus
-        return self.images_revision, group.revision if group else 0
+        counters = self.images_revision, group and group.revision, self.etcd_backend.side_state
+        return counters, self._disks.contents(), self.kube_config().copy()
 
     @property
     def has_built_images(self) -> bool:

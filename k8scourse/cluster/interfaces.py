@@ -125,8 +125,8 @@ class ClusterView(Protocol):
         ...
 
     @property
-    def side_revisions(self) -> tuple[int, int]:
-        """Counters for what changes without a write to the store: built images, and Raft."""
+    def side_state(self) -> object:
+        """A value that differs after a change outside the store: to images, Raft, etcd, any disk, or the kubeconfig."""
         ...
 
     @property

@@ -137,7 +137,7 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     if is_private_exam(content):
         return _load_private_exam(path, document, identity, strict=strict)
     if not has_notebook and (chapter / project.FILE).is_file():
-        content = _read_milestone(path, chapter) or content
+        content = _read_milestone(path, chapter)
     # Handouts are made from `raw`, so the answers are kept apart from it.
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
@@ -252,12 +252,14 @@ def read_manifest(path: FilePath) -> list[dict[str, Any]]:
     return [document.value for document in documents]
 
 
-def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any] | None:
-    """Return the complete content of a milestone, or None for a task that the project does not list."""
+def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
+    """Return the complete content of a milestone."""
     shared = _read(folder / project.FILE)[1].value
     slugs = list(shared.get("milestones", ()))
     if path.stem not in slugs:
-        return None
+        raise _invalid(
+            folder / project.FILE, 1, "", "milestones", f"lacks {path.stem}; expected every task of the project"
+        )
     slugs = slugs[: slugs.index(path.stem) + 1]
     return project.milestone_content(
         shared, {f"{folder.name}/{slug}": _read(path.with_stem(slug))[1].value for slug in slugs}

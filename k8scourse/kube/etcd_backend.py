@@ -48,6 +48,10 @@ class ControlPlaneHosts(Protocol):
         """Run an etcdctl or etcdutl command line on *host*. *locate* maps its paths to paths in *disk*."""
         ...
 
+    def file_versions(self) -> object:
+        """Return a value that differs after any change to the machines' system files."""
+        ...
+
     def schedule_sync(self) -> None:
         """Restart the processes that need it, after a change in etcd."""
         ...
@@ -68,6 +72,7 @@ class ClusterEtcd:
         self.api_problem = ""
         """Why no API server is running, if the static Pods are stopped or misconfigured."""
         self._guard: EtcdctlGuard | None = None
+        self._tool_runs = 0
         etcd.encode = self.encode
         etcd.lease_of = self.lease_of
         etcd.listeners.append(self._on_direct_write)
@@ -82,6 +87,14 @@ class ClusterEtcd:
     def hosts(self) -> ControlPlaneHosts | None:
         """The control plane machines, if an addon simulates them."""
         return self._engine.services.find(ControlPlaneHosts)
+
+    @property
+    def side_state(self) -> object:
+        """A value that differs after a change to a machine's files, and after each run of etcdctl or etcdutl.
+
+        Those tools change much that has no revision, such as members, alarms, leases and snapshots.
+        """
+        return self._tool_runs, self.hosts and self.hosts.file_versions()
 
     def _suspend_components(self) -> None:
         """Suspend everything that needs the API."""
@@ -124,6 +137,7 @@ class ClusterEtcd:
 
     def run_tool(self, tool: str, words: Sequence[str], run: Callable[[], Output]) -> Output:
         """Call *run* for the command line *words*, unless a guard refuses it. etcdutl changes only files."""
+        self._tool_runs += 1
         return self._guard(words, run) if self._guard and tool == "etcdctl" else run()
 
     # Restoring

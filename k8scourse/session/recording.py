@@ -265,7 +265,7 @@ class Sandbox(Recording):
 
     def _state(self) -> object:
         cluster = self._cluster
-        return cluster.revision, cluster.now, cluster.view.side_revisions, self.session.files.texts()
+        return cluster.revision, cluster.now, cluster.view.side_state, self.session.files.texts()
 
     def _new_session(self, _actions: list[Action]) -> Session:
         if self._has_session:

@@ -155,7 +155,8 @@ class Session:
 
     def _state(self) -> object:
         """Return a value that differs after a command that can be undone."""
-        return self.cluster.revision, self.cluster.now, self.cluster.view.side_revisions, self.files.version
+        cluster = self.cluster
+        return cluster.revision, cluster.now, cluster.view.side_state, self.files.version, self.terminal.settings
 
     def _finish_command(self, command: Step) -> str:
         """Return text to print after a command has ended."""

@@ -32,8 +32,8 @@ _RESTORED = News(
     "**etcd** started from other data, such as a restored snapshot.",
     cause="The cluster is what etcd stores: the objects in that data are back, and all later changes are lost.",
 )
-_MS_PER_CHARACTER = 30
-_MIN_TEST_MS = 1800
+_MS_PER_CHARACTER = 38
+_MIN_TEST_MS = 2500
 """Each step of a test stays long enough to read its caption and to look at the picture."""
 _TEST_HEADING = element("div", element("b", "Test"), " on a copy of your cluster", class_="k8s-lp-test")
 _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
@@ -42,7 +42,7 @@ _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 def unstored_state(cluster: Cluster) -> object:
     """Return a value that changes when a picture has news although no object was written."""
     view = cluster.view
-    return view.side_revisions, view.access_checks, view.api_problem, view.journal.end
+    return view.side_state, view.access_checks, view.api_problem, view.journal.end
 
 
 class LivePicture(CourseWidget):

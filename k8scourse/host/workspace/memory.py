@@ -22,6 +22,9 @@ class MemoryWorkspace(Workspace):
         files: The initial content by path. Parent directories are created.
         base: A workspace that serves downloads and the files that were not changed here. It is never written to.
 
+    Attributes:
+        version: The number of changes to this copy.
+
     Example:
         >>> cluster = Cluster(workspace=MemoryWorkspace({"settings.txt": "debug"}))
         >>> print(cluster.kubectl("create configmap settings --from-file=settings.txt"), end="")
@@ -30,6 +33,7 @@ class MemoryWorkspace(Workspace):
 
     def __init__(self, files: Mapping[str, str | bytes] | None = None, *, base: Workspace | None = None) -> None:
         self._base = base
+        self.version = 0
         self._entries: dict[str, bytes | _Marker] = {} if base else {"/": _Marker.DIRECTORY}
         for path, content in (files or {}).items():
             self.makedirs(self.parent(path))
@@ -82,6 +86,7 @@ class MemoryWorkspace(Workspace):
             raise os_error(errno.ENOTEMPTY, path)
         self._announce(path)
         self._entries[self.absolute(path)] = _Marker.REMOVED
+        self.version += 1
 
     def download(self, url: str) -> bytes:
         if self._base is None:
@@ -109,3 +114,4 @@ class MemoryWorkspace(Workspace):
             raise os_error(errno.ENOTDIR if parent else errno.ENOENT, path)
         self._announce(path)
         self._entries[self.absolute(path)] = entry
+        self.version += 1

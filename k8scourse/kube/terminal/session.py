@@ -63,6 +63,12 @@ class TerminalSession:
         return self._current().shell.machine.directory
 
     @property
+    def settings(self) -> object:
+        """A copy of what the shell remembers between commands: its directory, variables, aliases and functions."""
+        shell = self._current().shell
+        return shell.machine.directory, dict(shell.machine.variables), dict(shell.aliases), dict(shell.functions)
+
+    @property
     def running(self) -> bool:
         """Whether a command is still in the foreground. If so, call `poll` regularly."""
         return isinstance(self._request, Wait)

@@ -73,6 +73,7 @@ class StorageStage(Stage):
 
     _stores: Mapping[str, Store] = {}
     _has_visitors = False
+    _has_had_claims = False
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         self._has_visitors = cluster.view.visitors is not None
@@ -111,7 +112,10 @@ class StorageStage(Stage):
             pods_by_node.setdefault(pod["spec"].get("nodeName", ""), []).append(card)
         places = [self._place(name, pods, objects) for name, pods in sorted(pods_by_node.items())]
         columns = [places, _in_order_of([pod for place in places for pod in place.members or () if pod], claims)]
-        columns.append(self._in_classes(_in_order_of(columns[-1], volumes), of_kind("StorageClass"), objects))
+        self._has_had_claims |= bool(claims or volumes)
+        # Until the first claim, the cluster's own default class would only be an unexplained box.
+        classes = [obj for obj in of_kind("StorageClass") if self._has_had_claims or not _is_default(obj)]
+        columns.append(self._in_classes(_in_order_of(columns[-1], volumes), classes, objects))
         return Scene(levels=columns, hint="Pods appear here with their claims and volumes.", style="storage")
 
     def _tags(self, obj: Object) -> list[str]:
@@ -163,13 +167,17 @@ class StorageStage(Stage):
         return replace(self._with_phase(volume, spec["capacity"]["storage"], notes), tags=self._tags(volume))
 
     def _class(self, storage_class: Object) -> Card:
-        notes = [f"{key}: {value}" for key, value in (storage_class.get("parameters") or {}).items() if key == "type"]
+        notes = ["default"] if _is_default(storage_class) else []
+        if disk_type := get_path(storage_class, "parameters.type"):
+            notes.append(disk_type)
         notes.append(f"reclaim: {storage_class['reclaimPolicy']}")
         if storage_class["volumeBindingMode"] == "Immediate":
             notes.append("binding: Immediate")
-        is_default = get_path(storage_class, ("metadata", "annotations", _DEFAULT_CLASS)) == "true"
-        card = card_of(storage_class, "plain", "default" if is_default else "")
-        return replace(card, status="") if self.hides_causes else replace(card, notes=notes)
+        return replace(card_of(storage_class, "plain", ""), notes=() if self.hides_causes else notes)
+
+
+def _is_default(storage_class: Object) -> bool:
+    return get_path(storage_class, ("metadata", "annotations", _DEFAULT_CLASS)) == "true"
 
 
 def _title(obj: Object) -> str:

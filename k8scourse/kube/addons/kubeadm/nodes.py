@@ -119,6 +119,10 @@ class KubeadmNodes(Component, ControlPlaneHosts, ControlPlanePrograms):
         base = workspace if node is self._stacked.nodes[0] else node.disk
         return node.name, NodeWorkspace(base, node.disk, self._file_changed)
 
+    def file_versions(self) -> object:
+        """Implement `ControlPlaneHosts`."""
+        return [node.disk.version for node in self._stacked.nodes]
+
     def _file_changed(self, path: str) -> None:
         if path.startswith("/etc/kubernetes/") or path.endswith(DATABASE_FILES):
             self.schedule_sync()

@@ -229,11 +229,14 @@ def test_independent_goals_are_searched_again_only_after_new_work(
 
 
 def test_a_value_that_the_goal_plants_is_not_mentioned() -> None:
-    task = find_task("project/orders")
-    copied_password = load_solution(task).wrong[1].answer
-    text = str(diagnose(task, copied_password))
-    assert "shop/orders.yaml" in text
-    assert "from-the-secret" not in text
+    task = find_task("project/settings")
+    fixed_title, count = re.subn(
+        r"valueFrom:\s+configMapKeyRef:.*?key: title", "value: Mine", solution_of(task), flags=re.S
+    )
+    assert count == 1
+    text = str(diagnose(task, fixed_title))
+    assert "shop/web.yaml" in text
+    assert "Another title" not in text
 
 
 def test_an_open_edit_is_named_until_it_ends(tmp_path: Path) -> None:

@@ -8,8 +8,55 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.loader import load_solution
+from k8scourse.course.loader import load_solution, load_task
+from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.fieldpath import get_path
+
+CLAIM_TASK = """\
+title: A cheap disk
+task: The Pod `archive` waits for the claim `photos`, which belongs in `claim.yaml`.
+addons: [aws-ebs-csi-driver]
+given:
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: ebs.csi.aws.com}
+- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: cheap}, provisioner: ebs.csi.aws.com}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata: {name: orders-data}
+  spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: archive}
+  spec:
+    containers: [{name: web, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
+    volumes: [{name: data, persistentVolumeClaim: {claimName: photos}}]
+files: {claim.yaml: ""}
+goals:
+- goal: The Pod runs on a cheap disk.
+  expect:
+  - condition: {kind: Pod, name: archive, type: Ready}
+  - field: {kind: PersistentVolumeClaim, name: photos, path: spec.storageClassName, equals: cheap}
+solution:
+  files:
+    claim.yaml: |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: photos
+      spec:
+        storageClassName: cheap
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 1Gi}}
+  run: kubectl apply -f claim.yaml
+"""
+
+
+@pytest.fixture
+def claim_attempt(tmp_path: Path) -> Attempt:
+    path = tmp_path / "storage" / "tasks" / "claim.yaml"
+    path.parent.mkdir(parents=True)
+    path.write_text(CLAIM_TASK, encoding="utf-8")
+    task = load_task(path, strict=True)
+    return Attempt(task, task.variant(SELF_STUDY), tmp_path)
 
 
 def apply_solution(attempt: Attempt, right: str = "", wrong: str = "") -> None:
@@ -25,9 +72,9 @@ def apply_solution(attempt: Attempt, right: str = "", wrong: str = "") -> None:
     attempt.run("sleep 180")
 
 
-def test_the_advice_for_a_bound_claim_leads_to_a_solution(tmp_path: Path) -> None:
-    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
-    apply_solution(attempt, "$(fault.class)", "fast-storage")
+def test_the_advice_for_a_bound_claim_leads_to_a_solution(claim_attempt: Attempt) -> None:
+    attempt = claim_attempt
+    apply_solution(attempt, "cheap", "fast")
     apply_solution(attempt)
     report = attempt.run("course check").stdout
     assert "Undo" in report
@@ -40,9 +87,9 @@ def test_the_advice_for_a_bound_claim_leads_to_a_solution(tmp_path: Path) -> Non
     assert attempt.check().complete
 
 
-def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(tmp_path: Path) -> None:
-    attempt = Attempt.open("storage/claim-both-classes", tmp_path)
-    apply_solution(attempt, "$(claim)", "orders-data")
+def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(claim_attempt: Attempt) -> None:
+    attempt = claim_attempt
+    apply_solution(attempt, "photos", "orders-data")
     report = attempt.run("course check").stdout
     assert "line 4: `name: orders-data`" in report
     assert "replace" not in report
