@@ -1,4 +1,4 @@
-"""The generated parts of the notebooks and the README: navigation, tables, sums, links to exercises and notes on stages.
+"""The generated parts of the notebooks and the README: navigation, tables, sums, links and notes on stages.
 
 Each part is recognized by its form, so the text around it is kept, and it survives being moved to another cell.
 """

@@ -3,7 +3,7 @@
     python tools/lesson_stills.py [NOTEBOOK...]
 
 A lesson marks the moment with a Markdown cell that contains only `![CAPTION]()`, below the cell whose result it should
-show. This tool adds the link. JupyterLab hides the cell, because it has the picture.
+show. This tool adds the link, and prints the caption's first sentence below the picture. JupyterLab hides the cell, because it has the picture.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import argparse
 import re
 import tempfile
 from contextlib import chdir
+from html import escape
 from pathlib import Path
 from typing import Any
 
@@ -70,7 +71,8 @@ def update(path: Path, shell: Any, page: Page) -> None:
     if index is None:
         return
     picture = play(shell, cells[:index])
-    page.evaluate(_DRAW, {"story": picture.story[-1:], "present": {**picture.present, "invitation": ""}, "preview": {}})
+    caption = re.split(r"(?<=\.) ", cells[index]["source"][2:].partition("](")[0])[0]
+    page.evaluate(_DRAW, {"story": [], "present": {**picture.present, "invitation": escape(caption)}, "preview": {}})
     name = f"{path.parent.name[:2]}-{path.stem.partition('-')[2]}.png"
     page.locator(".k8s-live").screenshot(path=STILLS / name)
     cells[index]["source"] = _STILL.sub(rf"![\g<caption>](../figures/stills/{name})", cells[index]["source"])

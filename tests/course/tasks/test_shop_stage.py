@@ -51,8 +51,8 @@ def test_the_manifests_are_those_of_the_reference() -> None:
 
 
 def test_changes_reach_the_cluster_and_the_editor_of_a_handout(tmp_path: Path) -> None:
-    text = 'stage: orders\nchanges: {web.yaml: {"replicas: 2": "replicas: $(count)"}}\nfiles: {web.yaml: {}, redis.yaml: {}}'
-    task = task_with(text, tmp_path)
+    changes = 'changes: {web.yaml: {"replicas: 2": "replicas: $(count)"}}'
+    task = task_with(f"stage: orders\n{changes}\nfiles: {{web.yaml: {{}}, redis.yaml: {{}}}}", tmp_path)
     handout = parse_handout(serialize_handout(task, task.variant(SELF_STUDY)))
     attempt = Attempt(handout, handout.variant(SELF_STUDY), tmp_path)
     assert attempt.cluster.get("deployment", "web")["spec"]["replicas"] == 3
