@@ -1,4 +1,4 @@
-"""The generated parts of the notebooks and the README: navigation, tables, sums, links and notes on stages.
+"""The generated parts of the notebooks and the documents: navigation, tables, times, links and notes on stages.
 
 Each part is recognized by its form, so the text around it is kept, and it survives being moved to another cell.
 """
@@ -8,15 +8,18 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from execute_notebooks import LessonError, read_notebook, serialize_notebook
+from lesson_time import estimated_minutes
 
 from k8scourse.course.loader import TaskNotFoundError, find_lesson_start, find_task
 from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_outline
 
 PROJECT_PART = "Project"
+TEACHING_NOTES = "docs/teaching-notes.md"
 
 _NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)
 _LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
@@ -31,12 +34,35 @@ _EXERCISE_LINK = re.compile(r"^- \[.*?\]\(((?:\.\./)+exercises/([\w-]+/[\w-]+)/[
 
 def outdated_files(root: Path) -> dict[Path, str]:
     """Return the new text of each file in the repository at *root* whose generated parts are out of date."""
-    outline = read_outline(root / "notebooks", root / "exercises")
+    outline = _with_estimates(root, read_outline(root / "notebooks", root / "exercises"))
     texts = {root / "README.md": _readme(root, outline), root / "notebooks" / START_PAGE: _start_page(root, outline)}
+    texts[root / TEACHING_NOTES] = _teaching_notes(root, outline)
     for chapter in outline.chapters:
         for page in chapter.pages:
             texts[root / "notebooks" / page.file] = _chapter_page(root, outline, chapter, page)
     return {path: text for path, text in texts.items() if text != path.read_text(encoding="utf-8")}
+
+
+def _with_estimates(root: Path, outline: Outline) -> Outline:
+    """Return the outline with the minutes that follow from the lessons' present content."""
+    chapters = []
+    for chapter in outline.chapters:
+        pages = [chapter.pages[0]]
+        for page in chapter.pages[1:]:
+            cells = read_notebook(root / "notebooks" / page.file)["cells"]
+            pages.append(replace(page, minutes=estimated_minutes(cells, root / "exercises")))
+        chapters.append(replace(chapter, pages=tuple(pages), minutes=sum(page.minutes for page in pages)))
+    return replace(outline, chapters=tuple(chapters))
+
+
+def _teaching_notes(root: Path, outline: Outline) -> str:
+    text = (root / TEACHING_NOTES).read_text(encoding="utf-8")
+    for chapter in outline.chapters:
+        lessons = chapter.pages[1:]
+        numbers = [f"**{number}**" if page.core else str(number) for number, page in enumerate(lessons, 1)]
+        table = _table(("Lesson", *numbers), [("Minutes", *(page.minutes for page in lessons))])
+        text = re.sub(rf"(?m)^(## {chapter.number}\. .*\n\n)(?:(?:\|.*\n)+\n)?", rf"\1{table}\n\n", text)
+    return text
 
 
 def _readme(root: Path, outline: Outline) -> str:
@@ -84,6 +110,8 @@ def _chapter_page(root: Path, outline: Outline, chapter: Chapter, page: Page) ->
         tables = _lesson_tables(chapter)
         if not _replace(notebook, _LESSON_TABLES, tables):
             _append(notebook, "lessons", tables)
+    if page.file != chapter.file:
+        notebook["metadata"].setdefault("k8scourse", {}).setdefault("lesson", {})["minutes"] = page.minutes
     _update_exercise_links(notebook, page, root / "exercises")
     _put_stage_note(notebook, root / "exercises")
     _put_navigation_last(notebook, _navigation(outline, chapter, page))

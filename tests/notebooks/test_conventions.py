@@ -163,8 +163,6 @@ def test_the_course_index_agrees_with_the_chapter(chapter: Chapter) -> None:
     paths = [ROOT / "notebooks" / page.file for page in chapter.pages]
     assert headings(paths[0])[0] == (1, chapter.title), f"Use one title in the heading and metadata of {chapter.file}."
     assert all(number < chapter.number for number in chapter.prerequisites), "Require only earlier chapters."
-    untimed = [page.file for page in chapter.pages[1:] if not page.minutes]
-    assert not untimed, f"Set k8scourse.lesson.minutes in the notebook metadata of {untimed}."
     defined = {name for name in (*exercise_ids(), *task_ids()) if name.startswith(f"{chapter.exercises}/")}
     unknown = set(chapter.task_ids) - {*defined, *task_ids(chapter="project")}
     assert not unknown, f"Define {unknown} in exercises/{chapter.exercises}, or correct the %task cell or order.txt."

@@ -38,9 +38,10 @@ def replace(path: Path, old: str, new: str) -> None:
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
     """A repository with one chapter, on a new branch."""
-    for folder in (CHAPTER, "exercises/taints"):
+    for folder in (CHAPTER, "exercises/taints", "exercises/project"):
         shutil.copytree(ROOT / folder, tmp_path / folder)
-    for file in ("README.md", "notebooks/00-start.ipynb"):
+    for file in ("README.md", "notebooks/00-start.ipynb", "docs/teaching-notes.md"):
+        (tmp_path / file).parent.mkdir(exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
     update_index(tmp_path)
     git(tmp_path, "init", "--initial-branch=main")
@@ -68,10 +69,12 @@ def test_a_changed_task_is_validated_and_its_lesson_is_run(root: Path) -> None:
 
 def test_a_new_lesson_enters_the_links_tables_and_sums(root: Path) -> None:
     path = root / CHAPTER / "01a-new.ipynb"
-    lesson = {"cells": [new_markdown_cell("# New")], "metadata": {"k8scourse": {"lesson": {"minutes": 90}}}}
+    cells = [new_markdown_cell("# New\n\n" + "word " * 130 * 84), new_code_cell("%task taints/clear-the-gpu-node")]
+    lesson = {"cells": cells, "metadata": {}}
     path.write_text(serialize_notebook(lesson, path.name), encoding="utf-8")
     neighbors = {"01-adding-taints.ipynb", "02-dedicated-nodes.ipynb"}
-    assert update_index(root) == {"README.md", "00-start.ipynb", "00-overview.ipynb", path.name, *neighbors}
+    documents = {"README.md", "teaching-notes.md"}
+    assert update_index(root) == {*documents, "00-start.ipynb", "00-overview.ipynb", path.name, *neighbors}
     assert "| [New](01a-new.ipynb) | 90 | Core |" in (root / CHAPTER / "00-overview.ipynb").read_text("utf-8")
     assert update_index(root) == set()
 

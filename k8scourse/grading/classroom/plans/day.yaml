@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=schemas/course.schema.json
 # A one-day workshop: from the first Pod to a configured application behind a Service.
-# The lessons take under five hours, which leaves time for demonstrations, questions and breaks.
+# The lessons take about five hours, which leaves time for demonstrations, questions and breaks.
 # Learners hand in at lunch and at the end, so that you see who needs help.
 title: Kubernetes in one day
 roster: false   # anyone can open the assignments, with their name as their ID
 
 assignments:
-  morning:   # chapter 1, lessons 1, 3 to 7, 9 and 10: 130 minutes
+  morning:   # chapter 1, lessons 1, 3 to 7, 9 and 10
     chapters: [concepts]
     tasks:
     - concepts/start-a-deployment
@@ -23,7 +23,7 @@ assignments:
     - concepts/start-without-a-scheduler
     - concepts/complete-a-deployment
     - concepts/isolate-a-pod
-  afternoon:   # chapter 1, lessons 12 to 15 and 19 to 21: 145 minutes
+  afternoon:   # chapter 1, lessons 12 to 15 and 19 to 21
     chapters: [concepts]
     tasks:
     - concepts/create-a-service
