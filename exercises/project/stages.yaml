@@ -1,5 +1,12 @@
 # The running shops with which lessons and tasks open. See "Stages of the shop" in docs/tasks.md.
 # `from` names the milestone whose solution has each file. `platform` has what a cluster's administrator provides.
+front-page:
+  about: The Deployment `web` runs two Pods of the shop, and the Service `web` sends the visitors to them.
+  from:
+    front-page: [web.yaml, services.yaml]
+  prepare: [kubectl rollout status deployment/web]
+  url: http://web
+
 gallery:
   about: "`web` shows the gallery, and `albums` keeps its six pictures. The Pod `photographer` has uploaded them."
   from:

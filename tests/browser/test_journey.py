@@ -304,7 +304,7 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
 
 def type_before_the_first_workbench_has_started(learner: Learner) -> None:
     learner.notebook.get_by_role("button", name="Start", exact=True).click()
-    learner.page.keyboard.type("kubectl run hello --image=nginx:1.27\n")
+    learner.page.keyboard.type("kubectl delete pods --all\n")
     learner.look("20-typed-ahead")
     learner.expect_solved()
     learner.look("21-first-task")

@@ -2,7 +2,7 @@ title: Run a web server
 variables:
   name: [hello, greeter, welcome]
 task: |
-  In the terminal, the dark area of the workbench, type `kubectl run $(name) --image=nginx:1.27` and press Enter.
+  In the terminal, type `kubectl run $(name) --image=nginx:1.27` and press Enter.
 
   Then type `kubectl get pods` to see what you have started.
 cluster: {nodes: 2}

@@ -41,7 +41,7 @@ def test_a_stage_opens_with_served_visitors_and_without_warnings(name: str, tmp_
     visitors = attempt.cluster.view.visitors
     assert visitors is not None
     assert visitors.counts(attempt.cluster.now) == (10, 0)
-    assert "sunset" in attempt.run("kubectl exec photographer -- curl -s http://web").stdout
+    assert "sunset" in attempt.cluster.view.visits(attempt.cluster.now)[0].page
     assert not [event["message"] for event in attempt.cluster.list("events") if event["type"] == "Warning"]
 
 

@@ -1,0 +1,35 @@
+title: Break the shop
+task: |
+  Select **Start**, type this command into the terminal below the picture, and press Enter. It deletes both Pods. Watch what happens to your visitors.
+
+  `kubectl delete pods --all`
+stage: front-page
+cluster: {nodes: 2}
+setup: [{kubectl: label pods --all original=true}]
+rules:
+  allow: [{kind: Pod}]
+goals:
+- goal: Both of the shop's Pods have been deleted.
+  feedback: Type the command into the terminal, and press Enter. `--all` begins with two hyphens.
+  expect: [{count: {kind: Pod, selector: original=true, equals: 0}}]
+  hints:
+  - The terminal is the dark area below the picture. Select it, and type.
+  - "`kubectl delete pods --all` deletes every Pod. `kubectl get pods` lists them."
+- goal: Visitors get the page again.
+  after: [1]
+  feedback: You have deleted more than the Pods. Select **Undo**, which takes back your last command.
+  expect: [{gallery: 6}]
+  hints: [Nothing is needed but the two Pods' deletion. Select **Undo** to take back any other command.]
+takeaway: >-
+  The red bars are the requests that failed. Then the shop came back, although you did nothing: Kubernetes knows that two Pods should run, and
+  creates new ones whenever it counts fewer.
+solution: kubectl delete pods --all
+walkthrough:
+- fix: "`--all` selects every Pod, so that you need not type their names."
+- verify: Two Pods run again. They have new names.
+  run: kubectl get pods
+  shows: Running
+wrong_answers:
+- answer: kubectl delete deployment web
+  fails: [2]
+  misconception: Kubernetes brings back whatever is deleted.
