@@ -3,7 +3,8 @@
     python tools/lesson_stills.py [NOTEBOOK...]
 
 A lesson marks the moment with a Markdown cell that contains only `![CAPTION]()`, below the cell whose result it should
-show. This tool adds the link, and prints the caption's first sentence below the picture. JupyterLab hides the cell, because it has the picture.
+show. This tool adds the link, and prints the caption's first sentence below the picture.
+JupyterLab hides the cell, because it has the picture.
 """
 
 from __future__ import annotations
