@@ -985,7 +985,7 @@ class BaseCluster:
             user=user,
             groups=groups,
             on_read=listener,
-            on_failure=lambda message: self.internals.record_client_action("kubectl", "Failed", message),
+            on_failure=lambda message: self.internals.record_client_failure(message),
             config=config,
         )
 

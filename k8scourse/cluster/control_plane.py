@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
@@ -11,7 +12,7 @@ from urllib.parse import urljoin
 
 from k8scourse.cluster.components import COMPONENT_NAMES, create_components
 from k8scourse.cluster.config import ClusterConfig
-from k8scourse.cluster.interfaces import CLIENT_ACTION, ComponentT
+from k8scourse.cluster.interfaces import ComponentT
 from k8scourse.cluster.origins import Origins, Reference
 from k8scourse.cluster.write_limit import WriteLimit
 from k8scourse.host.workspace import Workspace
@@ -22,6 +23,7 @@ from k8scourse.kube.apiserver.bootstrap import bootstrap
 from k8scourse.kube.apiserver.compaction import Compaction
 from k8scourse.kube.apiserver.event_ttl import EventTTL
 from k8scourse.kube.apiserver.options import read_options
+from k8scourse.kube.apiserver.refusals import refusal
 from k8scourse.kube.apiserver.request import JSON, SUPERUSER, SUPERUSER_GROUPS, Request, Response, resource_path
 from k8scourse.kube.apiserver.revision_times import RevisionTimes
 from k8scourse.kube.apiserver.server import APIServer
@@ -43,12 +45,13 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery import unstructured
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError, bad_request
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
-from k8scourse.simulation.journal import Decision, DecisionJournal
+from k8scourse.simulation.journal import DecisionJournal, Reason
 from k8scourse.simulation.locking import YieldingLock, synchronized
 
 if TYPE_CHECKING:
@@ -64,6 +67,13 @@ if TYPE_CHECKING:
     from k8scourse.kube.terminal.workstation import Workstation
 
 DEFAULT_NAMESPACE = "default"
+_UNKNOWN_KIND = re.compile(r'no matches for kind "(\w+)" in version "([^"]+)"')
+_ANONYMOUS_CLIENT = {
+    "metadata": {"name": "visitor", "namespace": "default"},
+    "spec": {},
+    "status": {"podIP": "10.244.0.250"},
+}
+"""The default source of a traced request: an address in the cluster's network that uses the cluster's DNS."""
 _REJECTIONS = ("BadRequest", "Conflict", "Forbidden", "Invalid")
 
 
@@ -140,7 +150,7 @@ class ControlPlane:
     def power_off(self, node: str) -> None:
         """Stop the containers of a node permanently, without telling Kubernetes."""
         self._heartbeats.powered_off |= {node}
-        self.component(Kubelet).network_changed(None, None)
+        self.component(Kubelet).lose_power(node)
         if self.visitors is not None:
             self.visitors.note_change()
 
@@ -219,7 +229,8 @@ class ControlPlane:
     def _use_times(self, times: RevisionTimes) -> None:
         self._times = times
         storage = self.server.storage
-        storage.listeners.append(times)
+        # It comes first, so that what the other listeners record is dated by the new revision.
+        storage.listeners.insert(0, times)
         # A direct write to etcd also makes a revision, which compaction finds by its time.
         self.etcd.listeners.append(times.etcd_changed)
         if "kube-apiserver" in self.config.components:
@@ -260,6 +271,18 @@ class ControlPlane:
     def author_of(self, revision: int) -> str:
         """The component that wrote *revision*, or "" for a client."""
         return self._times.author(revision)
+
+    def reason_of(self, revision: int) -> Reason | None:
+        """The reason that was passed with the write of *revision*, if any."""
+        return self._times.reason(revision)
+
+    def trace(self, url: str, source: str = "", attempt: int = 0) -> RequestTrace:
+        """Trace a request without any effect. Raises ApiError if *source* is not running."""
+        from k8scourse.kube.networking.request import Tracer
+
+        sender = None if source else _ANONYMOUS_CLIENT
+        objects = self.informers, self.servers
+        return Tracer(*objects, source or "visitor", url, network=self.network, attempt=attempt, sender=sender).trace()
 
     def visits(self, time: int) -> list[Visit]:
         """The results of a few of the visitors' requests at *time*."""
@@ -524,12 +547,16 @@ class ControlPlane:
         is_write = request.method != "GET" and "dryRun" not in request.query
         is_refused_eviction = request.path.endswith("/eviction") and response.code != HTTPStatus.NOT_FOUND
         if is_write and (is_refused_eviction or get_path(response.body, "reason") in _REJECTIONS):
-            self.record_client_action(request.path, "Rejected", response.body.get("message", ""), request.info)
+            self.engine.note("", refusal(request.info, response.body))
 
-    def record_client_action(self, name: str, verdict: str, message: str = "", detail: object = None) -> None:
+    def record_client_action(self, code: Code, name: str, **facts: object) -> None:
         """Add to the journal what a client did, or tried to do, without changing an object."""
-        subject = (CLIENT_ACTION, "", name)
-        self.journal.record(Decision(self.now, self.revision, "", subject, verdict, message, None, detail))
+        self.engine.note("", Reason(code, ("", "", name), facts))
+
+    def record_client_failure(self, message: str) -> None:
+        """Record that kubectl had nowhere to send an object. Its other errors say nothing about the cluster."""
+        if match := _UNKNOWN_KIND.search(message):
+            self.record_client_action(Code.KIND_UNKNOWN, match[1], version=match[2])
 
     def _adopt(self, workload: Object) -> None:
         """Start an addon's controllers if *workload* is the real project's. Its permissions come from the user."""
@@ -564,7 +591,8 @@ class ControlPlane:
         what, reading = read_metric(entry)
         self.enable_metrics_api(what)
         self._measurements.set(what, reading)
-        self.record_client_action(entry.get("external") or entry.get("name", ""), "MetricSet", detail=reading)
+        code = Code.METRIC_UNSET if reading.amount is None else Code.METRIC_SET
+        self.record_client_action(code, entry.get("external") or entry.get("name", ""), amount=str(reading.amount))
         for follower in self._measurements.followers:
             self.engine.call_soon(follower, "metrics_changed")
         self.settle()
@@ -664,18 +692,18 @@ class ControlPlane:
         cycles = [
             decision
             for decision in self.journal.about(("Pod", namespace, pod), component="kube-scheduler")
-            if decision.verdict in ("Scheduled", "Unschedulable")
+            if decision.reason.code in (Code.SCHEDULED, Code.UNSCHEDULABLE)
         ]
         decision = cycles[-1] if cycles else None
         if decision is None:
             raise LookupError(f"the scheduler has not processed pod {namespace}/{pod}")
-        past = Storage(self.store.at(decision.revision))
+        # A Pod that waits for its volumes is bound some revisions after its cycle.
+        revision = decision.reason.facts.get("revision", decision.revision)
+        past = Storage(self.store.at(revision))
         found = past.get("pods", namespace, pod)
         if found is None:
-            raise LookupError(f"pod {namespace}/{pod} did not exist at revision {decision.revision}")
-        return replay(
-            found, [obj for resource in SCHEDULER_RESOURCES for obj in past.list(resource)], decision.revision
-        )
+            raise LookupError(f"pod {namespace}/{pod} did not exist at revision {revision}")
+        return replay(found, [obj for resource in SCHEDULER_RESOURCES for obj in past.list(resource)], revision)
 
 
 def _run_kubectl(command: Mapping[str, Any], handler: Callable[[Request], Response], now: int) -> NetworkReply:

@@ -33,12 +33,10 @@ if TYPE_CHECKING:
     from k8scourse.kube.networking.policies.network import ClusterNetwork
     from k8scourse.kube.networking.request_trace import RequestTrace
     from k8scourse.kube.scheduler.replay import Scheduling
-    from k8scourse.simulation.journal import DecisionJournal
+    from k8scourse.simulation.journal import DecisionJournal, Reason
     from k8scourse.simulation.locking import YieldingLock
 
 ComponentT = TypeVar("ComponentT", bound="Component")
-CLIENT_ACTION = "client action"
-"""The kind under which the journal has what a client did without changing an object, such as a rejected request."""
 
 
 class ClusterView(Protocol):
@@ -173,6 +171,14 @@ class ClusterView(Protocol):
 
     def author_of(self, revision: int) -> str:
         """Return the component that wrote *revision*, or an empty string for a client."""
+        ...
+
+    def trace(self, url: str, source: str = "", attempt: int = 0) -> RequestTrace:
+        """Trace a request without any effect, by default from a client in the cluster that is no Pod."""
+        ...
+
+    def reason_of(self, revision: int) -> Reason | None:
+        """Return the reason that was passed with the write of *revision*, if any."""
         ...
 
     @property

@@ -11,6 +11,7 @@ from k8scourse.kube.autoscaling.load.statistics import LoadStatistics
 from k8scourse.kube.client.measurements import read_metric, usage_key
 from k8scourse.kube.machinery.duration import parse_duration
 from k8scourse.kube.machinery.quantity import parse_quantity
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import not_found
 
 if TYPE_CHECKING:
@@ -98,7 +99,7 @@ class ClusterLoad:
             >>> cluster.load.deliver("invoices", 3)
         """
         self._generator.deliver(JobQueue(namespace, scaled_job, trigger), messages)
-        self._cluster.record_client_action(scaled_job, "Delivered", detail=messages)
+        self._cluster.record_client_action(Code.MESSAGES_DELIVERED, scaled_job, messages=messages)
         self._cluster.settle()
 
     def statistics(self, target: str, *, namespace: str = "default") -> LoadStatistics:

@@ -18,7 +18,8 @@ from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.networking import request_trace
-from k8scourse.kube.networking.request import OUTSIDE, Tracer
+from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.cluster.control_plane import ControlPlane
@@ -27,8 +28,6 @@ MAX_PERIODS = 500
 _SAMPLE = 6
 """This many requests are traced even for a brief period, so that a picture can show where they would go."""
 _UNRELATED_KEY = re.compile(r"/registry/(events|leases|minions|nodes|horizontalpodautoscalers|keda\.sh)/")
-_CLIENT = {"metadata": {"name": "visitor", "namespace": "default"}, "spec": {}, "status": {"podIP": "10.244.0.250"}}
-"""The default source: an address in the cluster's network that uses the cluster's DNS."""
 _ROUTERS = (request_trace.INGRESS, request_trace.GATEWAY, request_trace.ROUTE, request_trace.SERVICE)
 
 
@@ -41,8 +40,8 @@ class Visit(NamedTuple):
     path: tuple[str, ...] = ()
     """The objects that the request reached, in order, as Kind/namespace/name."""
     page: str = ""
-    reason: str = ""
-    """Why the request ended as it did."""
+    why: Reason | None = None
+    """Why the request failed."""
 
     @property
     def is_answered(self) -> bool:
@@ -154,19 +153,9 @@ class Visitors:
 
     def trace(self, cluster: ControlPlane, url: str, attempt: int) -> request_trace.RequestTrace:
         """Trace a request from where the visitors are. Raises ApiError if their Pod is not running."""
-        source = self.config.source
-        return Tracer(
-            cluster.informers,
-            cluster.servers,
-            source or "visitor",
-            url,
-            network=cluster.network,
-            attempt=attempt,
-            sender=None if source else _CLIENT,
-        ).trace()
+        return cluster.trace(url, self.config.source, attempt)
 
     def _visit(self, cluster: ControlPlane, place: int) -> Visit:
-        servers = cluster.servers
         try:
             trace = self.trace(cluster, self.config.url, place)
         except ApiError:  # The Pod that sends the requests is not running.
@@ -178,4 +167,6 @@ class Visitors:
                 path.append(f"{hop.kind}/{name}")
             elif hop.kind == request_trace.ENDPOINT and (endpoint := cluster.network.at(name)).namespace:
                 path.append(f"Pod/{endpoint.namespace}/{endpoint.name}")
-        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, servers).page, trace.reason)
+        return Visit(
+            trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, cluster.servers).page, trace.why
+        )

@@ -22,8 +22,9 @@ from k8scourse.kube.etcd.store import KeyValue, StoreChange
 from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.machinery import status
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.engine import Engine
-from k8scourse.simulation.journal import Decision
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.host.workspace import Workspace
@@ -165,8 +166,7 @@ class ClusterEtcd:
         self.etcd.load(data)
         after = {key: record.value for key, record in store.range(_REGISTRY)}
         if before != after:
-            rule = "its data directory holds another state"
-            self._engine.journal.record(Decision(self._engine.now, 0, "etcd", ("etcd", "", ""), "Restored", rule))
+            self._engine.note("etcd", Reason(Code.ETCD_RESTORED, ("", "", "etcd"), {}))
         self._attach_log()
         self._engine.release()
         for key in sorted({*before, *after}):

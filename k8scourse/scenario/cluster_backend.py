@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Self
 
+from k8scourse.analysis.reasons.words import in_full
 from k8scourse.api import Cluster
 from k8scourse.kube.apiserver.request import (
     JSON,
@@ -41,7 +42,6 @@ from k8scourse.kube.networking.url import parse_url
 from k8scourse.scenario.backend import ConnectionResult, DnsResult, KindNotServedError
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.scenario.values import show
 
 if TYPE_CHECKING:
     from k8scourse.kube.etcd.raft.invariants import CheckedGroup
@@ -333,9 +333,7 @@ class ClusterBackend:
         decisions = self.cluster.view.journal.about((kind, namespace if resource.namespaced else "", name))
         lines = []
         for decision in decisions[-5:]:
-            reason = ", ".join(filter(None, (decision.rule, decision.field)))
-            detail = f": {show(decision.detail, 600)}" if decision.detail is not None else ""
-            lines.append(f"{format_time(decision.time)} {decision.component}: {decision.verdict} ({reason}){detail}")
+            lines.append(f"{format_time(decision.time)} {decision.component}: {in_full(decision.reason)}")
         return "\n".join(lines)
 
 

@@ -7,13 +7,13 @@ advances the clock from one event to the next without sleeping.
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from heapq import heappop, heappush
 from typing import Any
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.simulation.journal import DecisionJournal, Subject
+from k8scourse.simulation.journal import Decision, DecisionJournal, Occasion, Reason, Subject
 from k8scourse.simulation.names import NameGenerator
 from k8scourse.simulation.services import Services
 
@@ -67,6 +67,8 @@ class Engine:
         "max_steps",
         "names",
         "now",
+        "reason",
+        "revision",
         "running",
         "secret",
         "services",
@@ -83,6 +85,10 @@ class Engine:
         self.components: dict[str, Any] = {}
         self.running = ""
         """The name of the running component, used to attribute writes. Empty between calls."""
+        self.reason: Reason | None = None
+        """The reason for the write that is being sent; see `because`."""
+        self.revision = 0
+        """The latest revision of the store, which dates the entries of the journal."""
         self.services = Services()
         self.steps = 0
         self.max_steps = max_steps
@@ -153,6 +159,23 @@ class Engine:
         """Whether `hold` is in effect."""
         return self._allowed is not None
 
+    @contextmanager
+    def because(self, reason: Reason | None) -> Iterator[None]:
+        """Pass *reason* with the writes in the block. The history keeps it with their revisions."""
+        before, self.reason = self.reason, reason
+        try:
+            yield
+        finally:
+            self.reason = before
+
+    def note(self, component: str, reason: Reason) -> None:
+        """Record the reason for something that changes no object and does not last."""
+        self.journal.record(Decision(self.now, self.revision, component, reason, Occasion.NOTE))
+
+    def set_open(self, component: str, subject: Subject, reasons: Sequence[Reason]) -> None:
+        """State why *subject* is as it is, in place of what *component* stated before."""
+        self.journal.set_open(subject, component, reasons, self.now, self.revision)
+
     def record_read(self, reader: str, subject: Subject, field: str) -> None:
         """Record in the journal that *reader* read a field at the current time."""
         self.journal.record_read(subject, field, reader, self.now)
@@ -193,11 +216,13 @@ class Engine:
             self.running,
             component,
         )  # steps can nest: a learner's handler may settle the cluster
+        reason, self.reason = self.reason, None
         try:
             # Looking up the component by name lets forks reuse the same queue entries.
             getattr(self.components[component], method)(*arguments)
         finally:
             self.running = before
+            self.reason = reason
         return component, method, arguments
 
     def settle(self) -> None:
@@ -229,6 +254,7 @@ class Engine:
         clone.names = self.names.fork()
         clone.secret = self.secret
         clone.journal = self.journal.fork()
+        clone.revision = self.revision
         clone.steps = self.steps
         # A shallow copy is enough: entries and their arguments are never mutated.
         clone._queue = self._queue.copy()

@@ -1,11 +1,12 @@
-"""A journal of the decisions that components make about objects.
+"""The reasons that components give for what they write, refuse and wait for.
 
-Entries are compact data from which explanations, feedback and views are generated.
+A reason is data. It is made in the branch that decides, and everything that explains only puts it into words.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from k8scourse.simulation.shared_log import SharedLog
@@ -14,25 +15,45 @@ Subject = tuple[str, str, str]
 """(kind, namespace, name); the namespace is empty for cluster-scoped objects."""
 
 
+class Reason(NamedTuple):
+    """Why a component acted, or does not act."""
+
+    code: str
+    subject: Subject
+    facts: Mapping[str, Any]
+    """The values that decided it. They are never modified."""
+    causes: tuple[Reason, ...] = ()
+    """What led to it, as it was at that moment."""
+    awaits: tuple[Subject, ...] = ()
+    """The objects on which it depends. Their open reasons, whichever they are by now, continue the explanation."""
+    until: int | None = None
+    """The virtual time after which an open reason no longer applies, if it ends without another decision."""
+
+
+class Occasion(Enum):
+    """How a reason came into the journal."""
+
+    WRITE = auto()
+    """It was passed with a write."""
+    NOTE = auto()
+    """It explains a moment at which no object changed, such as a refusal."""
+    OPENED = auto()
+    CHANGED = auto()
+    """It replaces an open reason that had the same codes, but other facts."""
+    CLOSED = auto()
+
+
 class Decision(NamedTuple):
-    """A component's decision about an object."""
+    """An entry of the journal."""
 
     time: int
     """The virtual time in nanoseconds since the Unix epoch."""
     revision: int
-    """The store revision on which the decision was based."""
+    """The latest revision at that moment. For a write, it is the one before."""
     component: str
-    """The deciding component, such as kube-scheduler or taint-eviction-controller."""
-    subject: Subject
-    """The object that the decision is about."""
-    verdict: str
-    """What was decided, in one or two words, e.g. Scheduled, Unschedulable, Evicted."""
-    rule: str
-    """The rule that was applied, as named in the Kubernetes documentation."""
-    field: str | None = None
-    """The path of the field that made the difference, e.g. spec.tolerations."""
-    detail: Any = None
-    """Immutable data that views use to explain the decision."""
+    """The deciding component, such as kube-scheduler, or "" for a client."""
+    reason: Reason
+    occasion: Occasion
 
 
 class FieldRead(NamedTuple):
@@ -52,13 +73,15 @@ MAX_FIELD_READS = 50_000
 class DecisionJournal:
     """A chronological log that retains at least the last *limit* decisions.
 
-    It also records each component's most recent read of optional fields.
+    It also holds the open reasons of each object, which are why it is as it is, and each component's most recent read
+    of optional fields.
     """
 
-    __slots__ = ("_log", "_readings")
+    __slots__ = ("_log", "_open", "_readings")
 
     def __init__(self, *, limit: int = 200_000) -> None:
         self._log: SharedLog[Decision] = SharedLog(limit=limit)
+        self._open: dict[Subject, tuple[Decision, ...]] = {}
         self._readings: dict[tuple[Subject, str, str], int] = {}
 
     def record_read(self, subject: Subject, field: str, reader: str, time: int) -> None:
@@ -78,6 +101,42 @@ class DecisionJournal:
         """Append a decision."""
         self._log.append(decision)
 
+    def set_open(self, subject: Subject, component: str, reasons: Sequence[Reason], time: int, revision: int) -> None:
+        """Replace the open reasons that *component* has for *subject*, and record the difference."""
+        present = self._open.get(subject, ())
+        if not (present or reasons):
+            return
+        earlier = [decision for decision in present if decision.component == component]
+        kept = [decision for decision in present if decision.component != component]
+        for reason in reasons:
+            previous = next((decision for decision in earlier if _codes(decision.reason) == _codes(reason)), None)
+            if previous is not None:
+                earlier.remove(previous)
+            if previous is not None and previous.reason == reason:
+                kept.append(previous)
+                continue
+            kept.append(Decision(time, revision, component, reason, Occasion.CHANGED if previous else Occasion.OPENED))
+            self._log.append(kept[-1])
+        for decision in earlier:
+            self._log.append(Decision(time, revision, component, decision.reason, Occasion.CLOSED))
+        if kept:
+            self._open[subject] = tuple(kept)
+        else:
+            del self._open[subject]
+
+    def close_all(self, subject: Subject, time: int, revision: int) -> None:
+        """Close the open reasons of all components for *subject*."""
+        for decision in self._open.pop(subject, ()):
+            self._log.append(Decision(time, revision, decision.component, decision.reason, Occasion.CLOSED))
+
+    def open_reasons(self, subject: Subject, time: int, *, component: str | None = None) -> list[Reason]:
+        """Return why *subject* is as it is. *time* is the present."""
+        return [
+            decision.reason
+            for decision in self._open.get(subject, ())
+            if component in (None, decision.component) and time <= (decision.reason.until or time)
+        ]
+
     def __len__(self) -> int:
         return len(self._log)
 
@@ -94,24 +153,24 @@ class DecisionJournal:
         return self._log.since(number)
 
     def about(self, subject: Subject, *, component: str | None = None) -> list[Decision]:
-        """Return the decisions about *subject*, oldest first, optionally filtered by *component*."""
+        """Return the decisions about *subject*, oldest first, without those that only close a reason."""
         return [
             decision
             for decision in self._log
-            if decision.subject == subject and component in (None, decision.component)
+            if decision.reason.subject == subject
+            and component in (None, decision.component)
+            and decision.occasion is not Occasion.CLOSED
         ]
-
-    def last(self, subject: Subject, *, component: str | None = None) -> Decision | None:
-        """Return the most recent decision about *subject*, or None."""
-        for decision in self._log.backwards():
-            if decision.subject == subject and component in (None, decision.component):
-                return decision
-        return None
 
     def fork(self) -> DecisionJournal:
         """Return an independent copy of the journal."""
         # The forked log carries over the limit.
         clone = DecisionJournal()
         clone._log = self._log.fork()
+        clone._open = self._open.copy()
         clone._readings = self._readings.copy()
         return clone
+
+
+def _codes(reason: Reason) -> tuple[str, ...]:
+    return reason.code, *(cause.code for cause in reason.causes)

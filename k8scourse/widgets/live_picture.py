@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING
 
 import traitlets
 
+from k8scourse.analysis.reasons.words import enumeration, word
 from k8scourse.kube.machinery.duration import SECOND, human_duration
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.drawing.markup import Html, element, fragment
@@ -18,7 +20,6 @@ from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
 from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
 from k8scourse.views.live.traffic import traffic_at
-from k8scourse.views.live.wording import enumeration
 from k8scourse.widgets.base import CourseWidget, Message
 
 if TYPE_CHECKING:
@@ -28,10 +29,6 @@ MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
 _MAX_PREVIEW_STEPS = 500
 _NOTICEABLE_DELAY = 5 * SECOND
-_RESTORED = News(
-    "**etcd** started from other data, such as a restored snapshot.",
-    cause="The cluster is what etcd stores: the objects in that data are back, and all later changes are lost.",
-)
 _MS_PER_CHARACTER = 38
 _MIN_TEST_MS = 2500
 """Each step of a test stays long enough to read its caption and to look at the picture."""
@@ -94,8 +91,8 @@ class LivePicture(CourseWidget):
         # After Undo or a restore, the history is no longer the one that was shown.
         is_same_store = cluster.view.store is self._store
         decisions = cluster.view.journal.since(self._next_decision) if is_same_store and self._has_looked else ()
-        is_restored = any(decision.component == "etcd" and decision.verdict == "Restored" for decision in decisions)
-        is_continued = is_same_store and cluster.revision >= self._revision and not is_restored
+        restores = [word(decision.reason) for decision in decisions if decision.reason.code == Code.ETCD_RESTORED]
+        is_continued = is_same_store and cluster.revision >= self._revision and not restores
         if not (is_continued and self._has_looked):
             list(self._stage.observe(cluster))  # What is already there is no news.
         self._has_looked = True
@@ -126,8 +123,8 @@ class LivePicture(CourseWidget):
             story.append(self._numbered(frame, news))
         self._scene = self._scene_of(objects, cluster.now)
         present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
-        if is_restored:
-            story.append(self._numbered(present, _RESTORED))
+        if restores:
+            story.append(self._numbered(present, News(restores[0].symptom, cause=restores[0].cause)))
         story += self._news_from_visitors(present)
         self._heading_html = self._heading()
         with self.hold_sync():

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 
+from k8scourse.analysis.reasons.words import plain, word
 from k8scourse.kube.addons.keda.fallback import TriggerReading
 from k8scourse.kube.addons.keda.scaled_objects import Poll
 from k8scourse.kube.autoscaling import rates
 from k8scourse.kube.autoscaling.horizontal_controller import ReconcileResult
 from k8scourse.kube.autoscaling.metric_specs import MetricError, MetricResult
+from k8scourse.kube.autoscaling.reasons import stabilization_window
 from k8scourse.kube.autoscaling.replica_calculator import RATIO_RULE, WITHIN_TOLERANCE
 from k8scourse.kube.machinery.text import pluralize
 
@@ -41,13 +43,6 @@ def calculation_lines(sync: ReconcileResult) -> tuple[str, ...]:
     if normalized.replicas != normalized.stabilized:
         lines.append(f"{_describe_limit(sync, normalized.limited)}: {normalized.replicas}")
     return tuple(lines)
-
-
-def stabilization_window(sync: ReconcileResult, *, is_down: bool) -> int:
-    """Return for how many seconds an HPA remembers recommendations in one direction."""
-    if sync.behavior is None:
-        return rates.STABILIZATION_WINDOW
-    return rates.window(sync.behavior["scaleDown" if is_down else "scaleUp"])
 
 
 def _describe_limit(sync: ReconcileResult, limited: tuple[str, str]) -> str:
@@ -83,7 +78,7 @@ def _describe_metric(one: MetricResult | MetricError, current: int) -> str:
 def describe_poll(poll: Poll) -> str:
     """Summarize the result of a KEDA poll."""
     change = f"{poll.replicas} → {poll.decided}" if poll.decided != poll.replicas else str(poll.replicas)
-    return f"{change} {'pod' if poll.decided == 1 else 'pods'}: {poll.rule}"
+    return f"{change} {'pod' if poll.decided == 1 else 'pods'}: {plain(word(poll.reason).cause)}"
 
 
 def trigger_lines(poll: Poll) -> tuple[str, ...]:

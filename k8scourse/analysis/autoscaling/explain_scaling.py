@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -16,22 +16,21 @@ from k8scourse.analysis.autoscaling.references import (
 from k8scourse.analysis.autoscaling.what_if import what_if
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.explain.common import explain_generic
-from k8scourse.analysis.explain.containers import newest_warning
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
-from k8scourse.analysis.explain.problem import ObjectProblem
-from k8scourse.analysis.explain.workload_checks import check_autoscaler, similar_targets, workload_errors
-from k8scourse.analysis.manifests.lineage import lineage, reference, title
+from k8scourse.analysis.manifests.lineage import lineage, pod_templates, reference, title
+from k8scourse.analysis.reasons.links import Finding, describe, open_findings
+from k8scourse.analysis.reasons.words import Severity, in_full
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
-from k8scourse.kube.addons.keda.scaled_jobs import JobPoll
-from k8scourse.kube.addons.keda.scaled_object import autoscaler_name, condition_status, is_paused, min_replicas
-from k8scourse.kube.addons.keda.scaled_objects import Poll, ScaledObjectController
+from k8scourse.kube.addons.keda.scaled_object import autoscaler_name, is_paused, min_replicas
+from k8scourse.kube.addons.keda.scaled_objects import ScaledObjectController
 from k8scourse.kube.addons.keda.scalers import NO_VALUE
-from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController, ReconcileResult
+from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController
 from k8scourse.kube.kubelet.usage import IDLE_MEMORY
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.journal import Decision
 
@@ -49,18 +48,19 @@ def explain_autoscaler(
     if obj is None:
         return explain_generic(cluster, obj, ref, decisions)
     subject, status = title(reference(obj)), obj.get("status") or {}
-    conditions = {one["type"]: one for one in status.get("conditions") or ()}
-    current, failed = status.get("currentReplicas", 0), _failure_message(conditions)
-    if not conditions:
+    reasons = cluster.view.journal.open_reasons(ref, cluster.now)
+    findings = open_findings(cluster, ref)
+    if findings:
+        headline, tone = describe(findings), BAD if findings[0].severity is Severity.ERROR else PLAIN
+    elif not status.get("conditions"):
         headline, tone = f"{subject} has not been reconciled yet.", PLAIN
-    elif failed:
-        headline, tone = f"{subject} cannot compute a replica count: {failed}.", BAD
-    elif current == 0:
-        headline, tone = f"{subject} is inactive: scaling is disabled while the target has 0 replicas.", PLAIN
     else:
-        headline, tone = f"{subject} has a desired count of {pluralize(status.get('desiredReplicas', 0), 'pod')}.", GOOD
-    problems = list(check_autoscaler(cluster, obj))
-    warnings = (*_target_warnings(problems), *_overlap_warnings(cluster, obj), *_memory_warnings(obj))
+        held = "".join(f" {in_full(reason)}" for reason in reasons if reason.code == Code.HPA_HOLDS)
+        headline, tone = (
+            f"{subject} has a desired count of {pluralize(status.get('desiredReplicas', 0), 'pod')}.{held}",
+            GOOD,
+        )
+    warnings = (*_target_warnings(cluster, obj), *_overlap_warnings(cluster, obj), *_memory_warnings(obj))
     unchecked: tuple[str, ...] = ()
     notes = [*warnings, *_next_sync_notes(cluster, ref)]
     if tone == GOOD:
@@ -71,14 +71,25 @@ def explain_autoscaler(
             unchecked = ("The pods are assumed to be idle. To add load, send requests in a loop or use cluster.load.",)
     origin = cluster.view.origins.locate(reference(obj), ())
     steps = _sync_steps(cluster, decisions)
-    errors = (failed, *(one.text for one in problems if one.suggestion)) if failed else ()
-    return Explanation(subject, headline, tone, origin, steps, None, (*notes, *unchecked), warnings, unchecked, errors)
+    return Explanation(
+        subject, headline, tone, origin, steps, None, (*notes, *unchecked), warnings, unchecked, tuple(findings)
+    )
 
 
-def _target_warnings(problems: Iterable[ObjectProblem]) -> Iterator[str]:
-    """Report the problems of an HPA's target, with their remedies."""
-    for one in problems:
-        yield f"{one.text[0].upper()}{one.text[1:]}{one.suggestion and f'; {one.suggestion}'}."
+def _target_warnings(cluster: BaseCluster, scaler: Object) -> Iterator[str]:
+    """Report the errors of an autoscaler's target, or the workloads that have its name if there is no such target."""
+    target = scaler["spec"]["scaleTargetRef"]
+    subject = (target.get("kind", "Deployment"), scaler["metadata"]["namespace"], target["name"])
+    namesakes = [one for one, _ in pod_templates(cluster) if one["metadata"]["name"] == target["name"]]
+    found = next((one for one in namesakes if reference(one) == subject), None)
+    if namesakes and found is None:
+        names = ", ".join(title(reference(one)) for one in namesakes)
+        yield f"Its scaleTargetRef does not match the kind or namespace of {names}."
+    elif found and target.get("apiVersion", "apps/v1").partition("/")[0] != found["apiVersion"].partition("/")[0]:
+        yield f"Its scaleTargetRef needs the apiVersion {found['apiVersion']}."
+    for finding in open_findings(cluster, subject):
+        if finding.severity is Severity.ERROR:
+            yield f"Its target has a problem. {finding.text}"
 
 
 def _memory_warnings(autoscaler: Object) -> Iterator[str]:
@@ -106,14 +117,6 @@ def _overlap_warnings(cluster: BaseCluster, autoscaler: Object) -> Iterator[str]
         yield f"The target's selector also matches the pods of {title(other)}, so the HPA includes their metrics."
 
 
-def _failure_message(conditions: dict[str, Object]) -> str:
-    for kind in ("AbleToScale", "ScalingActive"):
-        one = conditions.get(kind)
-        if one is not None and one["status"] == "False" and one["reason"] != "ScalingDisabled":
-            return one["message"]
-    return ""
-
-
 def _next_sync_notes(cluster: BaseCluster, ref: Reference) -> list[str]:
     controller = cluster.view.component(HorizontalController)
     time = controller.next_sync_time((ref[1], ref[2]))
@@ -124,10 +127,10 @@ def _sync_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple[Ex
     start = cluster.view.config.clock
     return tuple(
         ExplanationStep(
-            one.time - start, one.component, describe_sync(one.detail), calculation_lines(one.detail), rule=one.rule
+            one.time - start, one.component, describe_sync(result), calculation_lines(result), rule=one.reason.code
         )
         for one in decisions
-        if isinstance(one.detail, ReconcileResult)
+        if (result := one.reason.facts.get("result"))
     )[-_MAX_RECENT_SYNCS:]
 
 
@@ -139,28 +142,23 @@ def explain_scaled_object(
         return explain_generic(cluster, obj, ref, decisions)
     subject, start = title(reference(obj)), cluster.view.config.clock
     polls = tuple(
-        ExplanationStep(
-            one.time - start, one.component, describe_poll(one.detail), trigger_lines(one.detail), rule=one.rule
-        )
+        ExplanationStep(one.time - start, one.component, describe_poll(poll), trigger_lines(poll), rule=one.reason.code)
         for one in decisions
-        if isinstance(one.detail, Poll)
+        if (poll := one.reason.facts.get("poll"))
     )[-_MAX_RECENT_SYNCS:]
     name = autoscaler_name(obj)
     syncs = _sync_steps(cluster, cluster.view.journal.about(("HorizontalPodAutoscaler", ref[1], name)))
     steps = sorted((*polls, *syncs), key=lambda step: step.time)[-2 * _MAX_RECENT_SYNCS :]
     conditions = {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}
-    ready, active = conditions.get("Ready", {}), conditions.get("Active", {}).get("status") == "True"
+    active = conditions.get("Active", {}).get("status") == "True"
+    findings = open_findings(cluster, ref)
     notes = _schedule_notes(cluster, ref, name)
     # With a nonzero minimum, KEDA never scales to zero, so activation has no effect.
     has_minimum = min_replicas(obj["spec"]) and obj["spec"].get("idleReplicaCount") is None
-    latest = next((one.detail for one in reversed(decisions) if isinstance(one.detail, Poll)), None)
-    errors = [one.error for one in latest.metrics if one.error] if latest and not is_paused(obj) else []
-    if errors and all(NO_VALUE in error for error in errors) and ready.get("reason") != "ScaledObjectCheckFailed":
-        headline, tone = f"{subject} is valid, but its scaling was not checked: {errors[0]}.", PLAIN
-    elif ready.get("status") == "False":
-        headline, tone = f"{subject} is not ready: {ready.get('message', '').rstrip('.')}.", BAD
-    elif is_paused(obj):
+    if is_paused(obj):
         headline, tone = f"{subject} is paused: neither KEDA nor the HPA scales the target.", PLAIN
+    elif findings:
+        headline, tone = describe(findings), BAD if findings[0].severity is Severity.ERROR else PLAIN
     elif not polls:
         headline, tone = f"{subject} has not been polled. Check that the KEDA operator is running.", BAD
     elif active or has_minimum:
@@ -171,7 +169,13 @@ def explain_scaled_object(
     else:
         headline, tone = f"{subject} is not active: KEDA decides when to scale down.", PLAIN
     return Explanation(
-        subject, headline, tone, cluster.view.origins.locate(reference(obj), ()), tuple(steps), notes=notes
+        subject,
+        headline,
+        tone,
+        cluster.view.origins.locate(reference(obj), ()),
+        tuple(steps),
+        notes=notes,
+        findings=tuple(findings),
     )
 
 
@@ -188,15 +192,14 @@ def explain_scaled_job(
     cluster: BaseCluster, obj: Object | None, ref: Reference, decisions: Sequence[Decision]
 ) -> Explanation:
     """Explain how many Jobs the recent polls of a ScaledJob created, with the calculation."""
-    polls = [(one, one.detail) for one in decisions if isinstance(one.detail, JobPoll)][-_MAX_RECENT_SYNCS:]
-    conditions = ((obj or {}).get("status") or {}).get("conditions") or ()
-    if obj is not None and any("TriggerError" in one.get("reason", "") for one in conditions):
-        error = newest_warning(cluster, obj, "KEDAScalerFailed")
-        if NO_VALUE in error:
-            return Explanation(title(ref), f"{title(ref)} is valid, but its scaling was not checked: {error}.", PLAIN)
+    polls = [(one, one.reason.facts["poll"]) for one in decisions if "poll" in one.reason.facts]
+    # Each Job of one poll is a write with the same reason.
+    polls = list({one.time: (one, poll) for one, poll in polls}.values())[-_MAX_RECENT_SYNCS:]
     if obj is not None and is_paused(obj):
         return Explanation(title(ref), f"{title(ref)} is paused: KEDA creates no Jobs.", PLAIN)
-    if obj is None or not polls or condition_status(obj, "Ready") != "True":
+    if findings := open_findings(cluster, ref):
+        return Explanation(title(ref), describe(findings), BAD, findings=tuple(findings))
+    if obj is None or not polls:
         return explain_generic(cluster, obj, ref, decisions)
     steps: list[ExplanationStep] = []
     for one, poll in polls:
@@ -207,7 +210,7 @@ def explain_scaled_job(
                 one.time - cluster.view.config.clock,
                 one.component,
                 f"created {pluralize(made, 'Job')}",
-                (seen, one.rule),
+                (seen, in_full(one.reason)),
             )
         )
     state = (
@@ -218,8 +221,9 @@ def explain_scaled_job(
     subject = title(reference(obj))
     tone = GOOD
     for job in cluster.view.informers.controlled_by("jobs.batch", obj["metadata"]["uid"])[-1:]:
-        if error := next(workload_errors(cluster, job), ""):
-            state, tone = f"created Job {job['metadata']['name']}, but {error}", BAD
+        findings = [one for one in open_findings(cluster, reference(job)) if one.severity is Severity.ERROR]
+        if findings:
+            state, tone = f"created Job {job['metadata']['name']}. {describe(findings).rstrip('.')}", BAD
     return Explanation(
         subject, f"{subject} {state}.", tone, cluster.view.origins.locate(reference(obj), ()), tuple(steps)
     )
@@ -236,31 +240,29 @@ def explain_keda_object(
     if obj is None:
         return found
     broken, stores = list(broken_references(cluster, obj)), external_stores(cluster, obj)
-    is_ready = condition_status(obj, "Ready") == "True"
-    if found.tone == BAD and broken and not is_ready:
-        headline = f"{title(ref)} is not ready: {'; '.join(broken)}."
-        return replace(found, headline=headline, notes=(found.headline,), errors=tuple(broken))
-    if found.tone == BAD and stores and condition_status(obj, "Ready") == "False" and _is_credential_error(found):
+    errors = [finding.chain[0] for finding in found.findings if finding.severity is Severity.ERROR]
+    unchecked = ""
+    if errors and all(NO_VALUE in reason.facts.get("error", "") for reason in errors):
+        unchecked = f"{title(ref)} is valid, but its scaling was not checked: {errors[0].facts['error']}."
+    elif errors and broken:
+        found = replace(found, headline=f"{title(ref)} is not ready: {'; '.join(broken)}.", notes=(found.headline,))
+        return replace(found, findings=(Finding(Severity.ERROR, lead=found.headline),))
+    elif stores and any("error parsing" in reason.facts.get("error", "") for reason in errors):
         text = f"{title(ref)} was not checked: {stores[0]}."
-        return replace(found, headline=text, tone=PLAIN, notes=(found.headline,), unchecked=(text,))
+        return replace(found, headline=text, tone=PLAIN, notes=(found.headline,), unchecked=(text,), findings=())
+    if unchecked:
+        found = replace(found, headline=unchecked, tone=PLAIN, unchecked=(unchecked,), findings=())
     mistakes = (*broken, *_cron_warnings(obj), *misspelled_parameters(obj), *unreachable_hosts(cluster, obj))
     warnings = tuple(f"{text[0].upper()}{text[1:]}." for text in mistakes)
     if ref[0] == "ScaledObject" and (hpa := cluster.view.informers.get(AUTOSCALERS, autoscaler_name(obj), ref[1])):
-        warnings += (*_target_warnings(check_autoscaler(cluster, hpa)), *_overlap_warnings(cluster, hpa))
-        failure = _failure_message({one["type"]: one for one in (hpa.get("status") or {}).get("conditions") or ()})
-        # The polls already show the errors of external metrics.
-        warnings += (f"Its HPA fails: {failure}.",) if failure and "external metric" not in failure else ()
-    elif "scaleTargetRef" in found.headline and (
-        text := similar_targets(cluster, obj["spec"]["scaleTargetRef"]["name"])
-    ):
-        warnings += (f"Its {text}.",)
-    unchecked = (found.headline,) if NO_VALUE in found.headline else found.unchecked
-    return replace(found, notes=(*found.notes, *warnings), warnings=warnings, unchecked=unchecked)
-
-
-def _is_credential_error(found: Explanation) -> bool:
-    """Return whether KEDA rejects a trigger, as opposed to the target or the replica counts."""
-    return "error parsing" in found.headline
+        warnings += tuple(_overlap_warnings(cluster, hpa))
+        for finding in open_findings(cluster, reference(hpa)):
+            # The polls already show the errors of external metrics.
+            if finding.has(Code.HPA_FAILS) and "external metric" not in finding.chain[0].facts["error"]:
+                warnings += (finding.text,)
+    if ref[0] == "ScaledObject":
+        warnings += tuple(_target_warnings(cluster, obj))
+    return replace(found, notes=(*found.notes, *warnings), warnings=warnings)
 
 
 def _cron_warnings(obj: Object) -> list[str]:

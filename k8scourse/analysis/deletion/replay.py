@@ -22,13 +22,11 @@ from k8scourse.analysis.deletion.steps import (
     describe_blockers,
     reference,
 )
-from k8scourse.cluster.origins import Reference
+from k8scourse.analysis.reasons.words import in_full
 from k8scourse.kube.controllers import garbage_graph as graphs
-from k8scourse.kube.controllers.namespace import NamespaceController
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.simulation.journal import Decision
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -36,11 +34,6 @@ if TYPE_CHECKING:
 
 _IGNORED_KINDS = frozenset({"Event", "Lease"})
 """Kinds that only report status."""
-_REASONS = {
-    Kubelet.name: STOPPED,
-    NamespaceController.name: "its namespace is being deleted",
-}
-"""Default deletion reasons for components that do not record one in the journal."""
 
 
 def replay(cluster: BaseCluster, obj: Object, resource: ResourceInfo, policy: str, within: int) -> DeletionTrace:
@@ -55,7 +48,7 @@ def replay(cluster: BaseCluster, obj: Object, resource: ResourceInfo, policy: st
     clone.control.run(within)
     idle.control.run(within)
     baseline_steps = {(step.what, step.object) for step in baseline.steps}
-    steps = tuple(step for step in watcher.steps_with_reasons() if (step.what, step.object) not in baseline_steps)
+    steps = tuple(step for step in watcher.steps if (step.what, step.object) not in baseline_steps)
     begun = {step.object for step in steps if step.what == WAITS}.union([reference(obj)])
     return DeletionTrace(steps, tuple(one for one in watcher.pending_deletions() if one.object in begun))
 
@@ -66,10 +59,6 @@ class _StepRecorder:
     def __init__(self, cluster: BaseCluster, target: Object) -> None:
         self._cluster = cluster
         self._start = cluster.now
-        self._journal_position = cluster.view.journal.end
-        self._decided: dict[tuple[str, Reference], Decision] = {}
-        self._newest: dict[str, Decision] = {}
-        self._since = self._journal_position
         self._waiting: dict[str, Object] = {}
         if graphs.is_being_deleted(target):
             self._waiting[target["metadata"]["uid"]] = target
@@ -90,7 +79,7 @@ class _StepRecorder:
         if what:
             by = self._cluster.view.current_component or YOU
             owner = self._describe_owner(_controller_name(obj)) if what == ADOPTED else ""
-            reason = f"{owner} selects it" if owner else self._reason(by, what, reference(obj))
+            reason = f"{owner} selects it" if owner else self._reason(by)
             self.steps.append(DeletionStep(self._cluster.now - self._start, what, reference(obj), by, reason, owner))
 
     def _describe_owner(self, owner: str) -> str:
@@ -98,29 +87,13 @@ class _StepRecorder:
         made = (f"{step.object[0]} {step.object[2]}" for step in self.steps if step.what == CREATED)
         return f"the new {owner}" if owner in made else owner
 
-    def _reason(self, by: str, what: str, subject: Reference) -> str:
-        journal = self._cluster.view.journal
-        for decision in journal.since(self._journal_position):
-            self._decided[decision.component, decision.subject] = decision
-            self._newest[decision.component] = decision
-        self._journal_position = journal.end
+    def _reason(self, by: str) -> str:
         if by == YOU:
             return USER_REQUESTED
-        decision = self._decided.get((by, subject))
-        if decision is None and what == DELETED and by in _REASONS:
-            return _REASONS[by]
-        decision = decision or self._newest.get(by)
-        if decision is not None and decision.time == self._cluster.now:
-            return decision.rule
-        return _REASONS.get(by, "")
-
-    def steps_with_reasons(self) -> list[DeletionStep]:
-        """Return the steps, filling in reasons that were recorded in the journal after the write."""
-        later = {(decision.component, decision.time - self._start): decision.rule
-                 for decision in self._cluster.view.journal.since(self._since)}  # fmt: skip
-        return [
-            step if step.reason else step._replace(reason=later.get((step.by, step.time), "")) for step in self.steps
-        ]
+        if by == Kubelet.name:
+            return STOPPED
+        reason = self._cluster.view.reason_of(self._cluster.revision)
+        return in_full(reason).rstrip(".") if reason else ""
 
     def pending_deletions(self) -> list[PendingDeletion]:
         """Return the objects that are still terminating."""

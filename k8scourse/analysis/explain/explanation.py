@@ -11,6 +11,7 @@ from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.cluster.origins import SourceLocation
 
 if TYPE_CHECKING:
+    from k8scourse.analysis.reasons.links import Finding
     from k8scourse.analysis.suggestions.search import EditSearchResult, SuggestedEdit
 
 PASSED, ERROR, WARNING, NOT_CHECKED = "passed", "error", "warning", "not checked"
@@ -32,7 +33,7 @@ class ExplanationStep:
     place: SourceLocation | None = None
     """The manifest line that caused the decision."""
     rule: str = ""
-    """The name of the deciding rule, if any."""
+    """The code of the reason, if any."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the step as a JSON-serializable dict."""
@@ -55,14 +56,14 @@ class Explanation(Displayable):
     Example:
         >>> cluster = Cluster(nodes=0)
         >>> _ = cluster.kubectl("run web --image=nginx")
-        >>> cluster.explain("pod/web").headline
-        'pod default/web is Pending: the cluster has no nodes.'
+        >>> cluster.explain("pod/web").headline[:68]
+        'pod default/web is Pending. The scheduler found no suitable node for'
     """
 
     subject: str
     """The object, e.g. ``pod default/gpu-pod``."""
     headline: str
-    """A one-sentence summary."""
+    """The state and, if there is one, its cause."""
     tone: str = PLAIN
     """ "good" if the object is healthy, "bad" if it has a problem, and "plain" otherwise."""
     origin: SourceLocation | None = None
@@ -75,8 +76,8 @@ class Explanation(Displayable):
     """The notes that describe a likely mistake."""
     unchecked: tuple[str, ...] = ()
     """The notes, or the headline, that describe something that is not simulated."""
-    errors: tuple[str, ...] = ()
-    """The separate errors, if the headline can stand for more than one."""
+    findings: tuple[Finding, ...] = ()
+    """The errors and warnings as data."""
 
     @property
     def result(self) -> str:
@@ -107,14 +108,15 @@ class Explanation(Displayable):
         Returns:
             The headline, the reasons for a rejection with the smallest edit, and the first few notes.
         """
-        lines = [self.headline]
+        lines = []
         if self.search is not None:
             details = next((step.details for step in reversed(self.steps) if step.details), ())
             lines += [f"    {detail}" for detail in details[:_SUMMARY_ITEMS]]
             lines += _search_lines(replace(self.search, suggestions=self.search.suggestions[:1]))
         notes = [note for note in self.notes if note not in self.headline]
         lines += [f"Note: {note}" for note in notes[:_SUMMARY_ITEMS]]
-        return "\n".join(line if len(line) <= _SUMMARY_WIDTH else f"{line[:_SUMMARY_WIDTH]}..." for line in lines)
+        lines = [line if len(line) <= _SUMMARY_WIDTH else f"{line[:_SUMMARY_WIDTH]}..." for line in lines]
+        return "\n".join([self.headline, *lines])
 
     def __str__(self) -> str:
         lines = [self.headline]

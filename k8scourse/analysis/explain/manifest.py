@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.object import explain_object
-from k8scourse.analysis.explain.workload_checks import cannot_start
 from k8scourse.analysis.manifests.dry_run import apply_document, diagnose
 from k8scourse.analysis.manifests.lineage import location_in
+from k8scourse.analysis.reasons.links import open_findings
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.analysis.suggestions.manifest_edits import search_manifest_edits
 from k8scourse.analysis.suggestions.search import EditSearchResult
 from k8scourse.analysis.tones import BAD, PLAIN
@@ -22,6 +23,7 @@ from k8scourse.host.workspace import Workspace
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal, is_terminating
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 
@@ -31,6 +33,7 @@ if TYPE_CHECKING:
 
 INLINE_SOURCE = "<text>"
 """The source name of a manifest that does not come from a file."""
+_TAKES_TIME = (Code.INIT_RUNNING, Code.POST_START_RUNNING, Code.PROBE_FAILED, Code.MOUNT_FAILED)
 _STEP_SECONDS = 5
 _MAX_START_SECONDS = 180
 
@@ -66,17 +69,19 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
 def _wait_for_pods(fork: BaseCluster) -> None:
     """Advance time until every Pod has started or failed."""
     for _ in range(_MAX_START_SECONDS // _STEP_SECONDS):
-        if not any(map(_is_starting, fork.view.informers.list("pods"))):
+        if not any(_is_starting(fork, pod) for pod in fork.view.informers.list("pods")):
             return
         fork.run(f"{_STEP_SECONDS}s")
 
 
-def _is_starting(pod: Object) -> bool:
+def _is_starting(fork: BaseCluster, pod: Object) -> bool:
     if is_terminating(pod):
         return True  # Its replacement may have to wait for it.
     if not pod["spec"].get("nodeName"):
         return any(claim_names(pod))
-    return not (is_pod_ready(pod) or is_terminal(pod) or cannot_start(pod))
+    findings = open_findings(fork, subject_of(pod))
+    has_failed = any(finding.severity is Severity.ERROR and not finding.has(*_TAKES_TIME) for finding in findings)
+    return not (is_pod_ready(pod) or is_terminal(pod) or has_failed)
 
 
 def _read_manifest(target: Manifest, workspace: Workspace) -> tuple[str, str]:

@@ -12,7 +12,7 @@ from k8scourse.analysis.explain.common import explain_generic
 from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.pod import explain_pod
 from k8scourse.analysis.manifests.lineage import title
-from k8scourse.analysis.policies.explain_policy import explain_policy, notes_on_pod
+from k8scourse.analysis.policies.explain_policy import explain_policy
 from k8scourse.analysis.storage.explain import explain_claim, explain_volume
 from k8scourse.analysis.tones import BAD
 from k8scourse.cluster.origins import Reference
@@ -33,23 +33,15 @@ Explainer = Callable[["BaseCluster", Object | None, Reference, Sequence[Decision
 """Builds the explanation of an object (None if deleted) from the decisions recorded about it."""
 
 
-def _explain_pod(
-    cluster: BaseCluster, pod: Object | None, ref: Reference, decisions: Sequence[Decision]
-) -> Explanation:
-    """Explain a pod, including the network policies that apply to it."""
-    found = explain_pod(cluster, pod, ref, decisions)
-    return replace(found, notes=(*found.notes, *notes_on_pod(cluster, pod)))
-
-
 EXPLAINERS: Mapping[str, Explainer] = {
     "persistentvolumeclaims": explain_claim,
     "persistentvolumes": explain_volume,
-    "pods": _explain_pod,
+    "pods": explain_pod,
     POLICIES: explain_policy,
     CLUSTER_POLICIES: explain_policy,
     **scaling.EXPLAINERS,
 }
-"""Resources with a dedicated explainer. All others use the generic one with `checks.CHECKS`."""
+"""Resources with a dedicated explainer. All others use the generic one."""
 
 
 def _quorum_problem(cluster: BaseCluster) -> str:

@@ -1,4 +1,4 @@
-"""Types shared by the per-kind health checks."""
+"""The result of a check of an object's own settings, on which no component has to decide."""
 
 from __future__ import annotations
 
@@ -19,15 +19,8 @@ class ObjectProblem(NamedTuple):
     suggestion: str = ""
     """The suggested fix, or "" if it is evident from the description."""
     pending: bool = False
-    """True if the object is still in progress rather than broken, such as a running Job or a claim awaiting its first
-    pod.
-    """
+    """True if the object is unused or incomplete rather than broken."""
 
 
 HealthCheck = Callable[["BaseCluster", Object], Iterator[ObjectProblem]]
 """Yields the problems of an object of one kind, most actionable first."""
-
-
-def format_count(count: int, noun: str) -> str:
-    """Format a count with its noun, such as `1 pod` or `3 pods`."""
-    return f"{count} {noun}{'' if count == 1 else 's'}"

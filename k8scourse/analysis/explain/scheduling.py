@@ -14,7 +14,7 @@ from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.etcd.store import RevisionCompactedError
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.scheduler.explanation import Finding
-from k8scourse.simulation.journal import Decision
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -108,14 +108,14 @@ def label_advice(cluster: BaseCluster, pod: Object) -> Iterator[str]:
         yield f"if these labels are accurate for the node, add them: `kubectl label node {best[1]} {' '.join(best[2])}`"
 
 
-def scheduled_details(cluster: BaseCluster, pod: Object | None, decision: Decision) -> Iterator[str]:
+def scheduled_details(cluster: BaseCluster, reason: Reason) -> Iterator[str]:
     """Yield the reasons that nodes were filtered out, and the scores of the feasible nodes."""
-    detail = decision.detail
-    for reason, count in detail["reasons"]:
-        yield f"{count} of {detail['nodes']} nodes ruled out: {reason}"
+    detail = reason.facts
+    for rejection, count in sorted(detail["rejections"].items()):
+        yield f"{count} of {detail['nodes']} nodes ruled out: {rejection}"
     if detail["feasible"] < 2:
         return
-    namespace, name = decision.subject[1], decision.subject[2]
+    _, namespace, name = reason.subject
     try:
         scores = cluster.view.scheduling(name, namespace=namespace).scores
     except (LookupError, RevisionCompactedError):

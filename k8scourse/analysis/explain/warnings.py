@@ -1,25 +1,17 @@
-"""Finds references to things that do not exist, and what a controller passed over without an error."""
+"""Finds likely mistakes in settings that no component objects to, such as references to things that do not exist."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches
-from http import HTTPStatus
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.explain.workload_checks import owned_pods
-from k8scourse.analysis.manifests.lineage import TEMPLATES, find_owner, lineage
-from k8scourse.kube.component_helpers.http_messages import HttpRequest
-from k8scourse.kube.component_helpers.pod_status import is_pod_ready
-from k8scourse.kube.component_helpers.taints import taint_text
-from k8scourse.kube.component_helpers.tolerations import find_untolerated_taint
-from k8scourse.kube.controllers.daemonset_rules import daemon_pod
+from k8scourse.analysis.manifests.lineage import TEMPLATES, find_owner, lineage, reference
+from k8scourse.kube.controllers.garbage_collector import GarbageCollector
 from k8scourse.kube.images.listening import listening_ports
-from k8scourse.kube.kinds.registry import UnknownResourceError
-from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.objects import Object, controller_of, key_of
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
 
 if TYPE_CHECKING:
@@ -32,21 +24,17 @@ _ADDRESS = re.compile(
 _ADDRESS_NAME = re.compile(r"(?i)(^|_)(addr|address|host|hostname|server|endpoint|url|uri)$")
 _NETWORK_SCHEMES = ("", "http", "grpc", "tcp", "redis", "postgres", "mysql", "mongodb", "amqp", "nats")
 _MAX_VALUE_LENGTH = 300
-_MAX_NODES = 5
 
 
 def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     """Yield a sentence for each likely mistake in *obj* that the API server accepts."""
     if obj["kind"] in ("Role", "ClusterRole"):
         yield from _versions_as_groups(obj)
-    if obj["kind"] == "DaemonSet" and obj["apiVersion"] == "apps/v1":
-        yield from _tainted_nodes(cluster, obj)
     yield from owner_warnings(cluster, obj)
     yield from _replicas_against_autoscaler(cluster, obj)
     template = obj if obj["kind"] == "Pod" else get_path(obj, TEMPLATES.get(obj["kind"], ("",)))
     if not isinstance(template, dict):
         return
-    yield from _server_errors(cluster, obj)
     spec = template.get("spec") or {}
     for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
         yield from _undeclared_probe_ports(cluster, container, spec)
@@ -57,39 +45,17 @@ def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
 
 
 def owner_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
-    """Yield a sentence for each owner reference that leads nowhere, and for one that leads back to *obj*."""
+    """Yield a sentence for each owner that is gone, and for an owner reference that leads back to *obj*."""
     namespace = obj["metadata"].get("namespace", "")
-    for owner in obj["metadata"].get("ownerReferences") or ():
+    # The garbage collector gives its own reason for a reference that it cannot look up.
+    has_reason = bool(cluster.view.journal.open_reasons(reference(obj), cluster.now, component=GarbageCollector.name))
+    for owner in () if has_reason else obj["metadata"].get("ownerReferences") or ():
         subject = f"its owner {owner['kind']} {owner['name']}"
-        unresolved = f"{subject} cannot be looked up, so it is never garbage collected"
-        try:
-            resource = cluster.view.registry.kind(owner["apiVersion"], owner["kind"])
-        except UnknownResourceError:
-            yield f"{unresolved}: the apiVersion {owner['apiVersion']} has no such kind"
-            continue
-        if resource.namespaced and not namespace:
-            yield f"{unresolved}: a cluster-scoped object cannot have a namespaced owner"
-        elif find_owner(cluster, owner, namespace) is None:
+        if find_owner(cluster, owner, namespace) is None:
             yield f"{subject} does not exist, so it is waiting for the garbage collector"
     last_controller = controller_of(lineage(cluster, obj)[-1])
     if last_controller is not None and last_controller["uid"] == obj["metadata"]["uid"]:
         yield "its owner references form a cycle"
-
-
-def _server_errors(cluster: BaseCluster, obj: Object) -> Iterator[str]:
-    """Report the first application that fails although its Pod is ready, which no status shows."""
-    kubelet = cluster.view.find_component(Kubelet)
-    if kubelet is None or "uid" not in obj["metadata"]:
-        return
-    pods = [obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj)
-    for pod in filter(is_pod_ready, pods):
-        for container in pod["spec"]["containers"]:
-            response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/", (), "", 0))
-            if response is not None and response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
-                lines = [effect.text.strip() for effect in response.effects if effect.pod == key_of(pod)]
-                log = f' and logs "{lines[0]}"' if lines else ""
-                yield f"container {container['name']} responds to GET / with status {response.status}{log}"
-                return
 
 
 def _versions_as_groups(role: Object) -> Iterator[str]:
@@ -110,16 +76,6 @@ def _replicas_against_autoscaler(cluster: BaseCluster, obj: Object) -> Iterator[
                 f"each `kubectl apply` resets the replicas that HorizontalPodAutoscaler {scaler['metadata']['name']} "
                 "has chosen; remove spec.replicas from the manifest"
             )
-
-
-def _tainted_nodes(cluster: BaseCluster, daemon_set: Object) -> list[str]:
-    pod = daemon_pod(daemon_set)
-    return [
-        f"node {node['metadata']['name']} gets no new pod: the template does not tolerate its taint {taint_text(taint)}"
-        for node in cluster.view.informers.list("nodes")
-        if pod.affinity.matches(node)
-        and (taint := find_untolerated_taint(node["spec"].get("taints") or (), pod.tolerations))
-    ][:_MAX_NODES]
 
 
 def _undeclared_probe_ports(cluster: BaseCluster, container: Object, spec: Object) -> Iterator[str]:

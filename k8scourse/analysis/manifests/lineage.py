@@ -126,6 +126,15 @@ def _matches_manifest(written: Object, pod: Object) -> bool:
     )
 
 
+def owned_pods(cluster: BaseCluster, owner: Object) -> list[Object]:
+    """Return the pods that a workload owns, directly or indirectly."""
+    if owner["kind"] not in TEMPLATES or "namespace" not in owner["metadata"]:
+        return []
+    uid = owner["metadata"]["uid"]
+    pods = cluster.view.informers.list("pods", owner["metadata"]["namespace"])
+    return [pod for pod in pods if any(one["metadata"].get("uid") == uid for one in lineage(cluster, pod)[1:])]
+
+
 def pod_templates(cluster: BaseCluster) -> Iterator[tuple[Object, Mapping[str, str]]]:
     """Yield each workload that has no controller with the labels of its pods, whether or not it has any now."""
     paths = {**TEMPLATES, "ScaledJob": ("spec", "jobTargetRef", "template")}

@@ -10,6 +10,8 @@ from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.manifests.lineage import reference, title
 from k8scourse.analysis.policies.descriptions import describe_policy
 from k8scourse.analysis.policies.linter import PolicyLinter
+from k8scourse.analysis.reasons.links import Finding
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.component_helpers.pod_status import is_terminal
@@ -58,6 +60,11 @@ def explain_policy(
         notes=(*warnings, *unchecked),
         warnings=warnings,
         unchecked=unchecked,
+        findings=tuple(
+            Finding(Severity.WARNING, lead=f"{subject}: {one.text}.", remedy=one.remedy)
+            for one in found
+            if one.rule != "elsewhere"
+        ),
     )
 
 

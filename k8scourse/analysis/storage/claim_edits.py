@@ -6,14 +6,15 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.manifests.lineage import lineage, reference
-from k8scourse.analysis.storage.next_action import next_action_for, provisioning_rejection, running_drivers
+from k8scourse.analysis.reasons.links import open_findings
+from k8scourse.analysis.reasons.words import Severity
 from k8scourse.analysis.suggestions.edits import ADD, CHANGE, DROP, Edit, smallest_first
 from k8scourse.analysis.suggestions.search import EditSearchResult, Trial, search
-from k8scourse.analysis.tones import BAD
 from k8scourse.kube.component_helpers.storage_classes import class_of
+from k8scourse.kube.controllers.csi_provisioner import CSIProvisioner
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.status import ApiError
-from k8scourse.kube.storage.provisioning import driver_of
+from k8scourse.kube.storage.provisioning import ProvisioningFailure, driver_of
 from k8scourse.kube.storage.well_known import CLASSES, VOLUMES
 
 if TYPE_CHECKING:
@@ -41,7 +42,8 @@ def search_claim_edits(cluster: BaseCluster, claim: Object) -> EditSearchResult:
         if (now.get("status") or {}).get("phase") != "Bound":
             storage_class = fork.view.informers.get(CLASSES, class_of(now))
             is_served = storage_class is not None and driver_of(storage_class) in running_drivers(fork)
-            is_healthy = is_served and next_action_for(fork, now).tone != BAD
+            is_waiting = all(finding.severity is Severity.WAITING for finding in open_findings(fork, reference(now)))
+            is_healthy = is_served and is_waiting and not provisioning_rejection(fork, now)
             return Trial(fork, f"claim {name} would be bound once a pod uses it") if is_healthy else None
         return Trial(fork, f"claim {name} would be bound to volume {now['spec']['volumeName']}")
 
@@ -75,3 +77,20 @@ def _set_field_edit(claim: Object, path: tuple[str, ...], value: object) -> Edit
     for name in path:
         old = old.get(name) if isinstance(old, dict) else None  # pyright: ignore[reportUnknownMemberType, reportUnknownVariableType]
     return Edit(ADD if old is None else CHANGE, path, old, value)
+
+
+def provisioning_rejection(cluster: BaseCluster, claim: Object) -> ProvisioningFailure | None:
+    """Return why the provisioner of the claim's class rejects or would reject it, or None."""
+    storage_class = cluster.view.informers.get(CLASSES, class_of(claim))
+    for component in cluster.view.components:
+        if storage_class and isinstance(component, CSIProvisioner) and driver_of(storage_class) in component.drivers:
+            return component.provisioning_error(claim, storage_class)
+    return None
+
+
+def running_drivers(cluster: BaseCluster) -> set[str]:
+    """Return the drivers that have a running provisioner."""
+    found: set[str] = set()
+    for component in cluster.view.components:
+        found.update(getattr(component, "drivers", ()) if component.name.endswith("provisioner") else ())
+    return found

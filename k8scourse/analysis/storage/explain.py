@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.common import explain_generic
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
-from k8scourse.analysis.explain.warnings import owner_warnings
-from k8scourse.analysis.manifests.lineage import location_in, reference, title
-from k8scourse.analysis.storage.claim_edits import search_claim_edits
+from k8scourse.analysis.manifests.lineage import location_in, reference
+from k8scourse.analysis.reasons.links import Finding, describe
+from k8scourse.analysis.reasons.words import Severity, in_full
+from k8scourse.analysis.storage.claim_edits import provisioning_rejection, running_drivers, search_claim_edits
 from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
-from k8scourse.analysis.storage.next_action import BINDER, NO_ACTOR, SCHEDULER, YOU, next_action_for, running_drivers
 from k8scourse.analysis.suggestions.search import EditSearchResult
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference, SourceLocation
@@ -21,8 +21,10 @@ from k8scourse.kube.component_helpers.node_affinity import required_node_affinit
 from k8scourse.kube.component_helpers.storage_classes import class_of
 from k8scourse.kube.controllers.volume_reclaiming import deletion_error, is_deletable_by_controller, is_recyclable
 from k8scourse.kube.machinery.objects import Object, key_of
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.machinery.well_known import LAST_APPLIED_ANNOTATION
+from k8scourse.kube.storage.expansion import CONTROLLER_INFEASIBLE, NODE_PENDING, needs_expansion, resize_state
 from k8scourse.kube.storage.matching import (
     BindingRule,
     best_match,
@@ -36,8 +38,8 @@ from k8scourse.kube.storage.matching import (
 )
 from k8scourse.kube.storage.provisioning import provisioner_of
 from k8scourse.kube.storage.topology import can_access_volume
-from k8scourse.kube.storage.well_known import BOUND_BY_CONTROLLER, CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
-from k8scourse.simulation.journal import Decision
+from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, PROVISIONED_BY, VOLUMES
+from k8scourse.simulation.journal import Decision, Occasion
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -45,38 +47,65 @@ if TYPE_CHECKING:
 MAX_VOLUMES = 30
 """The maximum number of volumes to list. The rest are only counted."""
 _MAX_PASSED_OVER = 3
+BINDER = "persistentvolume-controller"
+_EXPANSIONS = {
+    NODE_PENDING: Finding(
+        Severity.WAITING, lead="The disk is expanded, and its file system follows when a pod mounts it."
+    ),
+    CONTROLLER_INFEASIBLE: Finding(
+        Severity.ERROR, lead="The driver cannot expand it to that size: request less, but not less than it has."
+    ),
+}
 
 
 def explain_claim(
     cluster: BaseCluster, claim: Object | None, ref: Reference, decisions: Sequence[Decision]
 ) -> Explanation:
-    """Explain a PersistentVolumeClaim: its events, why each volume does not match, and who must act next."""
+    """Explain a PersistentVolumeClaim, with its events and the rule that each volume fails."""
+    generic = explain_generic(cluster, claim, ref, decisions)
     if claim is None:
-        return explain_generic(cluster, claim, ref, decisions)
-    subject, action = title(ref), next_action_for(cluster, claim)
+        return generic
     phase = (claim.get("status") or {}).get("phase", "Pending")
+    findings = [*generic.findings, *_unmet_requests(cluster, claim)]
+    tone = BAD if any(finding.severity is Severity.ERROR for finding in findings) else PLAIN if findings else GOOD
     if "deletionTimestamp" in claim["metadata"]:
-        headline = f"{subject} is Terminating: {action.text}."
-    elif phase == "Bound" and action.tone == BAD:
-        headline = f"{subject} is bound to {claim['spec']['volumeName']}, but {action.text}."
+        state = ""
     elif phase == "Bound":
-        headline = f"{subject} is bound to {claim['spec']['volumeName']}: {_binding_reason(cluster, claim)}."
+        bindings = [in_full(decision.reason) for decision in decisions if decision.occasion is Occasion.WRITE]
+        state = f"{generic.subject} is bound to {claim['spec']['volumeName']}. {''.join(bindings[-1:])}".strip()
     else:
-        headline = f"{subject} is {phase}: {action.text}."
+        state = f"{generic.subject} is {phase}."
     steps = list(_event_steps(cluster, claim))
     if phase == "Pending":
         steps.append(_candidate_volumes_step(cluster, claim))
-    if action.actor != NO_ACTOR:
-        steps.append(
-            ExplanationStep(cluster.now - cluster.view.config.clock, action.actor, f"must act next: {action.text}")
+    dropped = tuple(_dropped_source_warnings(cluster, claim))
+    return replace(
+        generic,
+        headline=f"{state} {describe(findings)}".strip(),
+        tone=tone,
+        steps=tuple(steps),
+        search=_search(cluster, claim) if phase == "Pending" and tone == BAD else None,
+        notes=(*generic.notes, *dropped, *_claim_notes(cluster, claim)),
+        warnings=(*generic.warnings, *dropped),
+        findings=(*findings, *(Finding(Severity.WARNING, lead=f"{generic.subject}: {text}.") for text in dropped)),
+    )
+
+
+def _unmet_requests(cluster: BaseCluster, claim: Object) -> Iterator[Finding]:
+    """Yield what a claim's status says about a change to its volume, and what its provisioner is going to refuse."""
+    status = claim.get("status") or {}
+    awaited = (status.get("modifyVolumeStatus") or {}).get("targetVolumeAttributesClassName")
+    if awaited and awaited == claim["spec"].get("volumeAttributesClassName"):
+        yield Finding(Severity.ERROR, lead=f'It waits for the VolumeAttributesClass "{awaited}".')
+    elif status.get("phase") == "Bound" and needs_expansion(claim):
+        yield _EXPANSIONS.get(
+            resize_state(claim), Finding(Severity.ERROR, lead="The requested expansion has not started.")
         )
-    looks_for_edit = phase == "Pending" and action.tone == BAD and action.actor in (YOU, SCHEDULER)
-    search = _search(cluster, claim) if looks_for_edit else None
-    tone = GOOD if phase == "Bound" and action.tone != BAD else action.tone
-    origin = cluster.view.origins.locate(reference(claim), ())
-    warnings = (*_dropped_source_warnings(cluster, claim), *owner_warnings(cluster, claim))
-    notes = (*warnings, *_claim_notes(cluster, claim))
-    return Explanation(subject, headline, tone, origin, tuple(steps), search, notes, warnings)
+    reasons = cluster.view.journal.open_reasons(reference(claim), cluster.now)
+    is_unmatched = not best_match(claim, cluster.view.informers.list(VOLUMES), delayed=False)
+    awaits_consumer = any(reason.code == Code.AWAITS_CONSUMER for reason in reasons)
+    if is_unmatched and awaits_consumer and (rejection := provisioning_rejection(cluster, claim)):
+        yield Finding(Severity.ERROR, lead=f"Its provisioner would then refuse it: {rejection.reason}.")
 
 
 def _dropped_source_warnings(cluster: BaseCluster, claim: Object) -> Iterator[str]:
@@ -93,20 +122,6 @@ def _dropped_source_warnings(cluster: BaseCluster, claim: Object) -> Iterator[st
         )
     elif written.get("dataSourceRef") or '"dataSourceRef":{' in applied:
         yield "the API server dropped spec.dataSourceRef, so the volume starts empty: it cannot name a namespace"
-
-
-def _binding_reason(cluster: BaseCluster, claim: Object) -> str:
-    volume = cluster.view.informers.get(VOLUMES, claim["spec"]["volumeName"])
-    if volume is None:
-        return "the volume no longer exists"
-    provisioner = (volume["metadata"].get("annotations") or {}).get(PROVISIONED_BY)
-    if provisioner:
-        return f"{provisioner} provisioned it for this claim"
-    if BOUND_BY_CONTROLLER not in (volume["metadata"].get("annotations") or {}):
-        return "its claimRef reserved it for this claim"
-    if BOUND_BY_CONTROLLER not in (claim["metadata"].get("annotations") or {}):
-        return "the claim requests it by name"
-    return "among the matching volumes, it had the fewest access modes and then the smallest capacity"
 
 
 def _event_steps(cluster: BaseCluster, obj: Object) -> Iterator[ExplanationStep]:
@@ -220,24 +235,20 @@ def explain_volume(
     cluster: BaseCluster, volume: Object | None, ref: Reference, decisions: Sequence[Decision]
 ) -> Explanation:
     """Explain a PersistentVolume: its claim, how it will be reclaimed, and why pending claims do not bind to it."""
+    generic = explain_generic(cluster, volume, ref, decisions)
     if volume is None:
-        return explain_generic(cluster, volume, ref, decisions)
-    subject, policy = title(ref), volume["spec"]["persistentVolumeReclaimPolicy"]
+        return generic
     phase = (volume.get("status") or {}).get("phase", "Pending")
     owner = "/".join(_claim_key(volume))
-    tone, text = {
-        "Available": (GOOD, "any matching claim can bind to it"),
-        "Bound": (
-            GOOD,
-            f"it belongs to claim {owner}; when that claim is deleted, {_describe_reclaim(cluster, volume)}",
-        ),
-        "Released": (PLAIN, f"claim {owner} was deleted, the data remains, and no other claim can bind to it"),
-        "Failed": (BAD, (volume.get("status") or {}).get("message", "it could not be reclaimed")),
-    }.get(phase, (PLAIN, "the controller has not processed it yet"))
-    if phase == "Available" and volume["spec"].get("claimRef"):
-        text = f"it is reserved for claim {owner}"
-    if phase == "Bound" and "deletionTimestamp" in volume["metadata"]:
-        tone, text = PLAIN, f"it is Terminating, and its finalizer blocks deletion while claim {owner} exists"
+    if generic.findings:
+        text = f". {generic.headline}"
+    elif phase == "Bound":
+        text = f": it belongs to claim {owner}; when that claim is deleted, {_describe_reclaim(cluster, volume)}."
+    elif phase == "Available":
+        is_reserved = volume["spec"].get("claimRef")
+        text = f": it is reserved for claim {owner}." if is_reserved else ": any matching claim can bind to it."
+    else:
+        text = "."
     steps = [*_event_steps(cluster, volume)]
     waiting = [
         one for one in cluster.view.informers.list(CLAIMS) if (one.get("status") or {}).get("phase") == "Pending"
@@ -245,10 +256,7 @@ def explain_volume(
     if phase != "Bound" and waiting:
         lines = [f"{'/'.join(key_of(one))}: {_describe_match(cluster, volume, one)}" for one in waiting[:MAX_VOLUMES]]
         steps.append(ExplanationStep(cluster.now - cluster.view.config.clock, BINDER, "pending claims", tuple(lines)))
-    notes = []
-    if phase == "Released" and policy == "Retain":
-        notes.append("remove spec.claimRef to make it available, or only its uid to reserve it for the same claim name")
-    return Explanation(subject, f"{subject} is {phase}: {text}.", tone, None, tuple(steps), notes=tuple(notes))
+    return replace(generic, headline=f"{generic.subject} is {phase}{text}", steps=tuple(steps))
 
 
 _RECLAIM_DESCRIPTIONS = {

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
-from k8scourse.analysis.explain.checks import CHECKS
+from k8scourse.analysis.explain.checks import CHECKED_RESOURCES
 from k8scourse.api import Cluster
 from k8scourse.course.checking.object_health import describe_object, describe_pod
 from k8scourse.course.checking.objects import as_manifest
@@ -95,7 +95,7 @@ class AnswerBackend(ClusterBackend):
         if kind == "Pod":
             return describe_pod(self.cluster, namespace, name)
         resource = self._resource(kind, None)
-        if resource.group_resource in CHECKS:
+        if resource.group_resource in CHECKED_RESOURCES:
             return describe_object(self.cluster, resource, namespace if resource.namespaced else "", name)
         return super().why(kind, namespace, name)
 

@@ -18,13 +18,16 @@ from k8scourse.kube.autoscaling import rates
 from k8scourse.kube.autoscaling.metric_specs import MetricError, MetricResult, ScaleTarget, compute
 from k8scourse.kube.autoscaling.metrics_client import MetricsClient
 from k8scourse.kube.autoscaling.rates import NormalizedReplicas, ScalingHistory, normalize
+from k8scourse.kube.autoscaling.reasons import result_reason
 from k8scourse.kube.autoscaling.replica_calculator import DEFAULT_TOLERANCES, Tolerances
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.machinery.labels import NOTHING, Selector, SelectorError, parse_selector
-from k8scourse.kube.machinery.objects import Object, ObjectKey
+from k8scourse.kube.machinery.objects import Object, ObjectKey, controller_of
 from k8scourse.kube.machinery.quantity import parse_quantity
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time
+from k8scourse.simulation.journal import Reason
 
 SECOND = 1_000_000_000
 SCALE_TO_ZERO = "HPAScaleToZero"
@@ -79,7 +82,6 @@ class HorizontalController(Component):
         self._selectors: dict[ObjectKey, Selector] = {}
         self._mappings: dict[tuple[str, str], tuple[str, ...]] = {}
         """Cached API paths of each group and kind, one per version."""
-        self._last_results: dict[ObjectKey, ReconcileResult] = {}
 
     def start(self) -> None:
         """Watch HPAs, and all other resources in order to wake idle HPAs."""
@@ -93,7 +95,6 @@ class HorizontalController(Component):
         self._due, self._idle = source._due.copy(), source._idle.copy()
         self._histories = {key: memory.copy() for key, memory in source._histories.items()}
         self._selectors, self._mappings = source._selectors.copy(), source._mappings.copy()
-        self._last_results = source._last_results.copy()
 
     # Scheduling
 
@@ -180,7 +181,6 @@ class HorizontalController(Component):
         self._idle.pop(key, None)
         self._histories.pop(key, None)
         self._selectors.pop(key, None)
-        self._last_results.pop(key, None)
 
     def next_sync_time(self, key: ObjectKey) -> int | None:
         """Return the time of an HPA's next sync, or the time it would have if it were not idle."""
@@ -237,13 +237,6 @@ class HorizontalController(Component):
     def scaling_history(self, key: ObjectKey) -> ScalingHistory:
         """Return an HPA's mutable scaling history, creating it if needed."""
         return self._histories.setdefault(key, ScalingHistory())
-
-    def record_result(self, key: ObjectKey, result: ReconcileResult) -> None:
-        """Record a result in the journal, unless it equals the previous one."""
-        if self._last_results.get(key) != result:
-            self._last_results[key] = result
-            verdict = "Scaled" if result.decided != result.current else "Kept"
-            self.decide(("HorizontalPodAutoscaler", *key), verdict, result.reason, None, result)
 
     def scale_paths(self, group: str, kind: str) -> tuple[str, ...]:
         """Return the API root and plural of a kind for each version, or () if the kind is not served."""
@@ -314,22 +307,34 @@ class _Reconciliation:
         self._now = controller.engine.now
         self._path = ""
         self._replicas = 0
+        self._errors: list[str] = []
 
     def run(self) -> ReconcileResult | None:
         """Run the reconciliation. Return None if it was aborted."""
         try:
             scale = self._scale()
             result = self._decide(scale)
+            reason = result_reason(self._autoscaler, result, self._scaled_object())
             if result.decided != result.current:
-                self._rescale(scale, result)
+                self._rescale(scale, result, reason)
         except _AbortReconcile:
             self._write_status()
+            self._controller.set_open(subject_of(self._autoscaler), self._failure_reason())
             return None
         rescaled = result.decided != result.current
         self._set_status(result.current, result.decided, self._status_of(result), rescaled=rescaled)
         self._write_status()
-        self._controller.record_result(self._key, result)
+        self._controller.set_open(reason.subject, *([] if rescaled else [reason]))
         return result
+
+    def _scaled_object(self) -> Object | None:
+        owner = controller_of(self._autoscaler)
+        return owner and self._controller.informers.get("scaledobjects.keda.sh", owner["name"], self._key[0])
+
+    def _failure_reason(self) -> Reason:
+        target = self._spec["scaleTargetRef"]
+        awaits = [(target["kind"], self._key[0], target["name"])]
+        return reason_for(self._autoscaler, Code.HPA_FAILS, awaits=awaits, target=target["name"], error=self._errors[0])
 
     # the target
 
@@ -474,13 +479,13 @@ class _Reconciliation:
 
     # writing
 
-    def _rescale(self, scale: Object, result: ReconcileResult) -> None:
+    def _rescale(self, scale: Object, result: ReconcileResult, why: Reason) -> None:
         # Upstream gives no reason if only an earlier recommendation causes the change.
         reason = "" if result.desired == result.current != 0 else result.reason
         try:
-            self._controller.client.request(
-                "PUT", self._path, {**scale, "spec": {**scale["spec"], "replicas": result.decided}}
-            )
+            with self._controller.because(why):
+                changed = {**scale, "spec": {**scale["spec"], "replicas": result.decided}}
+                self._controller.client.request("PUT", self._path, changed)
         except ApiError as error:
             text = f"New size: {result.decided}; reason: {reason}; error: {error.message}"
             self._warn("FailedRescale", text)
@@ -504,6 +509,7 @@ class _Reconciliation:
         memory.record_scale_event(self._spec.get("behavior"), result.current, result.decided, self._now)
 
     def _warn(self, reason: str, message: str) -> None:
+        self._errors.append(message)
         self._controller.recorder.event(self._autoscaler, "Warning", reason, message)
 
     def _remove_condition(self, kind: str) -> None:

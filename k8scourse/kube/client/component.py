@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, ClassVar, Self
 
@@ -20,7 +21,7 @@ from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.storage.disks import Disks
 from k8scourse.simulation.engine import Engine
-from k8scourse.simulation.journal import Decision, Subject
+from k8scourse.simulation.journal import Reason, Subject
 
 if TYPE_CHECKING:
     from k8scourse.kube.networking.policies.network import ClusterNetwork
@@ -122,16 +123,18 @@ class Component:
         """Return the value of an annotation, or None, and record the read in the journal."""
         return read_annotation(obj, kind, key, self.name, self.engine.record_read)
 
-    def decide(
-        self,
-        subject: Subject,
-        verdict: str,
-        rule: str,
-        field: str | None = None,
-        detail: object = None,
-        revision: int = 0,
-    ) -> None:
-        """Record a decision of this component in the journal."""
-        self.engine.journal.record(
-            Decision(self.engine.now, revision, self.name, subject, verdict, rule, field, detail)
-        )
+    def because(self, reason: Reason | None) -> AbstractContextManager[None]:
+        """Pass *reason* with the writes in a `with` block."""
+        return self.engine.because(reason)
+
+    def note(self, reason: Reason) -> None:
+        """Record the reason for something that changes no object and does not last."""
+        self.engine.note(self.name, reason)
+
+    def set_open(self, subject: Subject, *reasons: Reason) -> None:
+        """State why *subject* is as it is, in place of what this component stated before."""
+        self.engine.set_open(self.name, subject, reasons)
+
+    def open_reasons(self, subject: Subject) -> list[Reason]:
+        """Return the open reasons that any component has for *subject*, for use as the causes of another."""
+        return self.engine.journal.open_reasons(subject, self.engine.now)

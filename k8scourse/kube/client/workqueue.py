@@ -10,9 +10,12 @@ from __future__ import annotations
 
 from typing import Any, ClassVar
 
+from k8scourse.kube.apiserver.refusals import error_text
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.informers import Key, Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason, Subject
 
 BASE_DELAY = 5_000_000
 """The initial retry delay (5 ms), which doubles after each failure."""
@@ -27,10 +30,14 @@ class Controller(Component):
     Repeated calls to `enqueue(key)` result in one `sync(key)`. A sync that raises ApiError is retried after 5 ms, 10
     ms, 20 ms, ... (workqueue.DefaultTypedControllerRateLimiter). Delays under one second are skipped, so quick retries
     finish while the cluster settles.
+
+    Each sync states afresh why its object is as it is: the reasons that it passes to `wait` stay open until the next.
     """
 
     resource: ClassVar[str] = ""
-    """The reconciled resource, as recorded in the journal when a sync fails."""
+    """The reconciled resource."""
+    kind: ClassVar[str] = ""
+    """The kind of the objects that the keys name."""
 
     def __init__(self, context: ComponentContext) -> None:
         super().__init__(context)
@@ -39,6 +46,7 @@ class Controller(Component):
         self._failures: dict[Key, int] = {}
         self._timers: dict[Key, tuple[int, int]] = {}
         """The deadline and engine handle of each key's timer."""
+        self._waits: list[Reason] = []
 
     def enqueue(self, key: Key) -> None:
         """Queue `sync(key)` at the current time."""
@@ -91,6 +99,7 @@ class Controller(Component):
         # Dequeue first, so that a change made by the sync can queue the key again.
         self._queued.discard(key)
         self._queued_late.discard(key)
+        self._waits = []
         try:
             self.sync(key)
         except ApiError as error:
@@ -107,6 +116,20 @@ class Controller(Component):
         else:
             # Success resets the backoff (Forget).
             self._failures.pop(key, None)
+        self.set_open(self.subject_for(key), *self._waits)
+
+    def wait(self, reason: Reason | None) -> None:
+        """Give a reason why the object of the running sync stays as it is."""
+        if reason is not None and reason not in self._waits:
+            self._waits.append(reason)
+
+    def keep_waiting(self, key: Key) -> None:
+        """Leave the reasons of the previous sync open."""
+        self._waits += self.engine.journal.open_reasons(self.subject_for(key), self.engine.now, component=self.name)
+
+    def subject_for(self, key: Key) -> Subject:
+        """Return the object that a key names."""
+        return self.kind or self.resource, *key
 
     def process_late(self, key: Key) -> None:
         """Sync a key queued with `enqueue_late`, unless it was already synced."""
@@ -118,8 +141,10 @@ class Controller(Component):
         raise NotImplementedError
 
     def sync_failed(self, key: Key, error: ApiError) -> None:
-        """Record a sync failure in the journal."""
-        self.decide((self.resource, *key), "SyncFailed", error.message)
+        """Give the API server's error as the reason why the object stays as it is, unless the sync has done so."""
+        text = error_text(error.status)
+        if not any(reason.facts.get("error") == text for reason in self._waits):
+            self.wait(Reason(Code.SYNC_FAILED, self.subject_for(key), {"error": text}))
 
     def copy_state(self, source: Any) -> None:
         """Copy the work queue from *source*."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from k8scourse.simulation.journal import Reason
+
 
 class HttpRequest(NamedTuple):
     """A request as it arrives at a container. Header names are lowercase."""
@@ -37,3 +39,5 @@ class HttpResponse(NamedTuple):
     effects: tuple[Effect, ...] = ()
     is_constant: bool = True
     """Whether it depends on no file and no other server."""
+    why: Reason | None = None
+    """Why it is an error."""

@@ -17,6 +17,7 @@ from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.machinery.objects import key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.storage.attachment import Attachment, attached_disk, attachments_of, needs_attaching
 from k8scourse.kube.storage.migration import Disk
@@ -71,13 +72,6 @@ class AttachDetachController(Controller):
         self._attached = {disk: nodes.copy() for disk, nodes in source._attached.items()}
         self._disks_of, self._unused_since = source._disks_of.copy(), source._unused_since.copy()
         self._multi_attach_reported = source._multi_attach_reported.copy()
-
-    def blocking_attachment(self, pod: Object) -> tuple[str, list[Key]] | None:
-        """Return another node to which one of the pod's disks is attached, with the pods using it there, or None."""
-        for disk in self._disks_of.get(key_of(pod), ()):
-            if pod["spec"]["nodeName"] not in (nodes := self._attached.get(disk, {})) and nodes:
-                return min(nodes), self._attached_pods(disk)
-        return None
 
     def _attached_pods(self, disk: Disk) -> list[Key]:
         return [key for key, one in self._users[disk].items() if one.node in self._attached[disk]]
@@ -187,6 +181,7 @@ class AttachDetachController(Controller):
         self.client.update_status(ATTACHMENTS, {**made, "status": {"attached": True}}, fresh=True)
         text = ATTACHED.format(volume=attachment.volume["metadata"]["name"])
         for pod in self._waiting_for(attachment):
+            self.set_open(subject_of(pod))
             self.recorder.event(pod, "Normal", "SuccessfulAttachVolume", text)
 
     def _detach(self, disk: Disk, node: str) -> None:
@@ -213,7 +208,11 @@ class AttachDetachController(Controller):
         """Record one Multi-Attach event for each pod waiting for the disk (reportMultiAttachError)."""
         disk = attachment.disk
         holders = self._attached_pods(disk)
+        node = min(self._attached[disk])
         for pod in self._waiting_for(attachment):
+            facts = {"node": node, "pods": [name for _, name in holders], "is_unused": not holders}
+            awaits = [("Node", "", node), *(("Pod", *holder) for holder in holders)]
+            self.set_open(subject_of(pod), reason_for(pod, Code.ATTACHED_ELSEWHERE, awaits=awaits, **facts))
             if (disk, key_of(pod)) in self._multi_attach_reported:
                 continue
             self._multi_attach_reported.add((disk, key_of(pod)))

@@ -18,6 +18,7 @@ from k8scourse.kube.controllers.sync_error import sync_error
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.time_zones import TimeZoneError, load_time_zone
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
@@ -32,6 +33,7 @@ class CronJobController(Controller):
 
     name = "cronjob-controller"
     user = "system:serviceaccount:kube-system:cronjob-controller"
+    kind = "CronJob"
     resource = "cronjobs.batch"
 
     def start(self) -> None:
@@ -103,6 +105,9 @@ class CronJobController(Controller):
         except rules.InvalidScheduleError as error:
             timetable = None
             words = messages.INVALID_SCHEDULE
+            self.wait(
+                reason_for(cron_job, Code.SCHEDULE_INVALID, schedule=cron_job["spec"]["schedule"], error=str(error))
+            )
             self._record_event(cron_job, "Warning", words, schedule=cron_job["spec"]["schedule"], error=error)
         except ApiError as error:
             failure = error
@@ -113,6 +118,10 @@ class CronJobController(Controller):
             raise failure
         if timetable is not None:
             self._schedule_next_sync(cron_job, timetable)
+            latest = map(subject_of, self.informers.controlled_by(JOBS, stored["metadata"]["uid"])[-1:])
+            code = Code.SCHEDULE_FOLLOWED if "lastScheduleTime" in cron_job["status"] else Code.FIRST_RUN_NOT_DUE
+            zone = cron_job["spec"].get("timeZone") or "UTC"
+            self.wait(reason_for(cron_job, code, awaits=latest, schedule=cron_job["spec"]["schedule"], zone=zone))
 
     def _record_event(self, cron_job: Object, kind: str, words: EventTemplate, **details: Any) -> None:
         self.recorder.event(cron_job, kind, words[0], words[1].format(**details))
@@ -126,7 +135,8 @@ class CronJobController(Controller):
             over = [job for job in jobs if (end := finished_condition(job)) is not None and end["type"] == kind]
             surplus = len(over) - maximum if maximum is not None else 0
             for job in sorted(over, key=rules.oldest_first)[: max(surplus, 0)]:
-                self._delete(cron_job, job)
+                with self.because(reason_for(cron_job, Code.JOB_HISTORY_LIMIT, field=limit, limit=maximum)):
+                    self._delete(cron_job, job)
 
     def _delete(self, cron_job: Object, job: Object) -> bool:
         """Delete a Job and its pods and remove it from the active list. Return whether that succeeded."""
@@ -182,6 +192,7 @@ class CronJobController(Controller):
             return None
         # Runs skipped during suspension later count as missed, subject to startingDeadlineSeconds.
         if spec.get("suspend"):
+            self.wait(reason_for(cron_job, Code.SCHEDULE_SUSPENDED))
             return None
         quoted = go_quote(spec["schedule"])
         # A time zone in the schedule works but is not officially supported.
@@ -206,6 +217,7 @@ class CronJobController(Controller):
         deadline = cron_job["spec"].get("startingDeadlineSeconds")
         if deadline is not None and due.time + deadline * rules.SECOND < now:
             self._record_event(cron_job, "Warning", messages.MISS_SCHEDULE, time=rules.rfc1123(due.time))
+            self.wait(reason_for(cron_job, Code.RUN_MISSED, seconds=deadline))
             return
         active: list[Object] = status.get("active") or []
         name, started = rules.job_name(cron_job, due.time), status.get("lastScheduleTime")
@@ -223,18 +235,19 @@ class CronJobController(Controller):
 
     def _apply_concurrency_policy(self, cron_job: Object, active: list[Object]) -> bool:
         """Apply the concurrency policy and return whether a Job may start. Raises ApiError."""
-        policy, metadata = cron_job["spec"].get("concurrencyPolicy"), cron_job["metadata"]
-        subject = ("CronJob", metadata["namespace"], metadata["name"])
+        policy = cron_job["spec"].get("concurrencyPolicy")
         if policy == "Forbid" and active:
-            self.decide(subject, "Skip", "the previous Job is still running", "spec.concurrencyPolicy")
+            running = ("Job", active[0]["namespace"], active[0]["name"])
+            self.wait(reason_for(cron_job, Code.RUN_POSTPONED, awaits=[running], job=active[0]["name"]))
             self._record_event(cron_job, "Normal", messages.ALREADY_ACTIVE)
             return False
         if policy == "Replace":
             # Delete the old Job first, so that two never run at once.
             for reference in active:
-                self.decide(subject, "DeleteJob", "the previous Job is still running", "spec.concurrencyPolicy")
                 job = self.client.get(JOBS, reference["name"], reference["namespace"])
-                if not self._delete(cron_job, job):
+                with self.because(reason_for(cron_job, Code.RUN_REPLACED)):
+                    is_deleted = self._delete(cron_job, job)
+                if not is_deleted:
                     raise sync_error(f"could not replace job {reference['namespace']}/{reference['name']}")
         return True
 
@@ -242,10 +255,9 @@ class CronJobController(Controller):
         """Create the Job for a scheduled time. Return None if an unrelated Job has its name. Raises ApiError."""
         desired, metadata = rules.new_job(cron_job, time), cron_job["metadata"]
         name = desired["metadata"]["name"]
-        subject = ("CronJob", metadata["namespace"], metadata["name"])
-        self.decide(subject, "CreateJob", "the schedule is due", "spec.schedule", {"job": name})
         try:
-            job = self.client.create(JOBS, desired, metadata["namespace"])
+            with self.because(reason_for(cron_job, Code.RUN_DUE, schedule=cron_job["spec"]["schedule"])):
+                job = self.client.create(JOBS, desired, metadata["namespace"])
         except ApiError as error:
             # Adopt a Job that was created but not recorded in the status (a crash between the writes). Names derive
             # from the scheduled time, so a run is never duplicated.

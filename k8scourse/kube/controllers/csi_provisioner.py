@@ -18,6 +18,7 @@ from k8scourse.kube.controllers.csi_sidecar import CSISidecar
 from k8scourse.kube.controllers.pvc_protection import with_finalizer, without_finalizer
 from k8scourse.kube.machinery.duration import MINUTE, SECOND
 from k8scourse.kube.machinery.objects import key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.storage.objects import StorageObjects
@@ -40,6 +41,7 @@ from k8scourse.kube.storage.well_known import (
     STORAGE_PROVISIONERS,
     VOLUMES,
 )
+from k8scourse.simulation.journal import Subject
 
 PROVISIONING = 'External provisioner is provisioning volume for claim "{claim}"'
 PROVISIONED = "Successfully provisioned volume {volume}"
@@ -88,6 +90,10 @@ class CSIProvisioner(CSISidecar):
         if name is not None:
             self.volume_changed(None, self.informers.get(VOLUMES, name))
 
+    def subject_for(self, key: Key) -> Subject:
+        """Return the claim or the volume that a key names."""
+        return "PersistentVolumeClaim" if key[0] else "PersistentVolume", *key
+
     def sync(self, key: Key) -> None:
         """Provision a volume for a claim, or reconcile an existing volume."""
         # Claims have a namespace, volumes do not.
@@ -123,6 +129,7 @@ class CSIProvisioner(CSISidecar):
         if rejection := self.provisioning_error(claim, storage_class):
             text = FAILED.format(name=storage_class["metadata"]["name"], error=rejection.message)
             recorder.event(claim, "Warning", "ProvisioningFailed", text)
+            self.wait(reason_for(claim, Code.PROVISIONING_FAILED, driver=driver, error=rejection.reason))
             # Keep the selected node, because another would not help. Waiting as long as the claim's age yields
             # exponential backoff.
             age = self.engine.now - parse_time(claim["metadata"]["creationTimestamp"])
@@ -130,7 +137,8 @@ class CSIProvisioner(CSISidecar):
             return
         volume = self.make_volume(claim, storage_class, node)
         try:
-            self.client.create(VOLUMES, volume, fresh=True)
+            with self.because(reason_for(claim, Code.PROVISIONED, storage_class=class_of(claim), node=node)):
+                self.client.create(VOLUMES, volume, fresh=True)
         except ApiError as error:
             # An earlier attempt succeeded.
             if error.status.get("reason") != "AlreadyExists":
@@ -187,7 +195,8 @@ class CSIProvisioner(CSISidecar):
                 return
             self.context.disks.erase(volume["spec"])
             if "deletionTimestamp" not in volume["metadata"]:
-                self.client.delete(VOLUMES, name)
+                with self.because(reason_for(volume, Code.VOLUME_RECLAIMED)):
+                    self.client.delete(VOLUMES, name)
             current = self.informers.get(VOLUMES, name)
             # The finalizer kept the object until its disk was deleted.
             if current is not None and PROVISIONER_FINALIZER in (current["metadata"].get("finalizers") or ()):

@@ -10,15 +10,18 @@ from typing import Any, Self
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import is_pod_available, is_pod_ready, is_terminal
+from k8scourse.kube.component_helpers.taints import taint_text
+from k8scourse.kube.component_helpers.tolerations import find_untolerated_taint
 from k8scourse.kube.controllers import daemonset_history as history
 from k8scourse.kube.controllers import daemonset_rules as rules
 from k8scourse.kube.controllers.backoff import Backoff
 from k8scourse.kube.controllers.daemonset_nodes import surplus_pods
 from k8scourse.kube.controllers.daemonset_update import PodChanges, RollingUpdatePlanner
 from k8scourse.kube.controllers.owning_controller import OwningController
-from k8scourse.kube.controllers.pod_control import create_pod, delete_pods, slow_start
+from k8scourse.kube.controllers.pod_control import create_pod, delete_pods, slow_start, unready_reason
 from k8scourse.kube.controllers.revision_history import REVISIONS
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 
 SECOND = 1_000_000_000
@@ -131,12 +134,12 @@ class DaemonSetController(OwningController):
     def _update(self, daemon_set: Object, digest: str, old: list[Object]) -> None:
         pods = self._pods_by_node(daemon_set)
         changes = self._plan_changes(daemon_set, pods, digest)
-        self._apply(daemon_set, changes, digest, "the node should run a pod", "the node should not run this pod")
+        self._apply(daemon_set, changes, digest, Code.NODE_NEEDS_DAEMON, Code.DAEMON_UNWANTED)
         strategy = (daemon_set["spec"].get("updateStrategy") or {}).get("type")
         # Continue a rolling update only when no pods need to be created or deleted.
         if not changes.create and not changes.delete and strategy == "RollingUpdate":
             changes = self._plan_rolling_update(daemon_set, pods, digest)
-            self._apply(daemon_set, changes, digest, "rolling update: maxSurge", "rolling update: maxUnavailable")
+            self._apply(daemon_set, changes, digest, Code.DAEMON_SURGES, Code.DAEMON_OUTDATED)
         history.clean_up(self, daemon_set, old, self.claim("pods", daemon_set))
 
     def _pods_by_node(self, daemon_set: Object) -> PodsByNode:
@@ -165,12 +168,35 @@ class DaemonSetController(OwningController):
                 self._plan_node_changes(daemon_set, name, present, digest, changes, needed=verdict.run)
             else:
                 changes.delete.extend(_names(pod for pod in present if "deletionTimestamp" not in pod["metadata"]))
+        self._explain_gaps(daemon_set, pattern, nodes, pods)
         known = {node["metadata"]["name"] for node in nodes}
         for name, present in pods.items():
             if name not in known:
                 # Delete unscheduled pods whose node no longer exists. The pod garbage collector handles scheduled ones.
                 changes.delete.extend(_names(pod for pod in present if not pod["spec"].get("nodeName")))
         return changes
+
+    def _explain_gaps(
+        self, daemon_set: Object, pattern: rules.DaemonPod, nodes: list[Object], pods: PodsByNode
+    ) -> None:
+        """Give the reasons why nodes have no ready pod."""
+        selected = [node for node in nodes if pattern.affinity.matches(node)]
+        nodes_by_taint: dict[str, list[str]] = {}
+        eligible = []
+        for node in selected:
+            name = node["metadata"]["name"]
+            if pattern.verdict(node).run:
+                eligible.append(name)
+            elif name not in pods and (
+                taint := find_untolerated_taint(node["spec"].get("taints") or (), pattern.tolerations)
+            ):
+                nodes_by_taint.setdefault(taint_text(taint), []).append(name)
+        for taint, names in nodes_by_taint.items():
+            self.wait(reason_for(daemon_set, Code.DAEMON_NOT_TOLERATED, nodes=names, taint=taint))
+        if not selected:
+            labels = [f"{key}={value}" for key, value in pattern.affinity.node_selector.items()]
+            self.wait(reason_for(daemon_set, Code.DAEMON_SELECTS_NO_NODE, labels=labels))
+        self.wait(unready_reason(daemon_set, [pod for name in eligible for pod in pods.get(name, ())], len(eligible)))
 
     def _plan_node_changes(
         self, daemon_set: Object, node: str, pods: list[Object], digest: str, changes: PodChanges, *, needed: bool
@@ -227,25 +253,24 @@ class DaemonSetController(OwningController):
         update = RollingUpdatePlanner(daemon_set, everywhere, digest, len(desired), self.engine.now)
         return update.changes(lambda name: name in desired)
 
-    def _apply(self, daemon_set: Object, changes: PodChanges, digest: str, create_rule: str, delete_rule: str) -> None:
+    def _apply(self, daemon_set: Object, changes: PodChanges, digest: str, to_create: Code, to_remove: Code) -> None:
         """Create pods on nodes and delete pods, at most BURST_REPLICAS each (syncNodes); raises ApiError."""
         # The rest follows in the next sync.
         nodes, to_delete = changes.create[:BURST_REPLICAS], changes.delete[:BURST_REPLICAS]
         if not nodes and not to_delete:
             return
-        subject = ("DaemonSet", daemon_set["metadata"]["namespace"], daemon_set["metadata"]["name"])
         failure: ApiError | None = None
         if nodes:
-            self.decide(subject, "CreatePods", create_rule, "spec.template.spec", {"nodes": nodes})
             template = rules.pod_template(daemon_set, digest)
-            _, failure = slow_start(
-                # Create pods in batches of 1, 2, 4, 8, ... so that a common failure wastes few requests.
-                len(nodes),
-                lambda index: create_pod(self, rules.for_node(template, nodes[index]), daemon_set),
-            )
+            with self.because(reason_for(daemon_set, to_create)):
+                _, failure = slow_start(
+                    # Create pods in batches of 1, 2, 4, 8, ... so that a common failure wastes few requests.
+                    len(nodes),
+                    lambda index: create_pod(self, rules.for_node(template, nodes[index]), daemon_set),
+                )
         if to_delete:
-            self.decide(subject, "DeletePods", delete_rule, "spec.template.spec", {"pods": to_delete})
-            delete_pods(self, to_delete, daemon_set)
+            with self.because(reason_for(daemon_set, to_remove)):
+                delete_pods(self, to_delete, daemon_set)
         # Deletions are made even if creations have failed.
         if failure is not None:
             raise failure

@@ -73,19 +73,21 @@ class DeploymentController(OwningController):
             self.recorder.event(deployment, "Warning", words.SELECTING_ALL, words.SELECTING_ALL_TEXT)
             return
         try:
-            check = self._step(deployment)
+            rollout = Rollout(self, deployment, self.claim(REPLICA_SETS, deployment))
+            check = self._step(rollout)
         except ApiError as error:
             # Ignore the error if the namespace is terminating.
             if not namespace_terminating(error):
                 raise
             return
+        if "deletionTimestamp" not in deployment["metadata"]:
+            rollout.wait_for_pods()
         if check is not None:
             self.enqueue_after(key, check)
 
-    def _step(self, deployment: Object) -> int | None:
+    def _step(self, rollout: Rollout) -> int | None:
         """Advance the rollout. Return the delay in nanoseconds until the next progress check, or None."""
-        sets = self.claim(REPLICA_SETS, deployment)
-        rollout = Rollout(self, deployment, sets)
+        deployment = rollout.deployment
         # Update only the status. The garbage collector deletes the ReplicaSets.
         if "deletionTimestamp" in deployment["metadata"]:
             rollout.sync_replica_status(*rollout.find_sets(create=False))
@@ -103,5 +105,5 @@ class DeploymentController(OwningController):
             scale(rollout)
             return None
         if deployment["spec"]["strategy"]["type"] == "Recreate":
-            return recreate(rollout, self._pods_of(sets))
+            return recreate(rollout, self._pods_of(rollout.sets))
         return rollout_rolling(rollout)

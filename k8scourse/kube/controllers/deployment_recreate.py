@@ -11,6 +11,7 @@ from k8scourse.kube.client.informers import Object
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.controllers import deployment_rules as rules
 from k8scourse.kube.controllers.deployment_sync import Rollout
+from k8scourse.kube.machinery.reasons import Code
 
 
 def recreate(rollout: Rollout, pods: Mapping[str, Sequence[Object]]) -> int | None:
@@ -23,15 +24,16 @@ def recreate(rollout: Rollout, pods: Mapping[str, Sequence[Object]]) -> int | No
     scaled = False
     for index, rs in enumerate(old):
         if rs["spec"]["replicas"]:
-            _, old[index] = rollout.scale(rs, 0, "all old pods are deleted before new ones are created (Recreate)")
+            _, old[index] = rollout.scale(rs, 0, Code.RECREATE_STOPS)
             scaled = True
     # Deleting the last old pod triggers another sync (`pod_changed`).
     if scaled or old_pods_running(new, old, pods):
+        rollout.wait(Code.RECREATE_WAITS, [pod for rs in old for pod in pods.get(rs["metadata"]["uid"], ())])
         return rollout.store_progress(new, old)
     if new is None:
         new, old = rollout.find_sets(create=True)
     if new is not None:
-        rollout.scale(new, rollout.replicas, "no old pod is left (Recreate)")
+        rollout.scale(new, rollout.replicas, Code.RECREATE_STARTS)
     # Prune old ReplicaSets beyond revisionHistoryLimit.
     if rules.is_complete(rollout.deployment, rollout.deployment.get("status") or {}):
         rollout.clean_up(old)

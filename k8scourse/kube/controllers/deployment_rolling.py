@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers import deployment_rules as rules
 from k8scourse.kube.controllers.deployment_sync import Rollout
+from k8scourse.kube.machinery.reasons import Code
 
 
 def rollout_rolling(rollout: Rollout) -> int | None:
@@ -20,6 +21,8 @@ def rollout_rolling(rollout: Rollout) -> int | None:
     new, old = rollout.find_sets(create=True)
     # Scale in only one direction per sync. The change triggers the next sync.
     scaled = new is not None and (_scale_up(rollout, new, old) or _scale_down(rollout, new, old))
+    if new is not None and not scaled and any(rs["spec"]["replicas"] for rs in old):
+        rollout.wait(Code.ROLLOUT_WAITS, [new], available=rules.available_replicas(new), size=new["spec"]["replicas"])
     # Prune old ReplicaSets only after the rollout is complete.
     if not scaled and rules.is_complete(rollout.deployment, rollout.deployment.get("status") or {}):
         rollout.clean_up(old)
@@ -33,9 +36,9 @@ def _scale_up(rollout: Rollout, new: Object, old: Sequence[Object]) -> bool:
         return False
     if size > rollout.replicas:
         # A scale-down during a rollout applies to the new ReplicaSet immediately.
-        return rollout.scale(new, rollout.replicas, "the desired replica count was reduced")[0]
+        return rollout.scale(new, rollout.replicas, Code.DEPLOYMENT_RESIZED)[0]
     desired = rules.new_replicas(rollout.deployment, [*old, new], new)
-    return rollout.scale(new, desired, "as many new pods as maxSurge allows")[0]
+    return rollout.scale(new, desired, Code.SURGE_ALLOWS)[0]
 
 
 def _scale_down(rollout: Rollout, new: Object, old: Sequence[Object]) -> bool:
@@ -61,7 +64,7 @@ def _clean_unhealthy(rollout: Rollout, old: Sequence[Object], limit: int) -> tup
         count = min(limit - taken, size - rules.available_replicas(rs))
         if count <= 0:
             continue
-        kept[index] = rollout.scale(rs, size - count, "unavailable old pods are removed first")[1]
+        kept[index] = rollout.scale(rs, size - count, Code.OLD_PODS_UNAVAILABLE)[1]
         taken += count
     return kept, taken
 
@@ -76,6 +79,6 @@ def _shrink(rollout: Rollout, new: Object, old: Sequence[Object], minimum: int) 
         count = min(size, surplus - taken)
         if count <= 0:
             continue
-        rollout.scale(rs, size - count, "enough pods stay available (maxUnavailable)")
+        rollout.scale(rs, size - count, Code.ENOUGH_AVAILABLE)
         taken += count
     return taken

@@ -10,8 +10,7 @@ from collections.abc import Sequence
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers import deployment_rules as rules
 from k8scourse.kube.controllers.deployment_sync import Rollout
-
-SCALING_REASON = "the deployment's size has changed"
+from k8scourse.kube.machinery.reasons import Code
 
 
 def is_scaling_event(rollout: Rollout) -> bool:
@@ -31,6 +30,8 @@ def scale(rollout: Rollout) -> None:
     # Clean up a paused Deployment here, because it never reaches the rollout code.
     if rollout.deployment["spec"].get("paused"):
         rollout.clean_up(old)
+        if new is None or any(rs["spec"]["replicas"] for rs in old):
+            rollout.wait(Code.ROLLOUT_PAUSED)
     rollout.sync_replica_status(new, old)
 
 
@@ -51,12 +52,12 @@ def _scale_sets(rollout: Rollout, new: Object | None, old: list[Object]) -> None
     only = active_or_latest(new, old)
     # The usual case: one ReplicaSet, and it takes the whole change.
     if only is not None:
-        _replace(old, rollout.scale(only, rollout.replicas, SCALING_REASON)[1])
+        _replace(old, rollout.scale(only, rollout.replicas, Code.DEPLOYMENT_RESIZED)[1])
     # The rollout is complete except for scaling down the old ReplicaSets.
     elif rules.is_saturated(rollout.deployment, new):
         for rs in old:
             if rs["spec"]["replicas"]:
-                _replace(old, rollout.scale(rs, 0, "the new ReplicaSet has all pods")[1])
+                _replace(old, rollout.scale(rs, 0, Code.NEW_PODS_COMPLETE)[1])
     elif rules.is_rolling(rollout.deployment):
         # During a rollout, preserve the ratio of old to new pods.
         _scale_proportionally(rollout, new, old)
@@ -88,4 +89,4 @@ def _scale_proportionally(rollout: Rollout, new: Object | None, old: list[Object
         sizes[0] = max(sizes[0] + to_add - added, 0)
     for rs, size in zip(sets, sizes, strict=True):
         # Update the annotations even if the size is unchanged, or the next sync would detect another scaling event.
-        _replace(old, rollout.scale_and_annotate(rs, size, SCALING_REASON)[1])
+        _replace(old, rollout.scale_and_annotate(rs, size, Code.DEPLOYMENT_RESIZED)[1])

@@ -5,10 +5,12 @@ Source: pkg/controller/deployment/sync.go
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from typing import Any
 
-from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
+from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.controllers import deployment_messages as words
 from k8scourse.kube.controllers import deployment_rules as rules
 from k8scourse.kube.controllers import deployment_status as statuses
@@ -16,6 +18,7 @@ from k8scourse.kube.controllers.conditions import find_condition, set_condition
 from k8scourse.kube.controllers.ownership import controller_reference, namespace_terminating
 from k8scourse.kube.controllers.template_hash import POD_TEMPLATE_HASH, equal_templates, template_hash
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
 
@@ -28,7 +31,7 @@ MAX_NAME = 253
 class Rollout:
     """A Deployment and its ReplicaSets during one sync. *deployment* is updated after each write."""
 
-    def __init__(self, controller: Component, deployment: Object, sets: Sequence[Object]) -> None:
+    def __init__(self, controller: Controller, deployment: Object, sets: Sequence[Object]) -> None:
         self.controller = controller
         self.deployment = deployment
         self.sets = list(sets)
@@ -133,8 +136,13 @@ class Rollout:
         draft = self._build_replica_set(old, new_revision)
         name, count = draft["metadata"]["name"], draft["spec"]["replicas"]
         namespace = draft["metadata"]["namespace"]
+        # The Deployment's revision is that of the ReplicaSet that last had its template.
+        known = self.deployment["metadata"].get("annotations", {}).get(REVISION_ANNOTATION)
+        is_lost = known and not any(str(rules.revision(rs)) == known for rs in old)
+        code = Code.REPLICA_SET_LOST if is_lost else Code.TEMPLATE_CHANGED if old else Code.FIRST_REPLICA_SET
         try:
-            created = self.controller.client.create(REPLICA_SETS, draft, namespace)
+            with self.because(code):
+                created = self.controller.client.create(REPLICA_SETS, draft, namespace)
         except ApiError as error:
             # The cache is never stale here, so this normally means a hash collision.
             if error.reason == "AlreadyExists":
@@ -144,7 +152,6 @@ class Rollout:
             raise
         if count > 0:
             self.event(words.SCALED_UP_NEW.format(name=name, count=count))
-        self._decide("CreateReplicaSet", "no ReplicaSet has this pod template", "spec.template", {"replicaSet": name})
         revision = self._with_revision(str(new_revision))
         if rules.progress_deadline(self.deployment) is not None:
             text = words.CREATED_SET.format(name=name)
@@ -212,16 +219,16 @@ class Rollout:
 
     # scaling and cleaning up
 
-    def scale(self, rs: Object, size: int, rule: str) -> tuple[bool, Object]:
+    def scale(self, rs: Object, size: int, code: Code) -> tuple[bool, Object]:
         """Scale *rs* and return (changed, current ReplicaSet), like scaleReplicaSet. Raises ApiError.
 
-        *rule* is the reason to record in the journal.
+        *code* says why.
         """
         if rs["spec"]["replicas"] == size:
             return False, rs
-        return self.scale_and_annotate(rs, size, rule)
+        return self.scale_and_annotate(rs, size, code)
 
-    def scale_and_annotate(self, rs: Object, size: int, rule: str) -> tuple[bool, Object]:
+    def scale_and_annotate(self, rs: Object, size: int, code: Code) -> tuple[bool, Object]:
         """Like `scale`, but update the replica annotations even if the size is unchanged."""
         before = rs["spec"]["replicas"]
         annotations = rs["metadata"].get("annotations") or {}
@@ -233,12 +240,13 @@ class Rollout:
             "metadata": {**rs["metadata"], "annotations": desired},
             "spec": {**rs["spec"], "replicas": size},
         }
-        stored = self.controller.client.update(REPLICA_SETS, changed)
+        limits = self.deployment["spec"]["strategy"].get("rollingUpdate") or {}
+        with self.because(code if before != size else None, size=size, **limits):
+            stored = self.controller.client.update(REPLICA_SETS, changed)
         if before == size:
             return False, stored
         name, direction = rs["metadata"]["name"], "up" if before < size else "down"
         self.event(words.SCALED.format(direction=direction, name=name, before=before, after=size))
-        self._decide("Scale", rule, "spec.strategy", {"replicaSet": name, "from": before, "to": size})
         return True, stored
 
     def clean_up(self, old: Sequence[Object]) -> None:
@@ -256,12 +264,11 @@ class Rollout:
             if status.get("replicas", 0) or rs["spec"]["replicas"] or not observed:
                 continue
             try:
-                self.controller.client.delete(REPLICA_SETS, metadata["name"], metadata["namespace"])
+                with self.because(Code.HISTORY_LIMIT, limit=limit):
+                    self.controller.client.delete(REPLICA_SETS, metadata["name"], metadata["namespace"])
             except ApiError as error:
                 if error.code != 404:
                     raise
-            detail = {"replicaSet": metadata["name"], "limit": limit}
-            self._decide("DeleteReplicaSet", "older than the history limit", "spec.revisionHistoryLimit", detail)
 
     # reporting
 
@@ -269,9 +276,25 @@ class Rollout:
         """Record a ScalingReplicaSet event."""
         self.controller.recorder.event(self.deployment, "Normal", words.SCALING, text)
 
-    def _decide(self, verdict: str, rule: str, field: str, detail: object) -> None:
-        metadata = self.deployment["metadata"]
-        self.controller.decide(("Deployment", metadata["namespace"], metadata["name"]), verdict, rule, field, detail)
+    def because(self, code: Code | None, **facts: Any) -> AbstractContextManager[None]:
+        """Pass a reason about the Deployment with the writes in a `with` block."""
+        return self.controller.because(reason_for(self.deployment, code, **facts) if code else None)
+
+    def wait(self, code: Code, awaits: Iterable[Object] = (), **facts: Any) -> None:
+        """Give a reason why the Deployment stays as it is."""
+        self.controller.wait(reason_for(self.deployment, code, awaits=map(subject_of, awaits), **facts))
+
+    def wait_for_pods(self) -> None:
+        """Give the reasons that do not depend on the strategy."""
+        ready = rules.status_sum(self.sets, "readyReplicas")
+        sets = [rs for rs in reversed(self.sets) if rs["spec"]["replicas"]]
+        if not self.replicas:
+            self.wait(Code.SCALED_TO_ZERO)
+        elif ready < self.replicas:
+            self.wait(Code.PODS_NOT_READY, sets, ready=ready, desired=self.replicas)
+        progress = find_condition((self.deployment.get("status") or {}).get("conditions"), statuses.PROGRESSING)
+        if progress is not None and progress["reason"] == words.PROGRESS_DEADLINE_EXCEEDED:
+            self.wait(Code.ROLLOUT_OVERDUE, seconds=rules.progress_deadline(self.deployment))
 
 
 def _all(new: Object | None, old: Sequence[Object]) -> list[Object]:

@@ -12,10 +12,11 @@ from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.resources import NoKindMatchError, ResourceMap
 from k8scourse.kube.client.workqueue import Controller
-from k8scourse.kube.component_helpers.pod_status import updated_condition, with_condition
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, updated_condition, with_condition
 from k8scourse.kube.controllers import disruption_rules as rules
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time
 
@@ -51,6 +52,7 @@ class DisruptionController(Controller):
 
     name = "disruption-controller"
     user = "system:serviceaccount:kube-system:disruption-controller"
+    kind = "PodDisruptionBudget"
     reporter = "controllermanager"
     resource = BUDGETS
 
@@ -144,6 +146,7 @@ class DisruptionController(Controller):
             status = self._status(budget)
         except ExpectedPodCountError as error:
             self.recorder.event(budget, "Warning", "CalculateExpectedPodCountFailed", COUNT_FAILED.format(error=error))
+            self.wait(reason_for(budget, Code.SYNC_FAILED, error=str(error)))
             status = rules.failed_status(budget, str(error), self.engine.now)
         if status != budget.get("status"):
             self.client.update_status(BUDGETS, {**budget, "status": status})
@@ -168,7 +171,14 @@ class DisruptionController(Controller):
         if check is not None:
             self.enqueue_after((namespace, budget["metadata"]["name"]), check)
         desired = rules.expected_counts(budget, scale, len(pods))
-        return rules.calculate_status(budget, desired, rules.healthy_pods(pods, waiting, now), waiting, now)
+        status = rules.calculate_status(budget, desired, rules.healthy_pods(pods, waiting, now), waiting, now)
+        if not pods:
+            self.wait(reason_for(budget, Code.BUDGET_SELECTS_NO_POD))
+        elif not status["disruptionsAllowed"]:
+            counts = {"healthy": status["currentHealthy"], "desired": status["desiredHealthy"]}
+            unready = [subject_of(pod) for pod in pods if not is_pod_ready(pod)]
+            self.wait(reason_for(budget, Code.BUDGET_EXHAUSTED, awaits=unready, **counts))
+        return status
 
     def _scale(self, pods: list[Object]) -> tuple[int, bool]:
         """Return the total desired replicas of the pods' controllers, and whether any pod is unmanaged. Raises

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key, Object
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.controllers.endpointslice_rules import CONTROLLER, SliceChanges, reconcile
 from k8scourse.kube.controllers.ownership import namespace_terminating
-from k8scourse.kube.controllers.service_watcher import ServiceWatcher
+from k8scourse.kube.controllers.service_watcher import ServiceWatcher, selects
 from k8scourse.kube.controllers.trigger_times import with_trigger_time
 from k8scourse.kube.machinery.field import aggregate_texts
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.well_known import SERVICE_NAME_LABEL, SLICE_MANAGER_LABEL
 
@@ -26,6 +28,7 @@ class EndpointSliceController(ServiceWatcher):
 
     name = "endpointslice-controller"
     user = "system:serviceaccount:kube-system:endpointslice-controller"
+    kind = "Service"
     reporter = "endpoint-slice-controller"
 
     def __init__(self, context: ComponentContext) -> None:
@@ -64,6 +67,7 @@ class EndpointSliceController(ServiceWatcher):
                 self._times.forget(key)
             return
         pods = self.selected_pods(service)
+        self._explain_absence(service, pods)
         time = self._times.next(service, pods)
         changes, lost = reconcile(service, pods, self._slices(key), self._node)
         try:
@@ -106,8 +110,31 @@ class EndpointSliceController(ServiceWatcher):
             self.client.update(SLICES, with_trigger_time(endpoint_slice, time))
         for endpoint_slice in changes.delete:
             self.client.delete(SLICES, endpoint_slice["metadata"]["name"], namespace)
-        if changes.create or changes.update or changes.delete:
-            counts = {"pods": sum(len(item["endpoints"] or ()) for item in (*changes.create, *changes.update))}
-            metadata = service["metadata"]
-            subject = ("Service", namespace, metadata["name"])
-            self.decide(subject, "EndpointsWritten", "the pods that the selector matches", "spec.selector", counts)
+
+    def _explain_absence(self, service: Object, pods: list[Object]) -> None:
+        """Give the reason if a Service, or one of its ports, has no ready endpoint."""
+        pods = [pod for pod in pods if not is_terminal(pod)]
+        if not pods:
+            selector = ",".join(f"{key}={value}" for key, value in service["spec"]["selector"].items())
+            namespaces = {
+                pod["metadata"]["namespace"] for pod in self.informers.list("pods") if _is_match(service, pod)
+            }
+            self.wait(reason_for(service, Code.SELECTS_NO_POD, selector=selector, elsewhere=sorted(namespaces)))
+            return
+        names = set()
+        for pod in pods:
+            for container in (*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or ())):
+                names.update(port["name"] for port in container.get("ports") or () if port.get("name"))
+        for port in service["spec"].get("ports") or ():
+            if isinstance(port["targetPort"], str) and port["targetPort"] not in names:
+                self.wait(reason_for(service, Code.PORT_NAME_UNKNOWN, target=port["targetPort"], names=sorted(names)))
+        if not service["spec"].get("publishNotReadyAddresses") and not any(map(_is_serving, pods)):
+            self.wait(reason_for(service, Code.NO_POD_READY, awaits=map(subject_of, pods), count=len(pods)))
+
+
+def _is_match(service: Object, pod: Object) -> bool:
+    return selects(service, pod["metadata"].get("labels")) and not is_terminal(pod)
+
+
+def _is_serving(pod: Object) -> bool:
+    return is_pod_ready(pod) and "deletionTimestamp" not in pod["metadata"]

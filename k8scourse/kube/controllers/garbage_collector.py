@@ -8,6 +8,7 @@ Source: pkg/controller/garbagecollector/{garbagecollector,graph_builder,operatio
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import NamedTuple, Self
 
 from k8scourse.errors import K8sCourseError
@@ -16,7 +17,9 @@ from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.resources import MetadataClient, NoKindMatchError, Resource, ResourceMap
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.controllers import garbage_graph as graphs
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason, Subject
 
 _Coordinates = tuple[str, str, str, str, str]
 """An owner's identity: uid, apiVersion, kind, name and namespace (empty if cluster-scoped)."""
@@ -188,6 +191,11 @@ class GarbageCollector(Controller):
 
     # reconciliation
 
+    def subject_for(self, key: Key) -> Subject:
+        """Return the object whose UID is in a key."""
+        obj = self._graph.get(key[1])
+        return super().subject_for(key) if obj is None else subject_of(obj)
+
     def sync(self, key: Key) -> None:
         """Delete an object whose owners are gone, or orphan the dependents of a deleted owner."""
         obj = self._graph.get(key[1])
@@ -198,26 +206,17 @@ class GarbageCollector(Controller):
                 self._orphan_dependents(obj)
             else:
                 self._attempt_to_delete(obj)
-        except NoKindMatchError:
+        except NoKindMatchError as error:
+            self.wait(reason_for(obj, Code.OWNER_KIND_UNKNOWN, error=str(error)))
             # Retry when a CRD changes, because it may add the owner's kind.
             self._unknown_kinds[key] = None
         except ClusterScopedDependentError:
             # The owner's namespace is unknown, so keep the object, as upstream does.
-            return
+            self.wait(reason_for(obj, Code.OWNER_IS_NAMESPACED))
         except ApiError as error:
             # Already deleted.
             if error.code != 404:
                 raise
-
-    def sync_failed(self, key: Key, error: ApiError) -> None:
-        """Note in the journal why an object could not be collected; it is tried again."""
-        obj = self._graph.get(key[1])
-        if obj is not None:
-            self._record_decision(obj, "SyncFailed", error.message)
-
-    def _record_decision(self, obj: Object, verdict: str, rule: str, detail: object = None) -> None:
-        subject = (obj["kind"], graphs.namespace_of(obj), obj["metadata"]["name"])
-        self.decide(subject, verdict, rule, "metadata.ownerReferences", detail)
 
     def _attempt_to_delete(self, obj: Object) -> None:
         # For a terminating object, only the foregroundDeletion finalizer needs handling.
@@ -232,9 +231,9 @@ class GarbageCollector(Controller):
         if owners.solid:
             gone = {reference["uid"] for reference in (*owners.dangling, *owners.waiting)}
             if gone:
-                self._record_decision(obj, "ReferenceRemoved", graphs.ANOTHER_OWNER, sorted(gone))
                 # Remove stale references so that they are not checked again.
-                self._set_owner_references(obj, [ref for ref in graphs.owners_of(obj) if ref["uid"] not in gone])
+                with self.because(reason_for(obj, Code.ANOTHER_OWNER_REMAINS)):
+                    self._set_owner_references(obj, [ref for ref in graphs.owners_of(obj) if ref["uid"] not in gone])
             return
         dependents = self._graph.dependents(obj["metadata"]["uid"])
         # Propagate foreground deletion to this object's own dependents.
@@ -243,34 +242,41 @@ class GarbageCollector(Controller):
                 # Break potential cycles, which would deadlock.
                 free = [{**ref, "blockOwnerDeletion": False} for ref in graphs.owners_of(obj)]
                 obj = self._set_owner_references(obj, free)
-            self._delete(obj, "Foreground", graphs.FOREGROUND_PROPAGATED)
+            self._delete(obj, "Foreground", _about_owner(obj, Code.OWNER_WAITS, owners.waiting[0]))
         else:
-            rule = graphs.OWNER_WAITS if owners.waiting else self._why_dangling(obj)
+            reason = (
+                _about_owner(obj, Code.OWNER_WAITS, owners.waiting[0]) if owners.waiting else self._why_dangling(obj)
+            )
             # Its own finalizers may ask for more than background deletion.
-            self._delete(obj, graphs.policy_of(obj), rule)
+            self._delete(obj, graphs.policy_of(obj), reason)
 
-    def _why_dangling(self, obj: Object) -> str:
+    def _why_dangling(self, obj: Object) -> Reason:
         for reference in graphs.owners_of(obj):
             if (owner := self._graph.get(reference["uid"])) is not None:
                 is_in_scope = graphs.namespace_of(owner) in ("", graphs.namespace_of(obj))
-                return graphs.OWNER_MISMATCH if is_in_scope else graphs.OWNER_ELSEWHERE
-        return graphs.OWNER_GONE
+                return _about_owner(obj, Code.OWNER_MISMATCH if is_in_scope else Code.OWNER_ELSEWHERE, reference)
+        reference = graphs.owners_of(obj)[0]
+        # The owner's kind may have been deleted with it.
+        with suppress(NoKindMatchError):
+            resource = self._resources.find(reference["apiVersion"], reference["kind"])
+            place = graphs.namespace_of(obj) if resource.namespaced else ""
+            if self.informers.get(resource.group_resource, reference["name"], place) is not None:
+                return _about_owner(obj, Code.OWNER_UID_DIFFERS, reference)
+        return _about_owner(obj, Code.OWNER_GONE, reference)
 
-    def _delete(self, obj: Object, policy: str, rule: str) -> None:
+    def _delete(self, obj: Object, policy: str, reason: Reason) -> None:
         metadata = obj["metadata"]
         resource = self._resources.find(obj["apiVersion"], obj["kind"])
         # A newer version might have gained another owner.
         conditions = {"uid": metadata["uid"], "resourceVersion": metadata["resourceVersion"]}
-        self._record_decision(
-            obj, "Deleted", rule, {"owners": [ref["name"] for ref in graphs.owners_of(obj)], "policy": policy}
-        )
-        self._objects.delete(
-            resource,
-            metadata["name"],
-            metadata.get("namespace", ""),
-            preconditions=conditions,
-            propagationPolicy=policy,
-        )
+        with self.because(reason):
+            self._objects.delete(
+                resource,
+                metadata["name"],
+                metadata.get("namespace", ""),
+                preconditions=conditions,
+                propagationPolicy=policy,
+            )
 
     def _patch(self, obj: Object, metadata: Object) -> Object:
         resource = self._resources.find(obj["apiVersion"], obj["kind"])
@@ -347,8 +353,10 @@ class GarbageCollector(Controller):
         blocking = [dependent for dependent in self._graph.dependents(uid) if graphs.blocks(dependent, uid)]
         # Dependents without blockOwnerDeletion are not waited for.
         if not blocking:
-            self._record_decision(obj, "FinalizerRemoved", graphs.NOTHING_BLOCKS, graphs.FOREGROUND)
-            self._remove_finalizer(obj, graphs.FOREGROUND)
+            with self.because(reason_for(obj, Code.DEPENDENTS_GONE)):
+                self._remove_finalizer(obj, graphs.FOREGROUND)
+        else:
+            self.wait(reason_for(obj, Code.DEPENDENTS_REMAIN, awaits=map(subject_of, blocking)))
         for dependent in blocking:
             if not graphs.waits_for(dependent, graphs.FOREGROUND):
                 self._enqueue_deletion(dependent)
@@ -357,11 +365,15 @@ class GarbageCollector(Controller):
         """Remove the owner reference from all dependents, then the orphan finalizer (attemptToOrphanWorker)."""
         uid = obj["metadata"]["uid"]
         for dependent in self._graph.dependents(uid):
-            self._record_decision(dependent, "Orphaned", graphs.ORPHANED_BY_OWNER, obj["metadata"]["name"])
-            self._set_owner_references(dependent, [ref for ref in graphs.owners_of(dependent) if ref["uid"] != uid])
-        self._record_decision(obj, "FinalizerRemoved", graphs.ALL_ORPHANED, graphs.ORPHAN)
+            with self.because(_about_owner(dependent, Code.ORPHANED, _reference_to(dependent, obj))):
+                self._set_owner_references(dependent, [ref for ref in graphs.owners_of(dependent) if ref["uid"] != uid])
         # Its resourceVersion may have changed while the references were taken away.
-        self._remove_finalizer(self._graph.get(uid) or obj, graphs.ORPHAN)
+        with self.because(reason_for(obj, Code.DEPENDENTS_ORPHANED)):
+            self._remove_finalizer(self._graph.get(uid) or obj, graphs.ORPHAN)
+
+
+def _about_owner(obj: Object, code: Code, reference: Object) -> Reason:
+    return reason_for(obj, code, owner_kind=reference["kind"], owner=reference["name"], uid=reference["uid"])
 
 
 def _coordinates(reference: Object, namespace: str) -> _Coordinates:

@@ -12,17 +12,6 @@ from k8scourse.kube.client.informers import Object
 FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 
-# Reasons recorded in the journal.
-OWNER_GONE = "the owner is gone"
-OWNER_ELSEWHERE = "the owner is in another namespace, which an owner reference cannot refer to"
-OWNER_MISMATCH = "the owner reference has the UID of an object with another name or kind"
-OWNER_WAITS = "the owner waits for its dependents"
-FOREGROUND_PROPAGATED = "the owner waits for the deletion of its dependents"
-ANOTHER_OWNER = "one owner is gone, but another still exists"
-NOTHING_BLOCKS = "no dependent blocks the deletion any more"
-ORPHANED_BY_OWNER = "the owner is deleted with the policy Orphan"
-ALL_ORPHANED = "no dependent references the owner anymore"
-
 
 class OwnerChanges(NamedTuple):
     """How the owner references of an object have changed."""

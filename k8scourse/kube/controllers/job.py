@@ -99,6 +99,7 @@ class JobController(OwningController):
         if job is None or finished_condition(job) is not None:
             # A new Job with the same name must not inherit the backoff.
             self._pod_failures.pop(key, None)
+            self.keep_waiting(key)
             return
         # Another controller manages this Job.
         if job["spec"].get("managedBy", CONTROLLER_NAME) != CONTROLLER_NAME:

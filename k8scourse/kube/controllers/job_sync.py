@@ -14,6 +14,7 @@ from k8scourse.kube.controllers import job_pods as pods_
 from k8scourse.kube.controllers.job_tracking import JobTracking, release
 from k8scourse.kube.controllers.job_view import all_failures, indexes_of
 from k8scourse.kube.controllers.pod_control import create_pod, delete_pod, is_terminating, slow_start
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time
 
@@ -48,6 +49,9 @@ class JobSync(JobTracking):
                 )
             elif managed:
                 changed = self._update_suspended_condition()
+                progress = {"done": self._succeeded, "desired": self._spec.get("completions") or 1}
+                code = Code.JOB_SUSPENDED if self._suspended else Code.JOB_RUNNING
+                self._controller.wait(self._reason(code, **progress))
         old = self.job.get("status") or {}
         changed = changed or self._active != old.get("active", 0)
         # A change in these numbers alone is worth a write, too.
@@ -68,15 +72,11 @@ class JobSync(JobTracking):
 
     def _stop(self) -> ApiError | None:
         """Delete the active pods of a finished Job. If a deletion fails, the Job remains unfinished."""
-        active = self._active
-        failure = self._delete(self._active_pods)
+        with self._controller.because(reason_for(self.job, Code.JOB_OVER)):
+            failure = self._delete(self._active_pods)
         # The end can be declared only when all pods are gone.
         if self._active != 0:
             self._finished_condition = None
-        if active:
-            # Keep one pod for `explain`, because the cause of the failure is deleted with it.
-            detail = {"count": active - self._active, "pod": self._active_pods[0]}
-            self._record_decision("DeletePods", "the Job has finished", "status.conditions", detail)
         return failure
 
     def _delete(self, pods: Sequence[Object], *, uncounted: bool = False) -> ApiError | None:
@@ -105,14 +105,9 @@ class JobSync(JobTracking):
         if not self._suspended:
             to_delete = to_delete[:MAX_CHANGES]
         if to_delete or self._suspended:
-            if to_delete:
-                rule, field = (
-                    ("suspended", "spec.suspend") if self._suspended else ("too many active pods", "spec.parallelism")
-                )
-                self._record_decision(
-                    "DeletePods", rule, field, {"pods": [pod["metadata"]["name"] for pod in to_delete]}
-                )
-            return self._delete(to_delete, uncounted=True)
+            code = Code.JOB_STOPS_PODS if self._suspended else Code.TOO_MANY_PODS
+            with self._controller.because(reason_for(self.job, code, active=self._active, desired=desired)):
+                return self._delete(to_delete, uncounted=True)
         missing = desired - self._active
         # With podReplacementPolicy Failed, terminating pods count toward parallelism.
         if pods_.only_replaces_failed(self.job):
@@ -142,7 +137,6 @@ class JobSync(JobTracking):
         if not count:
             return None
         template = pods_.tracked_template(self.job)
-        self._record_decision("CreatePods", "fewer active pods than desired", "spec.parallelism", {"count": count})
 
         def create(number: int) -> Object:
             if not indexes:
@@ -152,16 +146,18 @@ class JobSync(JobTracking):
             return create_pod(self._controller, self._index_template(template, index), self.job, prefix)
 
         # 1, 2, 4, ...: a quota that is full is hit once and not 500 times.
-        created, failure = slow_start(count, create)
+        with self._controller.because(
+            reason_for(self.job, Code.TOO_FEW_PODS, active=self._active, desired=self._active + count)
+        ):
+            created, failure = slow_start(count, create)
         self._active += created
         return failure
 
     def _back_off(self, wait: int) -> None:
         """Delay pod creation by at least one second."""
         self._requeue_after(max(wait, pods_.SECOND))
-        self._record_decision(
-            "BackOff", "pods have failed", "spec.backoffLimit", {"failures": self.failures.consecutive, "wait": wait}
-        )
+        facts = {"failures": self.failures.consecutive, "limit": self._spec["backoffLimit"]}
+        self._controller.wait(reason_for(self.job, Code.JOB_BACKS_OFF, **facts))
         # Upstream reports zero active pods here, even if some are running.
         self._active = 0
 

@@ -8,15 +8,18 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
+from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.controllers import job_conditions as conditions
 from k8scourse.kube.controllers import job_pods as pods_
 from k8scourse.kube.controllers.job_indexes import Indexes
 from k8scourse.kube.controllers.job_policies import FailurePolicyResult, match_failure_policy, match_success_policy
 from k8scourse.kube.controllers.pod_control import is_active, is_terminating
+from k8scourse.kube.machinery.objects import key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import parse_time
+from k8scourse.simulation.journal import Reason
 
 
 class BackoffRecord(NamedTuple):
@@ -30,7 +33,7 @@ class JobView:
     """A snapshot of a Job and its pods, together with the status being built."""
 
     def __init__(
-        self, controller: Component, job: Object, pods: list[Object], failures: BackoffRecord, now: int
+        self, controller: Controller, job: Object, pods: list[Object], failures: BackoffRecord, now: int
     ) -> None:
         self._controller = controller
         self.job = job
@@ -141,9 +144,16 @@ class JobView:
     def _condition(self, kind: str, words: tuple[str, str]) -> Object:
         return conditions.new_condition(kind, "True", *words, self._now)
 
-    def _record_decision(self, verdict: str, rule: str, field: str, detail: Any) -> None:
-        metadata = self.job["metadata"]
-        self._controller.decide(("Job", metadata["namespace"], metadata["name"]), verdict, rule, field, detail)
+    def _reason(self, code: Code, **facts: Any) -> Reason:
+        """Return a reason about the Job that leads to its pods, except those that have succeeded."""
+        pods = [pod for pod in reversed(self._pods) if pod["status"].get("phase") != "Succeeded"]
+        return reason_for(self.job, code, awaits=map(subject_of, pods), **facts)
+
+    def _failure_reason(self, message: str) -> Reason:
+        """Return the reason for a failure. It keeps those of the last pod, which may be deleted with its logs."""
+        reason = self._reason(Code.JOB_FAILED, error=message)
+        causes = self._controller.open_reasons(reason.awaits[0]) if reason.awaits else ()
+        return reason._replace(causes=tuple(causes), awaits=())
 
     # outcome
 
@@ -155,10 +165,12 @@ class JobView:
             return met
         target = conditions.true_condition(self.job, conditions.FAILURE_TARGET)
         if target is not None:
+            self._controller.keep_waiting(key_of(self.job))
             return self._condition(conditions.FAILED, (target["reason"], target["message"]))
         # The pod failure policy takes precedence over limits.
         words = self._policy_failure() or self._limit_failure() or self._index_failure()
         if words is not None:
+            self._controller.wait(self._failure_reason(words[1]))
             return self._condition(conditions.FAILURE_TARGET, words)
         if self._indexed:
             text = match_success_policy(self._spec.get("successPolicy"), self._spec["completions"], self._indexes)

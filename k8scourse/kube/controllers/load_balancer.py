@@ -88,11 +88,10 @@ class LoadBalancerController(Controller):
             text = "Error syncing load balancer: failed to ensure load balancer: the cloud has no address left"
             self.recorder.event(service, "Warning", "SyncLoadBalancerFailed", text)
             return
-        address, ranges = f"{NETWORK}{number}", self.annotation("Service", service, SOURCE_RANGES)
+        address = f"{NETWORK}{number}"
+        self.annotation("Service", service, SOURCE_RANGES)  # Record the read in the journal.
         self._update_status(service, [{"ip": address, "ipMode": "VIP"}])
         self._balancers[key] = LoadBalancer(number, service)
-        rule = "spec.type is LoadBalancer"
-        self.decide(("Service", *key), "LoadBalancerEnsured", rule, "spec.type", {"ip": address, "ranges": ranges})
         self.recorder.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer")
 
     def _free_number(self) -> int | None:

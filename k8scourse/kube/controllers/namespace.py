@@ -18,6 +18,7 @@ from k8scourse.kube.client.resources import MetadataClient, Resource, ResourceMa
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.controllers.namespace_conditions import failures, updated_conditions
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import parse_time
 
@@ -51,6 +52,7 @@ class NamespaceController(Controller):
 
     name = "namespace-controller"
     user = "system:serviceaccount:kube-system:namespace-controller"
+    kind = "Namespace"
     resource = "namespaces"
 
     def __init__(self, context: ComponentContext) -> None:
@@ -124,8 +126,8 @@ class NamespaceController(Controller):
     def _finalize(self, namespace: Object) -> None:
         kept = sorted(other for other in namespace["spec"]["finalizers"] if other != FINALIZER)
         changed = {**namespace, "spec": {**namespace["spec"], "finalizers": kept}}
-        self.client.update("namespaces", changed, "finalize")
-        self.decide(("Namespace", "", namespace["metadata"]["name"]), "Finalized", "no content is left")
+        with self.because(reason_for(namespace, Code.NAMESPACE_EMPTY)):
+            self.client.update("namespaces", changed, "finalize")
 
     # content
 
@@ -156,15 +158,19 @@ class NamespaceController(Controller):
         name = namespace["metadata"]["name"]
         estimate = self._max_grace_period(namespace) if resource.group_resource == "pods" else 0
         try:
-            self._request_deletion(resource, name)
+            with self.because(reason_for(namespace, Code.NAMESPACE_DELETED)):
+                self._request_deletion(resource, name)
             left = self._objects.list(resource, name) if "list" in resource.verbs else []
         except ApiError as error:
             if error.reason not in _UNSUPPORTED:
                 # Other errors are reported in the conditions, and tried again.
                 content.errors.append(error.message)
+                self.wait(reason_for(namespace, Code.SYNC_FAILED, error=error.message))
             return
         if not left:
             return
+        remaining = [(resource.kind, name, obj["metadata"]["name"]) for obj in left]
+        self.wait(reason_for(namespace, Code.CONTENT_REMAINS, awaits=remaining, resource=resource.group_resource))
         finalizers = Counter(finalizer for obj in left for finalizer in obj["metadata"].get("finalizers") or ())
         content.remaining[(resource.plural, resource.group)] = len(left)
         content.finalizers.update(finalizers)

@@ -16,6 +16,7 @@ from k8scourse.kube.client.informers import Object
 from k8scourse.kube.component_helpers import taints as taint_lists
 from k8scourse.kube.component_helpers.pod_status import pod_condition, updated_condition, with_condition
 from k8scourse.kube.controllers import node_health as rules
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 from k8scourse.kube.machinery.well_known import NOT_READY_TAINT, UNREACHABLE_TAINT
 
@@ -128,11 +129,8 @@ class NodeLifecycleController(Component):
         if taints == (node["spec"].get("taints") or []):
             return
         # Merge patch: the list of taints as a whole, null for none.
-        self.client.patch("nodes", node["metadata"]["name"], {"spec": {"taints": taints or None}}, kind="merge")
-        for verdict, changed in (("Tainted", add), ("Untainted", remove)):
-            for taint in changed:
-                subject = ("Node", "", node["metadata"]["name"])
-                self.decide(subject, verdict, f"{taint['key']}:{taint['effect']}", "status.conditions")
+        with self.because(reason_for(node, Code.TAINTS_FOLLOW_CONDITIONS)):
+            self.client.patch("nodes", node["metadata"]["name"], {"spec": {"taints": taints or None}}, kind="merge")
 
     # health monitoring
 
@@ -224,9 +222,8 @@ class NodeLifecycleController(Component):
         if conditions == (node.get("status", {}).get("conditions") or []):
             return node
         changed = {**node, "status": {**(node.get("status") or {}), "conditions": conditions}}
-        subject = ("Node", "", node["metadata"]["name"])
-        self.decide(subject, "Unknown", "no heartbeat within the grace period", "status.conditions")
-        return self.client.update_status("nodes", changed)
+        with self.because(reason_for(node, Code.HEARTBEAT_MISSED)):
+            return self.client.update_status("nodes", changed)
 
     def _queue_taint(self, node: Object, ready: str) -> None:
         """Plan, swap or remove the NoExecute taint that goes with the Ready condition (processTaintBaseEviction)."""
@@ -261,7 +258,8 @@ class NodeLifecycleController(Component):
         if changed is None:
             return
         status = {**pod["status"], "conditions": with_condition(pod, changed)}
-        self.client.update_status("pods", {**pod, "status": status})
+        with self.because(reason_for(pod, Code.NODE_NOT_READY, node=pod["spec"]["nodeName"])):
+            self.client.update_status("pods", {**pod, "status": status})
         self.recorder.event(pod, "Warning", "NodeNotReady", "Node is not ready")
 
     # zone disruption and eviction rates

@@ -9,9 +9,11 @@ from collections.abc import Iterable, Sequence
 from typing import Literal
 
 from k8scourse.kube.client.client import Client
+from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.machinery.labels import Selector
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 
 ClaimAction = Literal["own", "adopt", "release", "none"]
@@ -56,7 +58,7 @@ def claim_action(owner: Object, selector: Selector, obj: Object) -> ClaimAction:
 
 
 def claim_objects(
-    client: Client,
+    component: Component,
     resource: str,
     owner: Object,
     selector: Selector,
@@ -73,9 +75,11 @@ def claim_objects(
         claim = claim_action(owner, selector, obj)
         try:
             if claim == "adopt":
-                obj = _patch(client, resource, obj, adoption_patch(owner, obj, finalizers))
+                with component.because(reason_for(obj, Code.ADOPTED, owner=subject_of(owner))):
+                    obj = _patch(component.client, resource, obj, adoption_patch(owner, obj, finalizers))
             elif claim == "release":
-                _patch(client, resource, obj, release_patch([owner["metadata"]["uid"]], obj))
+                with component.because(reason_for(obj, Code.RELEASED_BY_OWNER, owner=subject_of(owner))):
+                    _patch(component.client, resource, obj, release_patch([owner["metadata"]["uid"]], obj))
         except ApiError as error:
             # Ignore objects that were deleted (404) or recreated with another uid (422 on release).
             if error.code != 404 and not (claim == "release" and error.code == 422):

@@ -10,7 +10,6 @@ which say the same.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import ClassVar
 
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.client.workqueue import Controller
@@ -21,9 +20,6 @@ from k8scourse.kube.machinery.objects import controller_of
 
 class OwningController(Controller):
     """A controller whose objects own dependents selected by labels."""
-
-    kind: ClassVar[str]
-    """The owner's kind, as it appears in owner references."""
 
     def selector_of(self, owner: Object) -> Selector:
         """Return the label selector of *owner*."""
@@ -55,7 +51,7 @@ class OwningController(Controller):
         # Only orphans can be adopted.
         candidates += self.informers.orphans(resource, owner["metadata"]["namespace"])
         considered = [obj for obj in candidates if predicate(obj)]
-        return claim_objects(self.client, resource, owner, self.selector_of(owner), considered, finalizers)
+        return claim_objects(self, resource, owner, self.selector_of(owner), considered, finalizers)
 
     # Queueing
 

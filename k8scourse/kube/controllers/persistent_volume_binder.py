@@ -5,6 +5,7 @@ Source: pkg/controller/volume/persistentvolume/{pv_controller,pv_controller_base
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import Any, Self
 
 from k8scourse.kube.client.component import ComponentContext
@@ -15,6 +16,7 @@ from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.component_helpers.storage_classes import class_of, default_class, has_class
 from k8scourse.kube.controllers.volume_reclaiming import deletion_error, is_deletable_by_controller, is_recyclable
 from k8scourse.kube.machinery.objects import key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.machinery.well_known import BIND_COMPLETED_ANNOTATION
 from k8scourse.kube.storage.matching import (
@@ -26,6 +28,7 @@ from k8scourse.kube.storage.matching import (
     requested_volume_obstacle,
     volume_properties,
 )
+from k8scourse.kube.storage.mismatches import mismatch_reason, passed_over
 from k8scourse.kube.storage.provisioning import driver_of
 from k8scourse.kube.storage.well_known import (
     BOUND_BY_CONTROLLER,
@@ -33,11 +36,13 @@ from k8scourse.kube.storage.well_known import (
     CLASSES,
     MIGRATED,
     MIGRATED_TO,
+    NO_PROVISIONER,
     PROVISIONED_BY,
     SELECTED_NODE,
     STORAGE_PROVISIONERS,
     VOLUMES,
 )
+from k8scourse.simulation.journal import Subject
 
 SYNC_PERIOD = 15_000_000_000
 """The resync interval (--pvclaimbinder-sync-period). Pending claims find new volumes only on a resync."""
@@ -75,6 +80,8 @@ MISBOUND = "Two claims are bound to the same volume, this one is bound incorrect
 IN_USE = "Volume is used by pods: {names}"
 NO_RECYCLER = "No recycler plugin found for the volume!"
 RECYCLED = "Volume recycled"
+_MAX_ANNOUNCED = 50
+"""Limits the cost of creating many volumes for many pending claims."""
 _NO_CLAIM: Key = ("", "")
 """The index key for volumes without a claimRef."""
 # The remaining in-tree volume plugins cannot provision volumes.
@@ -140,6 +147,10 @@ class PersistentVolumeBinder(Controller):
             for claim in sorted(self._missed.pop(new["metadata"]["name"], ())):
                 self._schedule_resync(claim)
 
+    def subject_for(self, key: Key) -> Subject:
+        """Return the claim or the volume that a key names."""
+        return "PersistentVolumeClaim" if key[0] else "PersistentVolume", *key
+
     def sync(self, key: Key) -> None:
         """Reconcile one claim or volume."""
         if not key[0]:
@@ -173,7 +184,9 @@ class PersistentVolumeBinder(Controller):
         volumes = [volume for name in names if (volume := self.informers.get(VOLUMES, name)) is not None]
         volume = best_match(claim, volumes, delayed=delayed)
         if volume is not None:
-            self._bind(volume, claim)
+            # The provisioner and the scheduler give the claim's UID. A person usually gives only its name.
+            code = Code.BOUND_AS_PREPARED if _uid_of_claim(volume) else Code.BOUND_AS_RESERVED
+            self._bind(volume, claim, code if volume["spec"].get("claimRef") else Code.BOUND_AS_BEST_MATCH)
             return
         # The default class may have been created after the claim.
         if self._assign_default_class(claim):
@@ -182,11 +195,19 @@ class PersistentVolumeBinder(Controller):
         # WaitForFirstConsumer: the scheduler chooses the node, and with it the volume.
         if delayed and SELECTED_NODE not in (claim["metadata"].get("annotations") or {}):
             self._record_waiting_event(claim)
+            self._wait_for_consumer(claim, volumes)
         elif class_of(claim):
             self._request_provisioning(claim)
         else:
             self.recorder.event(claim, "Normal", "FailedBinding", NO_VOLUME)
+            self._wait_unmatched(
+                claim, Code.CLAIM_HAS_NO_CLASS, is_refused=has_class(claim), lacks_default=not has_class(claim)
+            )
         self._schedule_resync(key_of(claim))
+
+    def _wait_unmatched(self, claim: Object, code: Code, **facts: Any) -> None:
+        """Give the reason why a claim gets no new volume, with those why the existing ones do not match."""
+        self.wait(reason_for(claim, code, *passed_over(claim, self.informers.list(VOLUMES)), **facts))
 
     def _assign_default_class(self, claim: Object) -> bool:
         """Retroactively assign the default class and return whether the claim changed (assignDefaultStorageClass)."""
@@ -203,6 +224,17 @@ class PersistentVolumeBinder(Controller):
     def _is_delayed(self, claim: Object) -> bool:
         found = self.informers.get(CLASSES, class_of(claim)) if class_of(claim) else None
         return found is not None and found.get("volumeBindingMode") == "WaitForFirstConsumer"
+
+    def _wait_for_consumer(self, claim: Object, volumes: list[Object]) -> None:
+        name = class_of(claim)
+        pods = [pod for pod in self.informers.pods_with_claim(*key_of(claim)) if not is_terminal(pod)]
+        is_static = driver_of(self.informers.get(CLASSES, name) or {}) == NO_PROVISIONER
+        if placed := [pod["metadata"]["name"] for pod in pods if pod["spec"].get("nodeName")]:
+            self.wait(reason_for(claim, Code.CONSUMER_BYPASSED_SCHEDULER, pod=placed[0]))
+        elif is_static and best_match(claim, volumes, delayed=False) is None:
+            self._wait_unmatched(claim, Code.CLASS_IS_STATIC, storage_class=name)
+        else:
+            self.wait(reason_for(claim, Code.AWAITS_CONSUMER, awaits=map(subject_of, pods), storage_class=name))
 
     def _record_waiting_event(self, claim: Object) -> None:
         users = self.informers.pods_with_claim(*key_of(claim))
@@ -221,6 +253,12 @@ class PersistentVolumeBinder(Controller):
         if found is None or driver.startswith(_IN_TREE):
             text = NO_CLASS.format(name=name) if found is None else NO_PLUGIN.format(name=driver)
             self.recorder.event(claim, "Warning", "ProvisioningFailed", text)
+            code = Code.CLASS_IS_STATIC
+            if found is None:
+                # A class of static volumes needs no StorageClass object, so its absence is not the problem.
+                has_volumes = any(class_of(volume) == name for volume in self.informers.list(VOLUMES))
+                code = Code.STATIC_VOLUMES_UNFIT if has_volumes else Code.CLASS_MISSING
+            self._wait_unmatched(claim, code, storage_class=name)
             return
         annotations = claim["metadata"].get("annotations") or {}
         desired: dict[str, str] = dict.fromkeys(STORAGE_PROVISIONERS, driver)
@@ -228,6 +266,7 @@ class PersistentVolumeBinder(Controller):
             # Two annotations with the same content: the older name is still read by some drivers.
             claim = self.client.update(CLAIMS, _with_annotations(claim, desired))
         self.recorder.event(claim, "Normal", "ExternalProvisioning", EXTERNAL.format(name=driver))
+        self.wait(reason_for(claim, Code.AWAITS_PROVISIONER, driver=driver, storage_class=name))
 
     def _sync_requested(self, claim: Object) -> None:
         """Reconcile an unbound claim that names a volume."""
@@ -236,11 +275,13 @@ class PersistentVolumeBinder(Controller):
         if volume is None:
             # Record no event, because the volume may be created later.
             self._wait_for_volume(name, claim)
+            self.wait(reason_for(claim, Code.NAMED_VOLUME_MISSING, volume=name))
             return
         obstacle = requested_volume_obstacle(volume, claim)
         if obstacle is None:
-            self._bind(volume, claim)
+            self._bind(volume, claim, Code.BOUND_BY_NAME)
             return
+        self.wait(reason_for(claim, Code.NAMED_VOLUME_UNFIT, mismatch_reason(obstacle, volume, claim), volume=name))
         if obstacle is BindingRule.CLAIMED:
             self.recorder.event(claim, "Warning", "FailedBinding", BOUND_TO_OTHER_CLAIM.format(name=name))
         else:
@@ -255,10 +296,16 @@ class PersistentVolumeBinder(Controller):
         if volume is None:
             self._mark_lost(claim, "ClaimLost", LOST if name else LOST_REFERENCE)
             self._wait_for_volume(name or "", claim)
+            self.wait(reason_for(claim, Code.VOLUME_LOST, volume=name))
         # A volume that lost its claimRef is bound again.
         elif volume["spec"].get("claimRef") is None or _uid_of_claim(volume) == claim["metadata"]["uid"]:
-            self._bind(volume, claim)
+            self._bind(volume, claim, Code.BOUND_BY_NAME)
         else:
+            self.wait(
+                reason_for(
+                    claim, Code.NAMED_VOLUME_UNFIT, mismatch_reason(BindingRule.CLAIMED, volume, claim), volume=name
+                )
+            )
             self._mark_lost(claim, "ClaimMisbound", MISBOUND)
             self._wait_for_volume(name, claim)
 
@@ -271,7 +318,7 @@ class PersistentVolumeBinder(Controller):
         self.client.update_status(CLAIMS, {**claim, "status": {**kept, "phase": "Lost"}})
         self.recorder.event(claim, "Warning", reason, text)
 
-    def _bind(self, volume: Object, claim: Object) -> None:
+    def _bind(self, volume: Object, claim: Object, code: Code) -> None:
         """Bind a volume and a claim, updating the spec and status of each only where needed."""
         volume = self._point_to_claim(volume, claim)
         volume = self._set_phase(volume, "Bound")
@@ -292,7 +339,8 @@ class PersistentVolumeBinder(Controller):
             if status.get("phase") != "Lost" and volume["spec"].get("volumeAttributesClassName") is not None:
                 desired["currentVolumeAttributesClassName"] = volume["spec"]["volumeAttributesClassName"]
         if desired != status:
-            self.client.update_status(CLAIMS, {**claim, "status": desired})
+            with self.because(reason_for(claim, code, volume=name)):
+                self.client.update_status(CLAIMS, {**claim, "status": desired})
 
     def _point_to_claim(self, volume: Object, claim: Object) -> Object:
         reference = volume["spec"].get("claimRef") or {}
@@ -313,7 +361,7 @@ class PersistentVolumeBinder(Controller):
             volume = self.client.update(VOLUMES, _with_annotations(volume, {MIGRATED_TO: csi_driver}))
         reference = volume["spec"].get("claimRef")
         if reference is None or not reference.get("uid"):
-            self._set_phase(volume, "Available")
+            self._announce(self._set_phase(volume, "Available"))
             return
         namespace, name = _claim_of(volume)
         claim = self.informers.get(CLAIMS, name, namespace)
@@ -334,6 +382,21 @@ class PersistentVolumeBinder(Controller):
         else:
             self._unbind(volume)
 
+    def _announce(self, volume: Object) -> None:
+        """Correct the reasons of the claims that have found no volume, and will find this one at their resync."""
+        for namespace, name in islice(self._timers, _MAX_ANNOUNCED):
+            claim = self.informers.get(CLAIMS, name, namespace)
+            if claim is None or (claim.get("status") or {}).get("phase") != "Pending":
+                continue
+            if claim["spec"].get("volumeName"):
+                is_match = requested_volume_obstacle(volume, claim) is None
+            else:
+                is_match = best_match(claim, [volume], delayed=self._is_delayed(claim)) is not None
+            if is_match:
+                self.set_open(
+                    subject_of(claim), reason_for(claim, Code.AWAITS_RESYNC, volume=volume["metadata"]["name"])
+                )
+
     def _record_mode_mismatch(self, volume: Object, claim: Object) -> None:
         """Record a volumeMode mismatch event on both the volume and the claim."""
         text = WRONG_MODE_OF_VOLUME.format(name=claim["metadata"]["name"])
@@ -344,12 +407,16 @@ class PersistentVolumeBinder(Controller):
     def _release(self, volume: Object) -> None:
         """Mark a volume as Released and apply its reclaim policy."""
         # Released and not Available: the data of the former claim is still there.
+        claim = _claim_of(volume)[1]
         if (volume.get("status") or {}).get("phase") not in ("Released", "Failed"):
-            volume = self._set_phase(volume, "Released")
+            with self.because(reason_for(volume, Code.CLAIM_GONE, claim=claim)):
+                volume = self._set_phase(volume, "Released")
         if _policy(volume) == "Delete":
             self._delete(volume)
         elif _policy(volume) == "Recycle":
             self._recycle(volume)
+        else:
+            self.wait(reason_for(volume, Code.VOLUME_RETAINED, claim=claim))
 
     def _wait_for_volume(self, volume: str, claim: Object) -> None:
         self._missed[volume] = self._missed.get(volume, frozenset()) | {key_of(claim)}
@@ -358,9 +425,12 @@ class PersistentVolumeBinder(Controller):
         text = deletion_error(volume)
         if is_deletable_by_controller(volume):
             self.context.disks.erase(volume["spec"])
-            self.client.delete(VOLUMES, volume["metadata"]["name"])
+            with self.because(reason_for(volume, Code.VOLUME_RECLAIMED)):
+                self.client.delete(VOLUMES, volume["metadata"]["name"])
         elif text:
             self._fail(volume, "VolumeFailedDelete", text)
+        else:
+            self.wait(reason_for(volume, Code.AWAITS_DELETER))
 
     def _recycle(self, volume: Object) -> None:
         """Erase a volume and make it available again, once no pods use it."""
@@ -384,6 +454,7 @@ class PersistentVolumeBinder(Controller):
             self._unbind(volume)
 
     def _fail(self, volume: Object, reason: str, text: str) -> None:
+        self.wait(reason_for(volume, Code.RECLAIM_FAILED, policy=_policy(volume), error=text))
         if (volume.get("status") or {}).get("phase") != "Failed":
             volume = self._set_phase(volume, "Failed", text)
             self.recorder.event(volume, "Warning", reason, text)

@@ -8,12 +8,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from k8scourse.kube.apiserver.refusals import error_text
 from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
-from k8scourse.kube.component_helpers.pod_status import is_terminal
+from k8scourse.kube.client.workqueue import Controller
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.controllers.ownership import controller_reference, namespace_terminating
 from k8scourse.kube.machinery.names import is_dns1123_subdomain
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason
 
 SLOW_START_BATCH = 1
 """The initial batch size for pod creation, which doubles with each batch (SlowStartInitialBatchSize)."""
@@ -38,6 +42,20 @@ def is_terminating(pod: Object) -> bool:
     return "deletionTimestamp" in pod["metadata"] and not is_terminal(pod)
 
 
+def unready_reason(owner: Object, pods: Iterable[Object], desired: int) -> Reason | None:
+    """Return the reason with which *owner* waits for its pods, or None if as many as *desired* are ready."""
+    ready = 0
+    unready = []
+    for pod in pods:
+        if is_active(pod) and is_pod_ready(pod):
+            ready += 1
+        else:
+            unready.append(pod)
+    if ready >= desired:
+        return None
+    return reason_for(owner, Code.PODS_NOT_READY, awaits=map(subject_of, unready), ready=ready, desired=desired)
+
+
 def pod_prefix(controller: str) -> str:
     """Return the generateName prefix for a controller's pods: its name, plus a dash if that is valid."""
     return controller if is_dns1123_subdomain(f"{controller[:-1]}a") else f"{controller}-"
@@ -58,7 +76,7 @@ def pod_from_template(template: Object, owner: Object, prefix: str = "") -> Obje
     return {"metadata": metadata, "spec": template["spec"]}
 
 
-def create_pod(component: Component, template: Object, owner: Object, prefix: str = "") -> Object:
+def create_pod(component: Controller, template: Object, owner: Object, prefix: str = "") -> Object:
     """Create a pod with `pod_from_template` and record an event on *owner*. Raises ApiError."""
     try:
         namespace = owner["metadata"]["namespace"]
@@ -67,6 +85,7 @@ def create_pod(component: Component, template: Object, owner: Object, prefix: st
         # Events cannot be created in a terminating namespace.
         if not namespace_terminating(error):
             component.recorder.event(owner, "Warning", FAILED_CREATE, CREATE_ERROR.format(error=error.message))
+            component.wait(reason_for(owner, Code.POD_REFUSED, error=error_text(error.status)))
         raise
     component.recorder.event(owner, "Normal", SUCCESSFUL_CREATE, CREATED.format(name=pod["metadata"]["name"]))
     return pod

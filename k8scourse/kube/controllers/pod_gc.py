@@ -15,6 +15,7 @@ from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import is_terminal, updated_condition, with_condition
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.controllers.node_health import ready_status
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
 
@@ -131,7 +132,7 @@ class PodGCController(Component):
         unscheduled = [
             pod for pod in pods if "deletionTimestamp" in pod["metadata"] and not pod["spec"].get("nodeName")
         ]
-        self._delete_all(unscheduled, "terminating and never scheduled")
+        self._delete_all(unscheduled, Code.NEVER_SCHEDULED)
         if self._quarantine:
             # Run again when the next quarantine ends.
             self._schedule_collection(min(self._quarantine.values()))
@@ -142,7 +143,7 @@ class PodGCController(Component):
             return
         found = [self.informers.get("pods", name, namespace) for namespace, name in self._terminated]
         pods = sorted((pod for pod in found if pod is not None), key=evicted_then_oldest)
-        self._delete_all(pods[:surplus], f"more than {self._threshold} finished pods ({THRESHOLD_FLAG})")
+        self._delete_all(pods[:surplus], Code.TOO_MANY_FINISHED)
 
     def _collect_out_of_service(self, pods: Iterable[Object]) -> None:
         to_delete = [
@@ -151,7 +152,7 @@ class PodGCController(Component):
             if "deletionTimestamp" in pod["metadata"]
             and is_out_of_service(self.informers.get("nodes", pod["spec"].get("nodeName", "")))
         ]
-        self._delete_all(sorted(to_delete, key=evicted_then_oldest), "terminating on a node that is out of service")
+        self._delete_all(sorted(to_delete, key=evicted_then_oldest), Code.NODE_OUT_OF_SERVICE)
 
     def _collect_orphaned(self, pods: Iterable[Object]) -> None:
         """Quarantine missing nodes, and delete their pods when the quarantine ends."""
@@ -165,19 +166,17 @@ class PodGCController(Component):
         over = [node for node, ends in self._quarantine.items() if ends <= self.engine.now]
         for node in over:
             del self._quarantine[node]
-            self._delete_all(orphans.get(node, []), "the node no longer exists", NODE_GONE)
+            self._delete_all(orphans.get(node, []), Code.NODE_DELETED, NODE_GONE)
 
-    def _delete_all(self, pods: Iterable[Object], rule: str, condition: dict[str, Any] | None = None) -> None:
+    def _delete_all(self, pods: Iterable[Object], code: Code, condition: dict[str, Any] | None = None) -> None:
         for pod in pods:
-            metadata = pod["metadata"]
-            subject = ("Pod", metadata["namespace"], metadata["name"])
-            self.decide(subject, "Deleted", rule, "spec.nodeName" if condition else None)
             try:
                 # One failure must not block the other deletions.
-                self._fail_and_delete(pod, condition)
+                with self.because(reason_for(pod, code, node=pod["spec"].get("nodeName"), limit=self._threshold)):
+                    self._fail_and_delete(pod, condition)
             except ApiError as error:
                 if error.code != 404:
-                    self.decide(subject, "DeleteFailed", error.message)
+                    self.note(reason_for(pod, Code.SYNC_FAILED, error=error.message))
 
     def _fail_and_delete(self, pod: Object, condition: dict[str, Any] | None) -> None:
         """Delete a pod at once; one that has not finished is marked as failed first (markFailedAndDeletePod)."""

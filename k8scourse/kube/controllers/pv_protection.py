@@ -13,6 +13,7 @@ from k8scourse.kube.controllers.pvc_protection import (
     with_finalizer,
     without_finalizer,
 )
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.well_known import PV_PROTECTION_FINALIZER
 
 VOLUMES = "persistentvolumes"
@@ -24,6 +25,7 @@ class PersistentVolumeProtectionController(Controller):
     name = "persistentvolume-protection-controller"
     user = "system:serviceaccount:kube-system:pv-protection-controller"
     resource = VOLUMES
+    kind = "PersistentVolume"
 
     def start(self) -> None:
         """Watch volumes."""
@@ -44,5 +46,7 @@ class PersistentVolumeProtectionController(Controller):
         if is_deletion_candidate(volume, PV_PROTECTION_FINALIZER):
             if (volume.get("status") or {}).get("phase") != "Bound":
                 self.client.update(VOLUMES, without_finalizer(volume, PV_PROTECTION_FINALIZER))
+            else:
+                self.wait(reason_for(volume, Code.VOLUME_IN_USE, claim=volume["spec"].get("claimRef", {}).get("name")))
         elif needs_finalizer(volume, PV_PROTECTION_FINALIZER):
             self.client.update(VOLUMES, with_finalizer(volume, PV_PROTECTION_FINALIZER))

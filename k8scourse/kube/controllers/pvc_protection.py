@@ -9,6 +9,7 @@ from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.machinery.objects import is_controlled_by
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.well_known import PVC_PROTECTION_FINALIZER
 
 CLAIMS = "persistentvolumeclaims"
@@ -20,6 +21,7 @@ class PersistentVolumeClaimProtectionController(Controller):
     name = "persistentvolumeclaim-protection-controller"
     user = "system:serviceaccount:kube-system:pvc-protection-controller"
     resource = CLAIMS
+    kind = "PersistentVolumeClaim"
 
     def start(self) -> None:
         """Watch claims and the pods that use them."""
@@ -48,7 +50,9 @@ class PersistentVolumeClaimProtectionController(Controller):
             return
         if is_deletion_candidate(claim, PVC_PROTECTION_FINALIZER):
             # A finished pod still protects its claim until the pod is deleted (podUsesPVCForDeletion).
-            if not any(pod_uses_claim(pod, claim) for pod in self.informers.pods_with_claim(*key)):
+            if users := [pod for pod in self.informers.pods_with_claim(*key) if pod_uses_claim(pod, claim)]:
+                self.wait(reason_for(claim, Code.CLAIM_IN_USE, pods=[pod["metadata"]["name"] for pod in users]))
+            else:
                 self.client.update(CLAIMS, without_finalizer(claim, PVC_PROTECTION_FINALIZER))
         elif needs_finalizer(claim, PVC_PROTECTION_FINALIZER):
             self.client.update(CLAIMS, with_finalizer(claim, PVC_PROTECTION_FINALIZER))

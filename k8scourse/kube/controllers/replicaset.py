@@ -10,10 +10,18 @@ from typing import ClassVar
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.controllers.owning_controller import OwningController
-from k8scourse.kube.controllers.pod_control import create_pod, delete_pods, is_active, is_terminating, slow_start
-from k8scourse.kube.controllers.pod_ranking import pods_to_delete
+from k8scourse.kube.controllers.pod_control import (
+    create_pod,
+    delete_pods,
+    is_active,
+    is_terminating,
+    slow_start,
+    unready_reason,
+)
+from k8scourse.kube.controllers.pod_ranking import deletion_cost, pods_to_delete
 from k8scourse.kube.controllers.replicaset_status import SECOND, calculate_status, next_availability_check
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.well_known import POD_DELETION_COST_ANNOTATION
 
@@ -72,6 +80,7 @@ class ReplicaSetController(OwningController):
             failure = self._manage_replicas(owner, active)
         # Update the status before raising, so that it reports the failure.
         self._update_status(owner, active, terminating, failure)
+        self.wait(unready_reason(owner, active, owner["spec"]["replicas"]))
         if failure is not None:
             raise failure
         min_ready = owner["spec"].get("minReadySeconds", 0)
@@ -86,13 +95,17 @@ class ReplicaSetController(OwningController):
         # The rest follows in the next sync.
         if abs(surplus) > BURST_REPLICAS:
             self.enqueue((metadata["namespace"], metadata["name"]))
-        subject = (self.kind, metadata["namespace"], metadata["name"])
+        counts = {"active": len(active), "desired": owner["spec"]["replicas"]}
         failure: ApiError | None = None
         if surplus < 0:
             count = min(-surplus, BURST_REPLICAS)
             template = owner["spec"]["template"]
-            self.decide(subject, "CreatePods", "fewer active pods than replicas", "spec.replicas", {"count": count})
-            _, failure = slow_start(count, lambda _: create_pod(self, template, owner))
+            # The last sync had enough pods for the same number.
+            status = owner.get("status") or {}
+            was_complete = status.get("replicas", 0) >= counts["desired"]
+            is_replacement = was_complete and status.get("observedGeneration") == metadata.get("generation")
+            with self.because(reason_for(owner, Code.POD_LOST if is_replacement else Code.TOO_FEW_PODS, **counts)):
+                _, failure = slow_start(count, lambda _: create_pod(self, template, owner))
         elif surplus > 0:
             count = min(surplus, BURST_REPLICAS)
             # Deletion costs matter only if some pods remain.
@@ -101,9 +114,13 @@ class ReplicaSetController(OwningController):
                     self.annotation("Pod", pod, POD_DELETION_COST_ANNOTATION)  # record the read in the journal
             to_delete = pods_to_delete(active, self._related_pods(owner), count, self.engine.now)
             names = [pod["metadata"]["name"] for pod in to_delete]
-            self.decide(subject, "DeletePods", "more active pods than replicas", "spec.replicas", {"pods": names})
+            is_by_cost = all(map(is_pod_ready, to_delete)) and count < len(active)
+            is_by_cost = is_by_cost and len({deletion_cost(pod) for pod in active}) > 1
             try:
-                delete_pods(self, names, owner)
+                with self.because(
+                    reason_for(owner, Code.CHEAPEST_PODS if is_by_cost else Code.TOO_MANY_PODS, **counts)
+                ):
+                    delete_pods(self, names, owner)
             except ApiError as error:
                 failure = error
         return failure

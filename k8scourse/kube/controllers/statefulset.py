@@ -5,18 +5,18 @@ Source: pkg/controller/statefulset/stateful_set.go
 
 from __future__ import annotations
 
-from typing import Any
-
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.controllers import statefulset_history as history
 from k8scourse.kube.controllers.owning_controller import OwningController
+from k8scourse.kube.controllers.pod_control import unready_reason
 from k8scourse.kube.controllers.replicaset_status import SECOND, next_availability_check
 from k8scourse.kube.controllers.statefulset_pods import StatefulPodControl
 from k8scourse.kube.controllers.statefulset_rules import is_member
 from k8scourse.kube.controllers.statefulset_sync import COUNTS, StatefulSetSync
 from k8scourse.kube.machinery.objects import controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 
 # The status fields whose changes require an update.
 _COMPARED = (*COUNTS, "currentRevision", "updateRevision")
@@ -64,10 +64,13 @@ class StatefulSetController(OwningController):
         found = history.find_revisions(self, owner, revisions)
         round_ = StatefulSetSync(owner, found, pods, self._control, self.engine.now)
         try:
-            round_.run(lambda *decision: self._record_decision(owner, *decision))
+            round_.run(self)
         # Update the status and truncate the history even after a failure.
         finally:
             self._update_status(owner, round_.status())
+            self.wait(unready_reason(owner, pods, owner["spec"]["replicas"]))
+            if not owner["spec"]["replicas"]:
+                self.wait(reason_for(owner, Code.SCALED_TO_ZERO))
             history.truncate(self, owner, pods, revisions, (found.current, found.update))
         min_ready = owner["spec"].get("minReadySeconds", 0)
         # Check again when the next ready pod becomes available.
@@ -79,10 +82,6 @@ class StatefulSetController(OwningController):
         """Claim the StatefulSet's pods, adopting only orphans whose names follow its pattern."""
         # Matching labels are not enough; the name must be web-0, web-1, and so on.
         return self.claim("pods", owner, lambda pod: controller_of(pod) is not None or is_member(owner, pod))
-
-    def _record_decision(self, owner: Object, verdict: str, rule: str, field: str, detail: Any) -> None:
-        metadata = owner["metadata"]
-        self.decide(("StatefulSet", metadata["namespace"], metadata["name"]), verdict, rule, field, detail)
 
     def _update_status(self, owner: Object, status: Object) -> None:
         before = owner.get("status") or {}

@@ -8,18 +8,20 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
+from k8scourse.kube.apiserver.refusals import error_text
 from k8scourse.kube.client.informers import Object
+from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.pod_status import is_pod_available, is_terminal
 from k8scourse.kube.controllers import statefulset_rules as rules
 from k8scourse.kube.controllers.pod_control import slow_start
 from k8scourse.kube.controllers.statefulset_history import Revisions, at_revision
 from k8scourse.kube.controllers.statefulset_pods import StatefulPodControl
+from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason
 
 COUNTS: tuple[str, ...] = ("replicas", "readyReplicas", "availableReplicas", "currentReplicas", "updatedReplicas")
 _OPTIONAL = ("observedGeneration", "readyReplicas", "currentReplicas", "updatedReplicas")
-
-Decide = Callable[[str, str, str, Any], None]
-"""Records a decision: verdict, rule, field, detail."""
 
 
 class StatefulSetSync:
@@ -67,11 +69,11 @@ class StatefulSetSync:
 
     # Pod operations
 
-    def run(self, decide: Decide) -> None:
+    def run(self, controller: Controller) -> None:
         """Create and delete the pods that can be changed now. Raises ApiError."""
         if "deletionTimestamp" in self.owner["metadata"]:
             return
-        self._decide = decide
+        self._controller = controller
         first_unavailable = self._first_unavailable_pod()
         try:
             # Each phase runs only if the previous one has nothing to wait for.
@@ -110,16 +112,15 @@ class StatefulSetSync:
         if is_terminal(pod):
             # A finished pod is replaced under the same name, so it must be deleted first.
             if not rules.is_terminating(pod):
-                self._record_decision("DeletePod", "a terminated pod is replaced", "status.phase", pod)
-                self._control.delete(self.owner, pod)
+                with self._controller.because(self._reason(Code.ORDINAL_FINISHED, pod)):
+                    self._control.delete(self.owner, pod)
             return True
         # Not created yet.
         if not rules.phase_of(pod):
             # The old claim is about to be deleted with the old pod.
             if self._control.is_stale(self.owner, pod):
                 return True
-            self._record_decision("CreatePod", "the pod of this ordinal is missing", "spec.replicas", pod)
-            self._control.create(self.owner, pod)
+            self._create(pod)
             if not self._burst:
                 return True
         # A claim may have been deleted while the pod waited for it.
@@ -128,14 +129,22 @@ class StatefulSetSync:
         # With OrderedReady, web-1 waits for web-0. A pod that never becomes ready blocks even its own update and must
         # be deleted manually.
         if not self._burst and not self._is_healthy(pod):
-            self._record_decision(
-                "Wait", "lower ordinals must be Running and Ready first", "spec.podManagementPolicy", pod
-            )
+            self._wait_for(pod)
             return True
+        if not rules.storage_matches(self.owner, pod):
+            self._controller.wait(self._reason(Code.ORDINAL_LACKS_CLAIM, pod))
         matches = rules.identity_matches(self.owner, pod) and rules.storage_matches(self.owner, pod)
         if not (matches and self._control.claims_match(self._update_set, pod)):
             self._control.repair(self._update_set, pod)
         return False
+
+    def _create(self, pod: Object) -> None:
+        try:
+            with self._controller.because(self._reason(Code.ORDINAL_MISSING, pod)):
+                self._control.create(self.owner, pod)
+        except ApiError as error:
+            self._controller.wait(reason_for(self.owner, Code.POD_REFUSED, error=error_text(error.status)))
+            raise
 
     def _is_healthy(self, pod: Object) -> bool:
         return (
@@ -157,8 +166,8 @@ class StatefulSetSync:
         # Do not scale down past an unhealthy pod unless it is the first unhealthy one.
         if not self._burst and not self._is_healthy(pod) and pod is not first_unavailable:
             return True
-        self._record_decision("DeletePod", "the ordinal is outside the desired range", "spec.replicas", pod)
-        self._control.delete(self.owner, pod)
+        with self._controller.because(self._reason(Code.ORDINAL_SURPLUS, pod)):
+            self._control.delete(self.owner, pod)
         return True
 
     def _rolling_update(self, partition: int) -> None:
@@ -168,17 +177,28 @@ class StatefulSetSync:
         """
         for pod in reversed(self._replicas[partition:]):
             if rules.revision_of(pod) != self._update and not rules.is_terminating(pod):
-                self._record_decision("DeletePod", "rolling update: the pod has an old revision", "spec.template", pod)
-                self._control.delete(self.owner, pod)
+                with self._controller.because(self._reason(Code.ORDINAL_OUTDATED, pod)):
+                    self._control.delete(self.owner, pod)
                 # Update the count now, without waiting for termination.
                 self.counts["currentReplicas"] -= 1
                 return
             # Update one pod at a time, waiting until each is available.
             if rules.is_unavailable(pod, self._min_ready, self._now):
+                self._wait_for(pod)
                 return
 
-    def _record_decision(self, verdict: str, rule: str, field: str, pod: Object) -> None:
-        self._decide(verdict, rule, field, {"pod": pod["metadata"]["name"]})
+    def _wait_for(self, pod: Object) -> None:
+        if rules.is_terminating(pod):
+            code = Code.ORDINAL_TERMINATING
+        elif rules.revision_of(pod) != self._update and not rules.is_running_and_ready(pod):
+            code = Code.ORDINAL_BLOCKS_UPDATE
+        else:
+            code = Code.ORDINAL_NOT_READY
+        awaited = ("Pod", self.owner["metadata"]["namespace"], pod["metadata"]["name"])
+        self._controller.wait(self._reason(code, pod)._replace(awaits=(awaited,)))
+
+    def _reason(self, code: Code, pod: Object) -> Reason:
+        return reason_for(self.owner, code, pod=pod["metadata"]["name"])
 
     # status
 

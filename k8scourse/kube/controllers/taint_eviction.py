@@ -10,15 +10,17 @@ from typing import Any, NamedTuple, Self
 from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import updated_condition, with_condition
-from k8scourse.kube.component_helpers.taints import taints_with_effect
+from k8scourse.kube.component_helpers.taints import taint_text, taints_with_effect
 from k8scourse.kube.component_helpers.tolerations import (
     NO_EXECUTE,
     find_untolerated_taint,
     matching_tolerations,
     min_toleration_seconds,
 )
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time
+from k8scourse.simulation.journal import Reason
 
 SECOND = 1_000_000_000
 EVENT_REASON = "TaintManagerEviction"
@@ -123,41 +125,39 @@ class TaintEvictionController(Component):
         if used is None:
             self.cancel(key)
             untolerated = find_untolerated_taint(taints, tolerations, (NO_EXECUTE,))
-            self._record_decision(pod, "Evicted", "no toleration matches the taint", dict(untolerated or {}))
-            self._delete(key)
+            self._delete(key, self._reason(pod, Code.TAINT_NOT_TOLERATED, [untolerated]))
             return
         # The shortest toleration applies.
         seconds = min_toleration_seconds(used)
         if seconds is None:
-            self.cancel(key)
-            self._record_decision(pod, "Kept", "every NoExecute taint is tolerated indefinitely", None)
+            if key in self._timers:
+                self.cancel(key)
+            self.set_open(subject_of(pod), self._reason(pod, Code.TAINT_TOLERATED, taints))
         # As upstream, a running timer is not rescheduled when tolerationSeconds changes.
         elif key not in self._timers:
-            self._schedule_eviction(pod, key, seconds)
+            self._schedule_eviction(pod, key, taints, seconds)
 
-    def _schedule_eviction(self, pod: Object, key: Key, seconds: int) -> None:
+    def _schedule_eviction(self, pod: Object, key: Key, taints: list[Any], seconds: int) -> None:
+        expired = self._reason(pod, Code.TOLERATION_EXPIRED, taints, seconds=seconds)
         # Zero or a negative value means immediate eviction.
         if seconds <= 0:
-            self._record_decision(pod, "Evicted", "tolerationSeconds is zero or negative", None)
-            self._delete(key)
+            self._delete(key, expired)
             return
         fires = self.engine.now + seconds * SECOND
-        self._timers[key] = Timer(self.engine.call_at(fires, self.name, "fire", key), fires)
-        self._record_decision(
-            pod, "KeptUntil", f"the taint is tolerated for {seconds} s", {"until": format_time(fires)}
-        )
+        self._timers[key] = Timer(self.engine.call_at(fires, self.name, "fire", key, expired), fires)
+        self.set_open(subject_of(pod), self._reason(pod, Code.EVICTION_SCHEDULED, taints, seconds=seconds))
 
-    def _record_decision(self, pod: Object, verdict: str, rule: str, detail: Any) -> None:
-        subject = ("Pod", pod["metadata"]["namespace"], pod["metadata"]["name"])
-        self.decide(subject, verdict, rule, "spec.tolerations", detail)
+    def _reason(self, pod: Object, code: Code, taints: list[Any], **facts: Any) -> Reason:
+        return reason_for(pod, code, node=pod["spec"]["nodeName"], taints=list(map(taint_text, taints)), **facts)
 
-    def fire(self, key: Key) -> None:
+    def fire(self, key: Key, reason: Reason) -> None:
         """Delete the pod whose timer has expired."""
         self._timers.pop(key, None)
-        self._delete(key)
+        self._delete(key, reason)
 
     def cancel(self, key: Key) -> None:
         """Cancel a pod's scheduled eviction, if any, and record an event."""
+        self.set_open(("Pod", *key))
         timer = self._timers.pop(key, None)
         if timer is not None:
             self.engine.cancel(timer.handle)
@@ -168,7 +168,8 @@ class TaintEvictionController(Component):
         reference = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": namespace}}
         self.recorder.event(reference, "Normal", EVENT_REASON, text.format(namespace=namespace, name=name))
 
-    def _delete(self, key: Key) -> None:
+    def _delete(self, key: Key, reason: Reason) -> None:
+        self.set_open(("Pod", *key))
         self._event(key, MARKING)
         namespace, name = key
         try:
@@ -178,7 +179,8 @@ class TaintEvictionController(Component):
                 # The condition lets the Job controller and users see why the pod was deleted.
                 patch = {"status": {"conditions": with_condition(pod, condition)}}
                 self.client.patch("pods", name, patch, namespace, subresource="status")
-            self.client.delete("pods", name, namespace)
+            with self.because(reason):
+                self.client.delete("pods", name, namespace)
         except ApiError as error:
             if error.code != 404:
                 raise

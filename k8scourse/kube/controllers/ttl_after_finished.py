@@ -8,6 +8,7 @@ from __future__ import annotations
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.workqueue import SECOND, Controller
 from k8scourse.kube.controllers.job_conditions import finished_condition
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import parse_time
 
@@ -41,12 +42,12 @@ class TTLAfterFinishedController(Controller):
         if expires > self.engine.now:
             self.enqueue_after(key, expires - self.engine.now)
             return
-        self.decide(("Job", namespace, name), "Delete", "the TTL has expired", "spec.ttlSecondsAfterFinished")
         # Foreground deletion keeps the Job visible until its pods are gone. The UID protects a new Job of the same
         # name.
         options = {"propagationPolicy": "Foreground", "preconditions": {"uid": job["metadata"]["uid"]}}
         try:
-            self.client.delete(self.resource, name, namespace, **options)
+            with self.because(reason_for(job, Code.TTL_EXPIRED, seconds=job["spec"]["ttlSecondsAfterFinished"])):
+                self.client.delete(self.resource, name, namespace, **options)
         except ApiError as error:
             if error.code != 404:
                 raise

@@ -267,7 +267,7 @@ class ContainerServers:
         image = image_of(container["image"], self._images)
         return image.http or self.ports(container) is None
 
-    def loopback_cause(self, container: Container, port: int) -> str:
+    def loopback_cause(self, container: Container, port: int | None = None) -> str:
         """Return why a container accepts connections to *port* only from its own pod, or ""."""
         return loopback_cause(container, self._images, port)
 

@@ -21,6 +21,7 @@ from k8scourse.kube.shell.limits import ScriptLimitError
 from k8scourse.kube.shell.machine import OPEN, Machine, NetworkReply
 from k8scourse.kube.shell.network_programs import connection_error
 from k8scourse.kube.shell.words import UnsupportedScriptError
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
@@ -38,6 +39,8 @@ class ContainerHost:
         self._attempt = attempt
         self.variables = processes.variables(*target)
         self.effects = effects
+        self.failure: Reason | None = None
+        """Why the latest of the application's own requests failed."""
         self.is_constant = True
         """Whether neither files nor the network have been used."""
 
@@ -109,6 +112,7 @@ class ContainerHost:
             trace = self._processes.network(pod, runtime, state).trace(url, self._attempt)
         except ValueError:
             raise ConnectionError("invalid address") from None
+        self.failure = trace.why
         reply = reply_of(trace, self._processes.servers)
         if reply.outcome != OPEN:
             raise ConnectionError(connection_error(reply))

@@ -14,6 +14,7 @@ from k8scourse.kube.images.application import Launch
 from k8scourse.kube.kubelet.application_host import ContainerHost, RedisLists
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, Target, find_container
 from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import SECOND
 
@@ -71,7 +72,14 @@ class Applications:
             response = launch.handle(request, host)
         finally:
             self._depth -= 1
-        return response._replace(effects=tuple(host.effects), is_constant=host.is_constant)
+        why = None
+        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            pod = target[0]
+            lines = [effect.text.strip() for effect in host.effects if effect.pod == key_of(pod) and not effect.path]
+            # If another request has failed, its reason says more than the log does.
+            log = "" if host.failure else "".join(lines[:1])
+            why = reason_for(pod, Code.SERVER_ERROR, host.failure, status=response.status, log=log)
+        return response._replace(effects=tuple(host.effects), is_constant=host.is_constant, why=why)
 
     def apply(self, effects: Iterable[Effect]) -> None:
         """Write to the logs and files of containers."""

@@ -53,11 +53,13 @@ from k8scourse.kube.kubelet.usage import UsageSample
 from k8scourse.kube.kubelet.workers import Workers, grace_period_of
 from k8scourse.kube.kubelet.written_files import pod_disk_prefix
 from k8scourse.kube.machinery.objects import controller_of, key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.networking.objects import CLUSTER_POLICIES, GATEWAY_RESOURCES, INGRESSES, POLICIES, SLICES
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.storage.expansion import NODE_PENDING, finish_resize, resize_state
 from k8scourse.kube.storage.well_known import ATTACHMENTS, CLAIMS, DRIVERS
+from k8scourse.simulation.journal import Reason
 
 NODE_GROUPS = ("system:nodes", "system:authenticated")
 _RBAC_RESOURCES = tuple(
@@ -171,6 +173,8 @@ class Kubelet(Component):
             self.enqueue(key)
         if new is None and old is not None:
             self.heartbeats.forget(old["metadata"]["name"])
+            for pod in self.informers.pods_on(old["metadata"]["name"]):
+                self._leave_unattended(pod)
         elif new is not None and self.registration.needs_kubelet(new):
             self.engine.call_soon(self.name, "adopt", new["metadata"]["name"])
         elif old is not None and new is not None and extended_capacity(old) != extended_capacity(new):
@@ -189,10 +193,40 @@ class Kubelet(Component):
     def stop(self, node: str) -> None:
         """Disconnect a node, so that its kubelet neither sends nor receives updates."""
         self.heartbeats.stop(node, self.engine.now)
+        self._give_node_reason(node)
+
+    def lose_power(self, node: str) -> None:
+        """Take note that the containers of a node have stopped without its kubelet knowing."""
+        self.network_changed(None, None)
+        self._give_node_reason(node)
+
+    def _give_node_reason(self, node: str) -> None:
+        """State why a node does not work, and let the reasons of its pods lead there."""
+        subject = ("Node", "", node)
+        if node in self.heartbeats.powered_off:
+            self.set_open(subject, Reason(Code.NODE_POWERED_OFF, subject, {}))
+        elif not self.heartbeats.alive(node):
+            self.set_open(subject, Reason(Code.KUBELET_DISCONNECTED, subject, {}))
+        else:
+            self.set_open(subject)
+            return
+        for pod in self.informers.pods_on(node):
+            self._leave_unattended(pod)
+
+    def _leave_unattended(self, pod: Object) -> None:
+        node = pod["spec"]["nodeName"]
+        if "deletionTimestamp" in pod["metadata"]:
+            code = Code.DELETION_UNCONFIRMED
+        elif is_terminal(pod):
+            return
+        else:
+            code = Code.NODE_MISSING if self.informers.get("nodes", node) is None else Code.POD_UNATTENDED
+        self.set_open(subject_of(pod), reason_for(pod, code, awaits=[("Node", "", node)], node=node))
 
     def resume(self, node: str) -> None:
         """Reconnect a node and process the changes that its kubelet missed."""
         self.heartbeats.begin(node, self.engine.now)
+        self._give_node_reason(node)
         self.registration.report_ready(self.client_of(node), node)
         self.tools.check_resources_at(node, self.engine.now)
         # Sync the running pods and those bound while the node was disconnected.
@@ -209,6 +243,7 @@ class Kubelet(Component):
     def hold(self, namespace: str, name: str) -> None:
         """Stop managing a pod whose status was set explicitly."""
         self._held.add((namespace, name))
+        self.set_open(("Pod", namespace, name))
 
     def pod_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: queue pods that are bound to a node."""
@@ -257,6 +292,8 @@ class Kubelet(Component):
         node = pod["spec"].get("nodeName", "")
         # A disconnected kubelet keeps its state and catches up in `resume`.
         if not self.heartbeats.alive(node):
+            if node:
+                self._leave_unattended(pod)
             return
         # Do not overwrite a status that a scenario set.
         if key in self._held:
@@ -284,11 +321,7 @@ class Kubelet(Component):
         in_use = {image for runtime in self._pods.values() if runtime.node == node for image in images_of(runtime)}
         gone, warning = self.images.collect(node, in_use)
         for name in gone:
-            self.decide(
-                ("Node", "", node),
-                "ImageRemoved",
-                f"disk usage exceeded the threshold, and no container was using {name}",
-            )
+            self.note(Reason(Code.IMAGE_REMOVED, ("Node", "", node), {"image": name}))
         found = self.informers.get("nodes", node)
         if warning is not None and found is not None:
             self.recorder.event(found, "Warning", *warning, host=node)
@@ -302,6 +335,7 @@ class Kubelet(Component):
         # A terminal phase set by another component (taint eviction, pod garbage collection) also stops the containers.
         if is_terminal(pod) and pod_phase(pod["spec"], runtime) not in TERMINAL_PHASES:
             self._evict(pod, runtime, pod["status"])
+            runtime.why = None
         if runtime.eviction is not None:
             runtime.finished = runtime.finished or self.stopper.stop_all(pod, runtime, runtime.stop_by)
         elif runtime.rejection is None and not runtime.finished:
@@ -326,7 +360,7 @@ class Kubelet(Component):
             # Hard eviction thresholds allow no grace period.
             runtime.eviction, runtime.stop_by = ("Failed", "Evicted", message), self.engine.now
             self.recorder.event(pod, "Warning", "Evicted", message, host=node)
-            self.decide(("Pod", *key_of(pod)), "Evicted", message.rstrip(". "))
+            runtime.why = reason_for(pod, Code.EVICTED_BY_KUBELET, error=message)
             self.enqueue(key_of(pod))
 
     def _usage_changed(self) -> None:
@@ -373,7 +407,7 @@ class Kubelet(Component):
         if runtime.rejection is not None:
             reason, message = runtime.rejection
             self.recorder.event(pod, "Warning", reason, message, host=node_name)
-            self.decide(("Pod", pod["metadata"]["namespace"], pod["metadata"]["name"]), "Rejected", message)
+            runtime.why = reason_for(pod, Code.REJECTED_BY_KUBELET, node=node_name, error=message)
         else:
             runtime.ip = self.addresses.address_for(pod, node)
             # Report the initial status before starting any container.
@@ -382,7 +416,8 @@ class Kubelet(Component):
 
     def _postpone_rejection(self, pod: Object, runtime: PodRuntime) -> bool:
         """Return whether a pod must wait, because rejecting and replacing it would repeat forever at one instant."""
-        owner, known = controller_of(pod), self._unadmitted.pop(key_of(pod), None)
+        owner = controller_of(pod)
+        self._unadmitted.pop(key_of(pod), None)
         # Jobs and DaemonSets back off by themselves.
         if runtime.rejection is None or owner is None or owner["kind"] in ("Job", "DaemonSet"):
             return False
@@ -391,8 +426,7 @@ class Kubelet(Component):
             self._rejections[owner["uid"], runtime.node] = count + 1
             return False
         message = self._unadmitted[key_of(pod)] = runtime.rejection[1]
-        if message != known:
-            self.decide(("Pod", *key_of(pod)), "RejectionPostponed", message)
+        self.set_open(subject_of(pod), reason_for(pod, Code.REJECTION_POSTPONED, node=runtime.node, error=message))
         return True
 
     def _requests_of(self, pod: Object) -> Resources:
@@ -484,6 +518,12 @@ class Kubelet(Component):
                 if state is not None and state.state == RUNNING and state.responses:
                     self.starter.handle_network_change(pod, container, runtime, state)
             self.notes.collect(pod, runtime)
+            self._update_reasons(pod, runtime)
+
+    def _update_reasons(self, pod: Object, runtime: PodRuntime) -> None:
+        """State why a pod is as it is, after a change that its status does not show."""
+        if self.heartbeats.alive(runtime.node) and key_of(pod) not in self._held:
+            self.reports.give_reasons(pod, runtime)
 
     def server_starts(self, key: Key, uid: str, container: str, serial: int) -> None:
         """Timer callback: repeat probes and requests, because a container has opened its ports."""
@@ -510,9 +550,13 @@ class Kubelet(Component):
         if not self.heartbeats.alive(runtime.node):
             self.probing.postpone(pod, spec, state, kind, turn)
             return
+        failure = state.probe_failure
         change = self.probing.due(pod, spec, runtime, state, kind, turn)
         if change == "kill":
             self.workers.probe_failed(pod, runtime, spec, state, kind)
+        # The next sync may already restart the container.
+        if change == "kill" or (change is None and state.probe_failure != failure):
+            self._update_reasons(pod, runtime)
         if change is not None:
             self.enqueue(key)
 
@@ -528,6 +572,7 @@ class Kubelet(Component):
         # The phase is Failed regardless of the containers' exit codes.
         self._evict(pod, runtime, {"phase": "Failed", "reason": "DeadlineExceeded", "message": messages.DEADLINE})
         self.recorder.event(pod, "Normal", "DeadlineExceeded", messages.DEADLINE, host=runtime.node)
+        runtime.why = reason_for(pod, Code.POD_DEADLINE_EXCEEDED, seconds=pod["spec"]["activeDeadlineSeconds"])
         self.enqueue(key)
 
     def config_map_changed(self, old: Object | None, new: Object | None) -> None:
@@ -546,7 +591,12 @@ class Kubelet(Component):
         elif old is not None and (
             new is None or (old.get("data"), old.get("binaryData")) != (new.get("data"), new.get("binaryData"))
         ):
-            self.changes.changed((resource, old["metadata"]["name"]), old, self._pods)
+            source = (resource, old["metadata"]["name"])
+            self.changes.changed(source, old, self._pods)
+            for pod in self.informers.list("pods", old["metadata"]["namespace"]):
+                runtime = self._pods.get(key_of(pod))
+                if runtime is not None and any(source in (state.pinned or ()) for state in runtime.containers.values()):
+                    self._update_reasons(pod, runtime)
 
     def claim_changed(self, old: Object | None, new: Object | None) -> None:
         """Informer handler: a claim was bound, or its volume has grown."""

@@ -19,6 +19,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.networking import request_trace as outcomes
 from k8scourse.kube.shell.paths import is_within
+from k8scourse.simulation.journal import Reason
 
 # ERROR means that the probe could not run. Unlike FAILURE, it does not count toward a threshold.
 SUCCESS, FAILURE, ERROR = "success", "failure", "error"
@@ -33,6 +34,8 @@ class ProbeResult(NamedTuple):
     """The earliest time (ns since the Unix epoch) at which the result may change on its own, or None."""
     status: int | None = None
     """The first HTTP status that the server sent, before any redirect."""
+    why: Reason | None = None
+    """Why an application has responded with an error."""
 
 
 class _UnreachableError(Exception):
@@ -128,7 +131,7 @@ class Prober:
         processes.applications.apply(response.effects)
         changes_at = None if response.is_constant else self._tools.now
         if response.status >= 400:
-            return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=response.status), changes_at)
+            return ProbeResult(FAILURE, messages.HTTP_CODE.format(code=response.status), changes_at, why=response.why)
         return ProbeResult(SUCCESS, "", changes_at)
 
     def _unreachable(self, probe: Object, address: str, error: str) -> str:

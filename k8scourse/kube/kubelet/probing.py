@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.probe_actions import ERROR, FAILURE, SUCCESS, Prober, ProbeResult
+from k8scourse.kube.kubelet.reasons import probe_reason
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, ProbeRun, all_containers
 from k8scourse.kube.machinery.objects import Object
 
@@ -104,6 +105,12 @@ class ProbeManager:
         elif outcome.verdict == ERROR:
             text = messages.PROBE_ERRORED.format(probe=kind, error=outcome.text)
             self._tools.event(pod, container, state, "Warning", "Unhealthy", text)
+        failure = state.probe_failure
+        if outcome.verdict != SUCCESS:
+            target = pod, container, runtime, state
+            state.probe_failure = probe_reason(self._tools, target, FIELDS[kind], outcome.text, outcome.why)
+        elif failure is not None and failure.facts["probe"] == FIELDS[kind]:
+            state.probe_failure = None
         return outcome
 
     def _apply_result(

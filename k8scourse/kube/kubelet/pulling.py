@@ -18,6 +18,7 @@ from k8scourse.kube.kubelet.runtime import WAITING, ContainerRuntime, Pull
 from k8scourse.kube.machinery.duration import format_duration
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
+from k8scourse.kube.machinery.reasons import Code, reason_for
 
 MILLISECOND = 1_000_000
 SECOND = 1_000_000_000
@@ -76,6 +77,7 @@ class ImagePuller:
             reference = str(parse_image(name))
         except ImageReferenceError as error:
             message = messages.INVALID_IMAGE.format(image=name, error=error)
+            state.why = reason_for(pod, Code.IMAGE_NAME_INVALID, image=name, error=str(error))
             self._fail(pod, container, state, "InvalidImageName", "InspectFailed", message)
             return now + FIRST_BACK_OFF
         # Always for :latest, IfNotPresent for every other tag.
@@ -85,6 +87,7 @@ class ImagePuller:
         present = present or (policy == "Never" and image.is_built)
         if policy == "Never" and not present:
             message = messages.NOT_PRESENT.format(image=name)
+            state.why = reason_for(pod, Code.IMAGE_NEVER_PULLED, image=name, node=node)
             self._fail(pod, container, state, "ErrImageNeverPull", "ErrImageNeverPull", message)
             return now + FIRST_BACK_OFF
         # Always contacts the registry even if the image is present, because the tag may have moved.
@@ -115,8 +118,11 @@ class ImagePuller:
             self._store.put(node, reference, layers, state.pull.done)
             return self._poll_pull(pod, container, state, state.pull, image, now)
         error = (messages.PULL_ERROR if image.exists else messages.PULL_DENIED).format(reference=reference)
+        state.why = reason_for(pod, Code.IMAGE_TAG_UNKNOWN if image.exists else Code.IMAGE_UNKNOWN, image=name)
         if not is_authorized:
             error = self._unauthorized(name)
+            missing = [secret for secret, found in pull_secrets(pod, self._tools.informers).items() if found is None]
+            state.why = reason_for(pod, Code.IMAGE_PRIVATE, image=name, missing=missing)
         self._fail(pod, container, state, PULL, "Failed", error, messages.PULL_FAILED.format(image=name, error=error))
         state.pull_failures += 1
         state.pull_error = error
@@ -155,6 +161,7 @@ class ImagePuller:
     ) -> int | None:
         """Return the end time of an unfinished pull, or record the Pulled event and return None."""
         if now < pull.done:
+            state.why = reason_for(pod, Code.IMAGE_PULLING, image=container["image"])
             return pull.done
         state.pull = None
         took, waited = (

@@ -4,31 +4,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.client.informers import Key
-from k8scourse.kube.images.listening import is_api_backed, volume_at
 from k8scourse.kube.kubelet.assumptions import unchecked
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.logs import Logs
-from k8scourse.kube.kubelet.namespaces import block_file_system
 from k8scourse.kube.kubelet.processes import runs_to_completion
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, find_container
 from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
-from k8scourse.kube.kubelet.writable import write_obstacles
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.request_trace import LEFT, REACHED
 from k8scourse.kube.shell.assumed import Kind
-from k8scourse.kube.shell.etcd_programs import SNAPSHOT
-from k8scourse.kube.shell.machine import OPEN
-from k8scourse.kube.shell.paths import absolute
 
 _DATA_FOLDER = re.compile(r"/\.\.\d{4}_[\d_.]+/")
 """The directory that the links in a ConfigMap or Secret volume point to."""
-_MAX_ERROR_LENGTH = 2000
-"""How much of an error is searched for causes. A container can make it arbitrarily long."""
 
 
 class Queries:
@@ -63,76 +53,6 @@ class Queries:
         runtime, state = self._container_state(pod, container)
         return self._tools.processes.variables(pod, find_container(pod, container), runtime, state)
 
-    def failed_requests(self, pod: Object, container: str) -> list[str]:
-        """Return the targets of the container's failing network requests, newest first."""
-        runtime = self._runtime(pod)
-        state = runtime.containers.get(container) if runtime is not None else None
-        # Keep the latest response for each URL.
-        newest = {one.url: one.reply for one in state.responses} if state is not None else {}
-        failed = [url for url, reply in reversed(newest.items()) if reply.outcome != OPEN]
-        return [url.removeprefix("dns://").partition("#")[0].rstrip(".") for url in failed]
-
-    def causes(self, pod: Object, container: str, error: str) -> Iterator[str]:
-        """Yield the reasons for a container's *error*: requests that fail, and paths in it that are inaccessible."""
-        runtime = self._runtime(pod)
-        if runtime is None or container not in runtime.containers:
-            return
-        processes, spec, state = self._tools.processes, find_container(pod, container), runtime.containers[container]
-        error = error[:_MAX_ERROR_LENGTH]
-        for url, attempt in _failing_attempts(state)[-1:]:
-            with suppress(ValueError):  # The URL is invalid.
-                trace = processes.network(pod, runtime, state).trace(url, attempt)
-                if trace.outcome not in (REACHED, LEFT) or (trace.code or 0) >= 400:
-                    yield f"cannot reach {url.removeprefix('dns://').partition('#')[0]}: {trace.cause}"
-        if "statuscode: 403" in error and (root := processes.image(spec).root):
-            yield f"has no index.html in the requested directory of {root}; a volume there hides the image's files"
-        if re.search(r"ch(own|grp): .*not permitted", error):
-            yield "cannot change owners: that requires root with the CHOWN capability; use fsGroup instead"
-        if re.search(r"chmod: .*not permitted", error):
-            yield "cannot change the mode of a file that it does not own, even with fsGroup"
-        if re.search(r'"[^"]* [^"]*": (executable file not found|stat )', error):
-            yield "has a program name that contains spaces; put each argument in a separate list item"
-        if "to rootfs at" in error:
-            yield "mounts a directory onto a file; to mount one file, set subPath to a key that the volume has"
-        if "sysctl: error setting key" in error:
-            yield "cannot set a sysctl: /proc/sys is read-only unless the container is privileged and runs as root"
-        if re.search("Unable to lock database|/var/lib/dpkg/lock", error):
-            yield "cannot install packages: that requires root and a writable root filesystem; add them to the image"
-        if "probe failed" in error and (name := re.search(r"\$[({]?\w+[)}]?", error)):
-            yield f"gets {name[0]} unexpanded in a probe, which runs without a shell; use sh -c and $NAME"
-        for name, value in processes.variables(pod, spec, runtime, state).items() if "tcp://" in error else ():
-            if re.fullmatch(r"\D+_PORT", name) and value.startswith("tcp://") and value in error:
-                yield f"gets {name}={value} from the Service with that name; set enableServiceLinks to false"
-        yield from self._permission_causes(pod, spec, runtime, state, error)
-
-    def _permission_causes(
-        self, pod: Object, spec: Object, runtime: PodRuntime, state: ContainerRuntime, error: str
-    ) -> Iterator[str]:
-        """Yield why the first path in *error* is inaccessible."""
-        processes = self._tools.processes
-        named = re.search(r"(?<![\w/])/[\w./-]+|[\w./-]+(?='?: (Permission denied|Read-only))", error)
-        if named is None or not state.serial:
-            return
-        machine = processes.machine(pod, spec, runtime, state, state.started_at)
-        path = absolute(named[0], machine.directory)
-        message, cause = write_obstacles(pod, spec, processes.image(spec))(path)
-        volume, is_denied = volume_at(pod, spec, path), "Permission denied" in error
-        if volume and (f'{path}": permission denied' in error or "code 126" in error):
-            remedy = "set the volume's defaultMode to 0755" if is_api_backed(pod, spec, path) else "use chmod +x"
-            yield f"cannot execute {path}: its mode does not allow it; {remedy}"
-        elif is_denied and is_api_backed(pod, spec, path):
-            yield f"cannot access {path}: its mode does not allow it; set fsGroup or the volume's defaultMode"
-        elif message and message in error:
-            yield f"cannot write to {path}: {cause}"
-        elif is_denied and (obstacle := machine.write_obstacle(path)):
-            place, node = obstacle
-            owner = f"{node.owner.user}:{node.owner.group}"
-            cause = f"{place} in volume {volume['name']} has owner {owner} and mode {node.mode:04o}"
-            # fsGroup is applied before the init containers run.
-            helps = block_file_system(pod, volume, runtime) and not pod["spec"].get("initContainers")
-            remedy = "the pod sets no fsGroup" if helps else "change its owner in an init container"
-            yield f"cannot write to {path}: it runs as UID {machine.identity.user}, and {cause}; {remedy}"
-
     def warnings(self, pod: Object, container: str) -> Iterator[str]:
         """Yield the likely mistakes that do not keep a container from starting."""
         runtime = self._runtime(pod)
@@ -152,20 +72,6 @@ class Queries:
             if re.fullmatch(r".+\n", variables.get(name, "")):
                 yield f"{name} in container {container} ends with a newline; encode the Secret's value with echo -n"
 
-    def awaits_server(self, pod: Object) -> bool:
-        """Return whether a Pod has containers that can open a port, and none of them has started its server yet."""
-        processes = self._tools.processes
-        servers = [spec for spec in pod["spec"]["containers"] if processes.servers.ports(spec) != frozenset()]
-        return bool(servers) and not any(processes.has_started_server(pod, spec) for spec in servers)
-
-    def never_exits(self, pod: Object, container: str) -> bool:
-        """Return whether a container keeps running regardless of the network and of files in its volumes."""
-        runtime = self._runtime(pod)
-        state = runtime.containers.get(container) if runtime is not None else None
-        if state is None or state.state != RUNNING or state.ending is not None or state.responses:
-            return False
-        return not re.search(r"\b(until|while (?!true))", " ".join(self.argv(pod, container)))
-
     def unchecked(self, pod: Object, container: str) -> list[str]:
         """Return the assumptions about a container's image, configuration and probes, as sentences."""
         runtime = self._runtime(pod)
@@ -176,14 +82,6 @@ class Queries:
                 self._tools.processes, pod, find_container(pod, container), runtime, runtime.containers[container]
             )
         ]
-
-    def startup_cause(self, pod: Object, container: str) -> str:
-        """Return why the kernel or the dynamic loader rejects the container's program, or ""."""
-        runtime = self._runtime(pod)
-        if runtime is None or container not in runtime.containers:
-            return ""
-        spec = find_container(pod, container)
-        return self._tools.processes.startup_cause(pod, spec, runtime, runtime.containers[container])
 
     def assumptions(self, pod: Object, container: str) -> list[str]:
         """Return a sentence for each program or setting of a container whose effect is assumed."""
@@ -240,13 +138,3 @@ class Queries:
         if runtime is None or container not in runtime.containers:
             raise LookupError(f"container {container} of pod {pod['metadata']['name']} is not on a node")
         return runtime, runtime.containers[container]
-
-
-def _failing_attempts(state: ContainerRuntime) -> list[tuple[str, int]]:
-    """Return the URL and attempt number of each of a container's requests that currently fails."""
-    failing: list[tuple[str, int]] = []
-    for url, replies in state.latest_replies.items():
-        for attempt, reply in enumerate(replies):
-            if not url.startswith(SNAPSHOT) and (reply.outcome != OPEN or (reply.code or 0) >= 400):
-                failing.append((url, attempt))
-    return failing

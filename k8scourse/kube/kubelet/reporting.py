@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.kubelet.addresses import host_ip
-from k8scourse.kube.kubelet.dependencies import Dependencies
+from k8scourse.kube.kubelet.dependencies import KUBELET, Dependencies
+from k8scourse.kube.kubelet.reasons import open_reasons, removal_reason
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.kubelet.status import pod_status
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.status import ApiError
 
 
@@ -27,9 +29,11 @@ class StatusReporter:
         """
         node = self._tools.informers.get("nodes", runtime.node)
         status = pod_status(pod, runtime, host_ip(node), self._tools)
+        news, runtime.news = runtime.news, None
         if status != pod.get("status"):
             try:
-                pod = client.update_status("pods", {**pod, "status": status}, fresh=True)
+                with self._tools.engine.because(news):
+                    pod = client.update_status("pods", {**pod, "status": status}, fresh=True)
             except ApiError as error:
                 # The pod was force deleted.
                 if error.code != 404:
@@ -37,7 +41,14 @@ class StatusReporter:
                 return
         # The API object must remain until all containers have stopped.
         if "deletionTimestamp" in pod["metadata"] and (runtime.finished or runtime.rejection is not None):
-            self.remove(pod, client)
+            with self._tools.engine.because(removal_reason(self._tools, pod, runtime)):
+                self.remove(pod, client)
+        if self._tools.informers.get("pods", pod["metadata"]["name"], pod["metadata"]["namespace"]) is not None:
+            self.give_reasons(pod, runtime)
+
+    def give_reasons(self, pod: Object, runtime: PodRuntime) -> None:
+        """State why the pod is as it is."""
+        self._tools.engine.set_open(KUBELET, subject_of(pod), open_reasons(self._tools, pod, runtime))
 
     def remove(self, pod: Object, client: Client) -> None:
         """Delete the object of a pod that has stopped."""

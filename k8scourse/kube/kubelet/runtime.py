@@ -17,6 +17,7 @@ from k8scourse.kube.shell.machine import NetworkReply
 from k8scourse.kube.shell.process import Demand
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.storage.disks import Files
+from k8scourse.simulation.journal import Reason
 
 SourceKey = tuple[str, str]
 """(resource, name) of a ConfigMap or Secret in the pod's namespace."""
@@ -110,6 +111,12 @@ class ContainerRuntime:
     state: str = WAITING
     reason: str = CREATING
     message: str = ""
+    why: Reason | None = None
+    """Why it is not ready, or why it was restarted."""
+    ended_why: Reason | None = None
+    """Why its last run ended."""
+    probe_failure: Reason | None = None
+    """The latest result of a probe, unless that probe has succeeded since."""
     image: str = ""
     """The image with which it was last started."""
     started_at: int = 0
@@ -245,6 +252,10 @@ class PodRuntime:
     ip: str = ""
     rejection: tuple[str, str] | None = None
     """The reason and message, if the kubelet rejected the pod."""
+    why: Reason | None = None
+    """Why the pod as a whole does not start, or has to stop."""
+    news: Reason | None = None
+    """The reason for the next update of its status."""
     prepared: bool = False
     """Whether the sandbox and network are ready."""
     finished: bool = False

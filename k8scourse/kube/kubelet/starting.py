@@ -14,9 +14,11 @@ from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet import messages, restarts
 from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
 from k8scourse.kube.kubelet.environment import linked_services, missing_source
+from k8scourse.kube.kubelet.error_hints import error_hints
 from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.pulling import ImagePuller
+from k8scourse.kube.kubelet.reasons import restart_reason, start_error_text
 from k8scourse.kube.kubelet.runtime import (
     RUNNING,
     WAITING,
@@ -33,6 +35,7 @@ from k8scourse.kube.kubelet.stopping import ContainerStopper
 from k8scourse.kube.kubelet.usage import limited_exit
 from k8scourse.kube.kubelet.users import unknown_user_error
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import FOREVER
 
@@ -65,6 +68,7 @@ class ContainerStarter:
         """Start a container, or record the waiting reason in *state* and schedule a retry."""
         if self._tools.start_delays and state.created_at is None and not state.serial:
             state.created_at = self._tools.now + CREATION_TIME
+            state.why = reason_for(pod, Code.CONTAINER_CREATING, container=container["name"])
             self._tools.requeue_at(pod, state.created_at)
         if self._tools.now < (state.created_at or 0):
             return
@@ -80,6 +84,9 @@ class ContainerStarter:
         # The container is not created, so it has no ID and does not count as a restart.
         if error is not None:
             state.state, (state.reason, state.message) = WAITING, error
+            # The rest of the message only names the pod again.
+            text = state.message.partition(" (pod:")[0]
+            state.why = reason_for(pod, Code.CONTAINER_NOT_CREATED, container=container["name"], error=text)
             self._tools.event(pod, container, state, "Warning", "Failed", messages.ERROR.format(reason=error[1]))
             self._tools.requeue_at(pod, self._tools.now + restarts.SYNC_RETRY)
             return
@@ -91,6 +98,11 @@ class ContainerStarter:
         missing = missing or self._tools.processes.missing_program(pod, container, runtime, state, argv)
         if missing is not None:
             self._record_start_error(pod, container, state, missing)
+            hints = error_hints(self._tools.processes, (pod, container, runtime, state), missing)
+            state.why = state.ended_why = reason_for(
+                pod, Code.START_FAILED, container=container["name"], error=start_error_text(missing), hints=hints
+            )
+            runtime.news = None
             return
         self._tools.event(pod, container, state, "Normal", "Started", messages.STARTED)
         self._run(pod, container, runtime, state)
@@ -120,6 +132,8 @@ class ContainerStarter:
             else:
                 image = self._tools.processes.image(pull_spec)
                 again = self._puller.ensure(pod, pull_spec, runtime.node, pull_state, image, now)
+            if again is not None and volume["name"] in mounted:
+                state.why = pull_state.why
             if again is None:
                 pull_state.ready = True
             elif pull_state.pull is not None:
@@ -156,6 +170,10 @@ class ContainerStarter:
 
     def _begin(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         now, informers = self._tools.now, self._tools.informers
+        state.why = restart_reason(self._tools, pod, container, state)
+        runtime.news = state.why or runtime.news
+        state.probe_failure = None
+        state.ended_why = None
         state.previous = replace(state, previous=None) if state.serial else None
         if state.termination is not None:
             # The backoff increases on restart, not on the crash.
@@ -285,6 +303,7 @@ class ContainerStarter:
 
     def _post_start_failed(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime) -> None:
         self._tools.event(pod, container, state, "Warning", "FailedPostStartHook", messages.POST_START_FAILED)
+        state.why = state.ended_why = reason_for(pod, Code.POST_START_FAILED, container=container["name"])
         self._stopper.kill(pod, container, runtime, state, messages.FAILED_POST_START, None)
         if state.state != RUNNING:
             # Unlike a probe failure, a hook failure counts as a crash for the backoff.

@@ -8,7 +8,7 @@ from __future__ import annotations
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet import messages
-from k8scourse.kube.kubelet.dependencies import SECOND, Dependencies
+from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies
 from k8scourse.kube.kubelet.probe_actions import Prober
 from k8scourse.kube.kubelet.probing import ProbeManager
 from k8scourse.kube.kubelet.runtime import (
@@ -21,6 +21,7 @@ from k8scourse.kube.kubelet.runtime import (
     container_id,
 )
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import FOREVER
 
@@ -141,6 +142,7 @@ class ContainerStopper:
         if self._tools.now < deadline:
             self._tools.requeue_at(pod, min(next_sync, deadline))
             return False
+        state.ended_why = state.ended_why or reason_for(pod, Code.GRACE_PERIOD_OVER, container=container["name"])
         self.handle_exit(pod, container, runtime, state, KILLED)
         return True
 
@@ -153,6 +155,7 @@ class ContainerStopper:
         # A failed hook is reported but does not prevent termination.
         if not succeeds:
             self._tools.event(pod, container, state, "Warning", "FailedPreStopHook", messages.PRE_STOP_FAILED)
+            self._tools.engine.note(KUBELET, reason_for(pod, Code.PRE_STOP_FAILED, container=container["name"]))
         return duration
 
     def _termination_message(

@@ -8,6 +8,7 @@ Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions, SyncPo
 from __future__ import annotations
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart, matching_restart_rule
+from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
 from k8scourse.kube.kubelet import messages, restarts
 from k8scourse.kube.kubelet.dependencies import KUBELET, SECOND, Dependencies, full_name
@@ -21,6 +22,7 @@ from k8scourse.kube.kubelet.mounting import (
 )
 from k8scourse.kube.kubelet.probing import FIELDS
 from k8scourse.kube.kubelet.pulling import ImagePuller
+from k8scourse.kube.kubelet.reasons import exit_reason
 from k8scourse.kube.kubelet.restarts import SYNC_RETRY
 from k8scourse.kube.kubelet.runtime import (
     EPHEMERAL_CONTAINERS,
@@ -37,6 +39,7 @@ from k8scourse.kube.kubelet.starting import ContainerStarter
 from k8scourse.kube.kubelet.stopping import DEFAULT_GRACE, KILLED, ContainerStopper
 from k8scourse.kube.machinery.duration import format_duration
 from k8scourse.kube.machinery.objects import Object, key_of
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.networking.dns import host_name
 from k8scourse.kube.shell.commands import ProcessExit
 
@@ -58,11 +61,14 @@ class Workers:
     def advance(self, pod: Object, runtime: PodRuntime) -> None:
         """Start the next containers: init containers in sequence, then the app containers."""
         spec = pod["spec"]
+        if self._tools.now >= runtime.mount_at:
+            runtime.why = None
         if runtime.restarting and not self._restart_all_containers(pod, runtime):
             return
         if spec.get("setHostnameAsFQDN") and len(name := host_name(pod)) > _MAX_HOST_NAME:
             text = messages.FQDN_TOO_LONG.format(name=name, limit=_MAX_HOST_NAME, length=len(name))
             self._tools.recorder.event(pod, "Warning", "FailedCreatePodSandBox", text, host=runtime.node)
+            runtime.why = reason_for(pod, Code.SANDBOX_FAILED, error=text)
             return
         # Volumes are set up once for the pod, before its first container.
         if spec.get("volumes") and not any(state.serial for state in runtime.containers.values()):
@@ -73,6 +79,8 @@ class Workers:
             missing = missing or self._host_path_failure(volumes, runtime.node)
             if missing is not None:
                 self._tools.recorder.event(pod, "Warning", "FailedMount", missing.text, host=runtime.node)
+                claims = [("PersistentVolumeClaim", key_of(pod)[0], name) for name in claim_names(pod)]
+                runtime.why = reason_for(pod, Code.MOUNT_FAILED, awaits=claims, error=missing.text)
                 if missing.backs_off:
                     runtime.mount_failures += 1
                     runtime.mount_at = self._tools.now + mount_back_off(runtime.mount_failures)
@@ -80,6 +88,7 @@ class Workers:
                 return
             runtime.awaits_disk = is_waiting_for_attachment(pod, volumes, self._tools.informers)
             if runtime.awaits_disk:
+                runtime.why = reason_for(pod, Code.VOLUME_NOT_ATTACHED, node=runtime.node)
                 return  # The attachment triggers another sync.
             runtime.mounted = {**bound_volumes(pod, volumes, self._tools.informers), **runtime.mounted}
             # The volume may have been expanded while it was not mounted.
@@ -154,7 +163,7 @@ class Workers:
             # The backoff does not restart with each sync.
             due = restarts.next_restart_time(state, now)
             if due > now:
-                self._back_off(pod, container, state, due)
+                self._back_off(pod, container, runtime, state, due)
                 return
         if self._may_start(pod, container, state):
             self._starter.start(pod, container, runtime, state)
@@ -177,6 +186,7 @@ class Workers:
             # Init containers have no "will be restarted" in their message.
             if state.place != INIT_CONTAINERS:
                 message = messages.RESTARTED.format(message=message)
+            state.why = reason_for(pod, Code.IMAGE_CHANGED, container=container["name"], image=container["image"])
             self._stopper.kill(pod, container, runtime, state, message, None)
             self._restart_changed(pod, runtime, container, state)
 
@@ -213,9 +223,14 @@ class Workers:
         elif state.place != INIT_CONTAINERS and len(pod["spec"]["containers"]) == 1:
             # With nothing left to run, the kubelet stops the whole pod.
             message = messages.STOPPING.format(container=container["name"])
+        facts = {"container": container["name"], "probe": FIELDS[kind]}
+        failures = container[FIELDS[kind]].get("failureThreshold", 3)
+        state.why = state.ended_why = reason_for(
+            pod, Code.KILLED_BY_PROBE, state.probe_failure, failures=failures, **facts
+        )
         self._stopper.kill(pod, container, runtime, state, message, container[FIELDS[kind]])
 
-    def _back_off(self, pod: Object, container: Object, state: ContainerRuntime, due: int) -> None:
+    def _back_off(self, pod: Object, container: Object, runtime: PodRuntime, state: ContainerRuntime, due: int) -> None:
         name = full_name(pod)
         text = messages.CRASH_EVENT.format(container=container["name"], pod=name)
         self._tools.event(pod, container, state, "Warning", "BackOff", text)
@@ -223,6 +238,7 @@ class Workers:
         if self._tools.start_delays and self._tools.now < reported_at:
             self._tools.requeue_at(pod, reported_at)
             return
+        runtime.news = reason_for(pod, Code.RESTART_DELAYED, container=container["name"])
         state.last = state.termination
         state.state, state.reason, state.retry_at = WAITING, "CrashLoopBackOff", due
         # The completed kill no longer affects the backoff.
@@ -238,7 +254,11 @@ class Workers:
         self, pod: Object, runtime: PodRuntime, container: Object, state: ContainerRuntime, ending: ProcessExit
     ) -> None:
         """Handle a container process that exited on its own."""
+        was_stopped = state.stopping
         self._stopper.handle_exit(pod, container, runtime, state, ending.code, ending.reason)
+        # A process that ends on SIGTERM does so for the reason for which it was stopped.
+        if not was_stopped:
+            state.why = state.ended_why = exit_reason(self._tools, (pod, container, runtime, state), ending)
         # Restart rules, added in 1.34, require a container-level restartPolicy.
         rule = matching_restart_rule(container, ending.code) if container.get("restartPolicyRules") else None
         if rule is not None and rule.get("action") == RESTART_ALL and container.get("restartPolicy"):

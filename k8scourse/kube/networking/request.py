@@ -16,6 +16,7 @@ from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_re
 from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.project_images import GATEWAY_PROXY, NGINX_CONTROLLER, has_image
 from k8scourse.kube.component_helpers.services import API_SERVER_ADDRESS, API_SERVER_PORT, HEADLESS, SERVICE_RANGE
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import bad_request, not_found
 from k8scourse.kube.networking import dns, ingress_entry, ingress_nginx, service_routing
 from k8scourse.kube.networking import request_trace as outcomes
@@ -46,6 +47,7 @@ from k8scourse.kube.networking.public_names import PUBLIC_ADDRESS, is_public
 from k8scourse.kube.networking.request_trace import Hop, RequestTrace
 from k8scourse.kube.networking.service_routing import Client
 from k8scourse.kube.networking.url import parse_url
+from k8scourse.simulation.journal import Reason
 
 OUTSIDE = "outside"
 _CONTROL_PLANE_PORTS = (2379, 2380, 6443, 8443, 10250)
@@ -57,6 +59,7 @@ class _TraceResult(NamedTuple):
     outcome: str
     reason: str
     code: int | None = None
+    why: Reason | None = None
 
 
 class Tracer:
@@ -117,14 +120,37 @@ class Tracer:
             self._location,
             self._alias,
             self._response,
+            end.why or self._general_reason(end),
+        )
+
+    def _general_reason(self, end: _TraceResult) -> Reason | None:
+        """Return the reason for a failure that has no code of its own. It quotes the hop at which the request ended."""
+        if end.outcome in (outcomes.REACHED, outcomes.LEFT) and (end.code or 0) < HTTPStatus.BAD_REQUEST:
+            return None
+        if self._server is not None:
+            return reason_for(self._server[0], Code.PAGE_ERROR, path=self._path, status=end.code)
+        facts = {"outcome": end.outcome, "status": end.code, "detail": end.reason}
+        code = Code.NAME_NOT_RESOLVED if end.outcome == outcomes.NO_SUCH_NAME else Code.REQUEST_STOPPED
+        return Reason(Code.ERROR_RESPONSE if end.code else code, ("", "", self._url.host), facts)
+
+    def _dropped(self, hops: Sequence[Hop], outcome: str, text: str) -> _TraceResult:
+        """End a request at the network policies in the last of *hops*."""
+        self._hops.extend(hops)
+        facts = {"detail": hops[-1].message, "mismatches": hops[-1].details[:2]}
+        code = Code.POLICY_DROPS_DNS if outcome == outcomes.NO_DNS else Code.POLICY_DROPS
+        services = [hop.name.partition(":")[0].rpartition("/")[2] for hop in self._hops if hop.kind == outcomes.SERVICE]
+        return _TraceResult(
+            outcome, text, why=Reason(code, ("", "", services[-1] if services else self._url.host), facts)
         )
 
     def _hop(self, kind: str, name: str, detail: str, *, passed: bool = True) -> None:
         self._hops.append(Hop(kind, name, detail, passed))
 
-    def _stop(self, kind: str, name: str, outcome: str, reason: str, code: int | None = None) -> _TraceResult:
+    def _stop(
+        self, kind: str, name: str, outcome: str, reason: str, code: int | None = None, *, why: Reason | None = None
+    ) -> _TraceResult:
         self._hop(kind, name, reason, passed=False)
-        return _TraceResult(outcome, reason, code)
+        return _TraceResult(outcome, reason, code, why)
 
     # Source
 
@@ -206,7 +232,8 @@ class Tracer:
         port = service_routing.find_port(service, self._url.port, self._url.protocol)
         if service["spec"].get("clusterIP") != HEADLESS or port is None or port["targetPort"] == port["port"]:
             return end
-        return end._replace(reason=f"{end.reason}; a headless Service does not map port to targetPort")
+        why = reason_for(service, Code.HEADLESS_PORT, port=port["port"], target=port["targetPort"])
+        return end._replace(reason=f"{end.reason}; a headless Service does not map port to targetPort", why=why)
 
     def _is_public(self, host: str) -> bool:
         # `web.dev` means a Service if there is a namespace dev, although .dev is a top-level domain.
@@ -243,8 +270,7 @@ class Tracer:
             return self._stop(outcomes.DNS, self._url.host, outcomes.NO_DNS, reason)
         # All servers are blocked, so report the first.
         hops, reason = stopped[0]
-        self._hops.extend(hops)
-        return _TraceResult(outcomes.NO_DNS, f"cannot resolve {self._url.host}: {reason}")
+        return self._dropped(hops, outcomes.NO_DNS, f"cannot resolve {self._url.host}: {reason}")
 
     def _check_policies(self, address: str, port: int) -> _TraceResult | None:
         """Evaluate network policies. Return None if they allow the connection, or a timeout if they drop it."""
@@ -252,8 +278,10 @@ class Tracer:
         if is_loopback(address):
             return None
         hops, reason = self._gate.evaluate(self._gate.network.at(address), port, self._url.protocol)
+        if reason:
+            return self._dropped(hops, outcomes.TIMED_OUT, reason)
         self._hops.extend(hops)
-        return _TraceResult(outcomes.TIMED_OUT, reason) if reason else None
+        return None
 
     def _record_dns_hop(self, record: dns.DNSRecord) -> None:
         if record.kind == dns.ADDRESSES:
@@ -296,8 +324,7 @@ class Tracer:
         controller = ingress_entry.controller_endpoint(self._objects)
         hops, stopped = self._gate.evaluate(controller, self._url.port, self._url.protocol)
         if stopped:
-            self._hops.extend(hops)
-            return _TraceResult(outcomes.TIMED_OUT, stopped)
+            return self._dropped(hops, outcomes.TIMED_OUT, stopped)
         return self._proxy(host, controller, hops)
 
     def _proxy(self, host: str, controller: Endpoint, hops: Sequence[Hop] = (), only: str = "") -> _TraceResult:
@@ -379,7 +406,7 @@ class Tracer:
         end = self._follow(service, port, found)
         # nginx's status codes for no endpoints, a refused connection and a timeout.
         codes = {outcomes.NO_ENDPOINTS: 503, outcomes.REFUSED: 502, outcomes.TIMED_OUT: 504}
-        return _TraceResult(end.outcome, end.reason, codes.get(end.outcome, end.code))
+        return end._replace(code=codes.get(end.outcome, end.code))
 
     def _to_external_name(self, name: str, service: Object, backend: Backend) -> _TraceResult:
         """Forward to an ExternalName Service as ingress-nginx does, using cluster DNS and the Ingress's port.
@@ -404,7 +431,7 @@ class Tracer:
         self._client = Client(CONTROLLER.address, "", attempt=self._client.attempt)
         end = self._connect(found.addresses[0], number)
         codes = {outcomes.NO_ENDPOINTS: 502, outcomes.REFUSED: 502, outcomes.TIMED_OUT: 504}
-        return _TraceResult(end.outcome, end.reason, codes.get(end.outcome, end.code))
+        return end._replace(code=codes.get(end.outcome, end.code))
 
     # through a Gateway
 
@@ -504,7 +531,8 @@ class Tracer:
             has = ", ".join(f"{p['port']}/{p.get('protocol', 'TCP')}" for p in service["spec"].get("ports") or ())
             # Nothing in the kernel's tables matches, so the packet gets lost instead of being refused.
             reason = f"the Service has no port {number}/{protocol}; it has {has or 'none'}"
-            return self._stop(outcomes.SERVICE, f"{key_of(service)}:{number}", outcomes.TIMED_OUT, reason)
+            why = reason_for(service, Code.SERVICE_LACKS_PORT, port=number, protocol=protocol, ports=has)
+            return self._stop(outcomes.SERVICE, f"{key_of(service)}:{number}", outcomes.TIMED_OUT, reason, why=why)
         found = self._route(service, port, self._load_balanced_client(service, port), external=external)
         return self._follow(service, port, found)
 
@@ -525,7 +553,9 @@ class Tracer:
     def _follow(self, service: Object, port: Object, found: service_routing.Route) -> _TraceResult:
         name = f"{key_of(service)}:{port['port']}"
         if found.verdict == service_routing.REJECTED:
-            return self._stop(outcomes.SERVICE, name, outcomes.NO_ENDPOINTS, found.reason)
+            code = Code.NO_ENDPOINTS if service["spec"].get("selector") else Code.NO_SELECTOR
+            why = reason_for(service, code, awaits=[subject_of(service)], port=port["port"])
+            return self._stop(outcomes.SERVICE, name, outcomes.NO_ENDPOINTS, found.reason, why=why)
         if found.target is None:
             return self._stop(outcomes.SERVICE, name, outcomes.TIMED_OUT, found.reason)
         target = found.target
@@ -534,11 +564,15 @@ class Tracer:
         # A StatefulSet's new pod has the same name, but another address.
         if target.is_stale and (pod is None or (pod.get("status") or {}).get("podIP") != target.address):
             reason = f"pod {'/'.join(target.pod or ())} has stopped, but its removal has not reached the proxy yet"
-            return self._stop(outcomes.ENDPOINT, f"{target.address}:{target.port}", outcomes.REFUSED, reason)
+            why = reason_for(service, Code.ENDPOINT_STALE, address=target.address)
+            return self._stop(outcomes.ENDPOINT, f"{target.address}:{target.port}", outcomes.REFUSED, reason, why=why)
         # Manually created EndpointSlices may have no targetRef.
         if pod is None:
             return self._connect_manual_endpoint(target.address, target.port)
-        return self._deliver(pod, target.address, target.port)
+        end = self._deliver(pod, target.address, target.port)
+        if end.why and end.why.code == Code.PORT_CLOSED:
+            return end._replace(why=end.why._replace(facts={**end.why.facts, "service": service["metadata"]["name"]}))
+        return end
 
     def _connect_manual_endpoint(self, address: str, port: int) -> _TraceResult:
         """Connect to a manually defined endpoint, which may be a pod or an external address."""
@@ -612,7 +646,8 @@ class Tracer:
             return stopped
         if self._servers.is_powered_off(pod):
             reason = f"the node of pod {key_of(pod)} is powered off"
-            return self._stop(outcomes.ENDPOINT, f"{address}:{port}", outcomes.TIMED_OUT, reason)
+            why = reason_for(pod, Code.SERVER_POWERED_OFF, node=pod["spec"]["nodeName"])
+            return self._stop(outcomes.ENDPOINT, f"{address}:{port}", outcomes.TIMED_OUT, reason, why=why)
         if self._url.scheme == "icmp":
             return _TraceResult(outcomes.REACHED, f"pod {key_of(pod)} responds to pings")
         place = f"{address}:{port}"
@@ -620,7 +655,8 @@ class Tracer:
         if not running:
             phase = (pod.get("status") or {}).get("phase", "Pending")
             reason = f"no container of pod {key_of(pod)} is running (the pod is {phase})"
-            return self._stop(outcomes.ENDPOINT, place, outcomes.REFUSED, reason)
+            why = reason_for(pod, Code.NO_CONTAINER_RUNS, awaits=[subject_of(pod)])
+            return self._stop(outcomes.ENDPOINT, place, outcomes.REFUSED, reason, why=why)
         self._hop(outcomes.ENDPOINT, place, f"pod {key_of(pod)}")
         listening = [(container, self._servers.ports(container, pod)) for container in running]
         # Unknown images are assumed to listen on every port, but known listeners take precedence.
@@ -632,14 +668,19 @@ class Tracer:
         if candidates:
             name = candidates[0]["name"]
             reason = f"container {name} of pod {key_of(pod)} listens only on localhost because {causes[0]}"
-            return self._stop(outcomes.CONTAINER, name, outcomes.REFUSED, reason)
+            why = reason_for(pod, Code.LISTENS_ON_LOCALHOST, port=port, detail=causes[0])
+            return self._stop(outcomes.CONTAINER, name, outcomes.REFUSED, reason, why=why)
         ports = [number for _, known in listening for number in sorted(known or ())]
         others = (
             f"its containers listen on {', '.join(map(str, ports))}" if ports else "its containers have no open ports"
         )
         reason = f"nothing in pod {key_of(pod)} listens on port {port}; {others}"
         name = ", ".join(container["name"] for container in running)
-        return self._stop(outcomes.CONTAINER, name, outcomes.REFUSED, reason)
+        why = reason_for(pod, Code.PORT_CLOSED, port=port, ports=ports, service=None)
+        if not ports and any(port in (self._servers.ports(container) or ()) for container in running):
+            is_probed = any("readinessProbe" in container for container in running)
+            why = reason_for(pod, Code.SERVER_STARTING, port=port, is_unprobed=not is_probed)
+        return self._stop(outcomes.CONTAINER, name, outcomes.REFUSED, reason, why=why)
 
     def _respond(self, pod: Object, container: Object, port: int) -> _TraceResult:
         self._hop(outcomes.CONTAINER, container["name"], f"listens on {port} (image {container['image']})")
@@ -660,7 +701,8 @@ class Tracer:
         self._response = self._servers.respond(pod, container, request)
         if self._response is not None:
             code = self._response.status
-            return _TraceResult(outcomes.REACHED, reason if code == 200 else f"{reason} with status {code}", code)
+            reason = reason if code == 200 else f"{reason} with status {code}"
+            return _TraceResult(outcomes.REACHED, reason, code, self._response.why)
         code = self._servers.status(container, self._path, pod, self._url.method)
         if code == HTTPStatus.MOVED_PERMANENTLY:
             # The server knows only its own port.

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from k8scourse.kube.component_helpers.http_messages import HttpResponse
 from k8scourse.kube.networking.objects import Object
+from k8scourse.simulation.journal import Reason
 
 REACHED = "reached"
 REFUSED = "refused"
@@ -71,6 +72,8 @@ class RequestTrace:
     """The full name of the ExternalName Service through which `name` was found."""
     response: HttpResponse | None = None
     """The response, if an application has computed it."""
+    why: Reason | None = None
+    """Why the request got no response, or an error. It is None for any other request."""
 
     @property
     def cause(self) -> str:

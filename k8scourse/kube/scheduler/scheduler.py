@@ -12,6 +12,7 @@ from k8scourse.kube.client.component import Component, ComponentContext
 from k8scourse.kube.client.event_series import SeriesRecorder
 from k8scourse.kube.component_helpers.pod_status import is_terminal, is_terminating, updated_condition
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.scheduler import messages
@@ -32,10 +33,11 @@ from k8scourse.kube.scheduler.plugins.volume_binding import placement
 from k8scourse.kube.scheduler.pod_info import Key, PodInfo, pod_info
 from k8scourse.kube.scheduler.profile import DEFAULT_SCHEDULER
 from k8scourse.kube.scheduler.queue import NO_NODES, QueuedPod, SchedulingQueue
-from k8scourse.kube.scheduler.records import rejection_detail, rejection_field, scheduled_detail
+from k8scourse.kube.scheduler.reasons import scheduled_reason, unschedulable_reason
 from k8scourse.kube.scheduler.snapshot import Snapshot
 from k8scourse.kube.scheduler.volume_waiting import TIMEOUT, WaitingPod, progress, request_volumes, waiting_pod
 from k8scourse.kube.storage.placement import VolumePlacement
+from k8scourse.simulation.journal import Reason
 
 _BINDER = DefaultBinder()
 _STORAGE = (
@@ -188,6 +190,7 @@ class Scheduler(Component):
         # Newly bound, possibly by another scheduler.
         if old is None or not old["spec"].get("nodeName"):
             self._forget(key)
+            self.set_open(subject_of(new))
             self._wake((POD_ADD,), None, info)
         elif known is not None:
             self._wake(pod_events(known, info), known, info)
@@ -195,8 +198,13 @@ class Scheduler(Component):
     def _on_pending(self, old: Object | None, new: Object) -> None:
         # Other schedulers' pods matter only once they are bound and use resources.
         if new["spec"].get("schedulerName", DEFAULT_SCHEDULER) != DEFAULT_SCHEDULER:
+            self.set_open(
+                subject_of(new), reason_for(new, Code.OTHER_SCHEDULER, scheduler=new["spec"]["schedulerName"])
+            )
             return
         key = (new["metadata"]["namespace"], new["metadata"]["name"])
+        if gates := [gate["name"] for gate in new["spec"].get("schedulingGates") or ()]:
+            self.set_open(subject_of(new), reason_for(new, Code.SCHEDULING_GATED, gates=gates))
         waiting = self.queue.get(key)
         info = pod_info(new, waiting.info if waiting else self.snapshot.pod(key))
         # A pod that is neither queued nor assumed is new to this scheduler.
@@ -293,16 +301,16 @@ class Scheduler(Component):
         fields = info.traits.not_simulated
         # Report only on the first attempt.
         if queued.attempts == 1 and fields:
-            self.decide(("Pod", *info.key), "NotSimulated", CLAIMS_IGNORED, fields[0], fields, revision)
+            self.note(reason_for(info.pod, Code.SCHEDULER_IGNORES, fields=fields, detail=CLAIMS_IGNORED))
         outcome = self.evaluator.evaluate(info)
         if outcome.node is not None:
-            self._bind(queued, outcome.node, outcome, revision)
+            self._bind(queued, outcome.node, scheduled_reason(info, outcome, self.snapshot, revision))
         else:
-            self._handle_unschedulable(queued, outcome, revision)
+            self._handle_unschedulable(queued, outcome)
 
     # Binding and reporting
 
-    def _bind(self, queued: QueuedPod, node: str, outcome: ScheduleResult, revision: int) -> None:
+    def _bind(self, queued: QueuedPod, node: str, reason: Reason) -> None:
         info = queued.info
         requested = (
             placement(info, self.snapshot.nodes[node].node, self.snapshot.storage) if info.claims else VolumePlacement()
@@ -311,16 +319,14 @@ class Scheduler(Component):
         self.snapshot.assume(info, node)
         self.snapshot.unnominate(info.key)
         if requested.bindings or requested.provisions:
-            self._wait_for_volumes(queued, node, outcome, revision, requested)
+            self._wait_for_volumes(queued, node, reason, requested)
         else:
-            self._bind_now(queued, node, outcome, revision)
+            self._bind_now(queued, node, reason)
 
-    def _wait_for_volumes(
-        self, queued: QueuedPod, node: str, outcome: ScheduleResult, revision: int, requested: VolumePlacement
-    ) -> None:
+    def _wait_for_volumes(self, queued: QueuedPod, node: str, reason: Reason, requested: VolumePlacement) -> None:
         """Request the pod's volumes for *node* and defer binding until they are ready."""
         key = queued.info.key
-        waiting = self._waiting[key] = waiting_pod(queued, node, outcome, revision, requested)
+        waiting = self._waiting[key] = waiting_pod(queued, node, reason, requested)
         for claim in (*waiting.bindings, *waiting.provisions):
             self._awaited[claim] = (*self._awaited.get(claim, ()), key)
         waiting.timer = self.engine.call_at(
@@ -331,8 +337,8 @@ class Scheduler(Component):
             queued.info.uid,
             # The timer may outlive the pod.
         )
-        claims = tuple(name for _, name in (*waiting.bindings, *waiting.provisions))
-        self.decide(("Pod", *key), "WaitingForVolumes", node, "spec.volumes", claims, revision)
+        claims = [("PersistentVolumeClaim", *claim) for claim in (*waiting.bindings, *waiting.provisions)]
+        self.set_open(("Pod", *key), reason_for(queued.info.pod, Code.AWAITS_VOLUMES, awaits=claims, node=node))
         # Tells users and the autoscaler where the pod will run. Set for every slow binding since 1.35
         # (NominatedNodeNameForExpectation).
         self._patch_status(queued.info.pod, {"nominatedNodeName": node})
@@ -353,7 +359,7 @@ class Scheduler(Component):
         elif state:
             # Stop waiting first, because binding triggers this handler again.
             self._stop_waiting(key)
-            self._bind_now(waiting.queued, waiting.node, waiting.outcome, waiting.revision)
+            self._bind_now(waiting.queued, waiting.node, waiting.reason)
 
     def on_volume_timeout(self, key: Key, uid: str) -> None:
         """Abort the binding of a pod that timed out waiting for its volumes."""
@@ -377,26 +383,25 @@ class Scheduler(Component):
             # The freed capacity may help other pods.
             assumed = self.snapshot.remove_pod(key)
             self._wake((POD_DELETE,), assumed, None)
-            self._handle_error(waiting.queued, text, waiting.revision)
+            self._handle_error(waiting.queued, text)
 
-    def _bind_now(self, queued: QueuedPod, node: str, outcome: ScheduleResult, revision: int) -> None:
+    def _bind_now(self, queued: QueuedPod, node: str, reason: Reason) -> None:
         info = queued.info
         namespace, name = info.key
         try:
-            self.client.create("pods", _BINDER.binding(info, node), namespace, "binding")
+            with self.because(reason):
+                self.client.create("pods", _BINDER.binding(info, node), namespace, "binding")
         except ApiError as error:
             # For example, the pod was just deleted.
             assumed = self.snapshot.remove_pod(info.key)
             self._wake((POD_DELETE,), assumed, None)
-            self._handle_error(queued, messages.BIND_FAILED.format(error=error.message), revision)
+            self._handle_error(queued, messages.BIND_FAILED.format(error=error.message))
             return
-        self.decide(("Pod", *info.key), "Scheduled", node, "spec.nodeName", scheduled_detail(outcome), revision)
         text = messages.SCHEDULED_EVENT.format(namespace=namespace, name=name, node=node)
         self.events.event(info.pod, "Normal", "Scheduled", "Binding", text)
 
-    def _handle_error(self, queued: QueuedPod, text: str, revision: int) -> None:
+    def _handle_error(self, queued: QueuedPod, text: str) -> None:
         info = queued.info
-        self.decide(("Pod", *info.key), "Error", text, None, None, revision)
         # The pod may have changed during provisioning.
         current = self._current(info)
         if current is None:
@@ -404,30 +409,26 @@ class Scheduler(Component):
         # No plugins means an error, so the pod retries after a backoff.
         self.queue.reject(queued, (), self.engine.now)
         self._report(current, messages.REASON_SCHEDULER_ERROR, text, nominated="")
+        claims = [("PersistentVolumeClaim", info.key[0], name) for name in info.claims]
+        self.set_open(("Pod", *info.key), reason_for(current, Code.BINDING_FAILED, awaits=claims, error=text))
         # A repeated error does not change the pod, so no informer event would set the timer.
         self._arm()
 
-    def _handle_unschedulable(self, queued: QueuedPod, outcome: ScheduleResult, revision: int) -> None:
+    def _handle_unschedulable(self, queued: QueuedPod, outcome: ScheduleResult) -> None:
         info = queued.info
         # No plugin runs if there are no nodes.
         plugins = outcome.plugins or (NO_NODES,)
-        self.decide(
-            ("Pod", *info.key),
-            "Unschedulable",
-            ", ".join(plugins),
-            rejection_field(plugins),
-            rejection_detail(outcome),
-            revision,
-        )
         # The pod may no longer exist.
         current = self._current(info)
         if current is None:
             return
+        reason = unschedulable_reason(info, outcome, self.snapshot, self.revision)
         self.queue.reject(queued, plugins, self.engine.now, self.changes)
         if outcome.nominated is not None:
             # Reserve the victims' capacity against lower-priority pods.
             self.snapshot.nominate(info, outcome.nominated)
         self._report(current, messages.REASON_UNSCHEDULABLE, outcome.message, outcome.nominated)
+        self.set_open(reason.subject, reason)
         if outcome.victims:
             victims = tuple(victim.key for victim in outcome.victims)
             # Deferred so that the preemptor is reported as pending first, as on a real cluster.
@@ -487,14 +488,6 @@ class Scheduler(Component):
     def _evict(self, pod: Object, preemptor: Key, uid: str, node: str) -> None:
         metadata = pod["metadata"]
         text = messages.PREEMPTED_EVENT.format(uid=uid, node=node)
-        self.decide(
-            ("Pod", metadata["namespace"], metadata["name"]),
-            "Preempted",
-            "a pod with higher priority needs its resources",
-            "spec.priority",
-            {"by": preemptor, "node": node},
-            self.revision,
-        )
         # Set the condition first, so watchers see the reason along with the deletion.
         requested: Object = {
             "type": "DisruptionTarget",
@@ -509,7 +502,8 @@ class Scheduler(Component):
             return
         try:
             # The victim gets its grace period while the preemptor waits.
-            self.client.delete("pods", metadata["name"], metadata["namespace"])
+            with self.because(reason_for(pod, Code.PREEMPTED, by=preemptor, node=node)):
+                self.client.delete("pods", metadata["name"], metadata["namespace"])
         except ApiError as error:
             if error.code != 404:
                 raise

@@ -11,13 +11,13 @@ from dataclasses import dataclass, replace
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.events import object_reference
 from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
-from k8scourse.kube.scheduler.cycle import ScheduleResult
 from k8scourse.kube.scheduler.queue import QueuedPod
 from k8scourse.kube.storage.matching import ClaimRefTarget, claim_ref_target
 from k8scourse.kube.storage.objects import StorageObjects
 from k8scourse.kube.storage.placement import VolumePlacement, is_bound
 from k8scourse.kube.storage.topology import can_access_volume
 from k8scourse.kube.storage.well_known import BOUND_BY_CONTROLLER, CLAIMS, SELECTED_NODE, VOLUMES
+from k8scourse.simulation.journal import Reason
 
 # Stops an unresponsive provisioner from holding node capacity forever.
 TIMEOUT = 600_000_000_000
@@ -30,8 +30,8 @@ class WaitingPod:
 
     queued: QueuedPod
     node: str
-    outcome: ScheduleResult
-    revision: int
+    reason: Reason
+    """Why it goes to that node."""
     bindings: tuple[ObjectKey, ...]
     """Claims for which a volume was chosen."""
     provisions: tuple[ObjectKey, ...]
@@ -61,12 +61,10 @@ def request_volumes(client: Client, placement: VolumePlacement, node: str) -> No
             client.update(CLAIMS, _with_annotation(claim, SELECTED_NODE, node))
 
 
-def waiting_pod(
-    queued: QueuedPod, node: str, outcome: ScheduleResult, revision: int, placement: VolumePlacement
-) -> WaitingPod:
+def waiting_pod(queued: QueuedPod, node: str, reason: Reason, placement: VolumePlacement) -> WaitingPod:
     """Build the record for a pod that waits on *placement*."""
     bindings = tuple(key_of(claim) for claim, _ in placement.bindings)
-    return WaitingPod(queued, node, outcome, revision, bindings, tuple(map(key_of, placement.provisions)))
+    return WaitingPod(queued, node, reason, bindings, tuple(map(key_of, placement.provisions)))
 
 
 def progress(waiting: WaitingPod, node: Object | None, storage: StorageObjects) -> bool | str:

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8scourse.analysis.autoscaling.arithmetic import calculation_lines, describe_poll, describe_sync, trigger_lines
 from k8scourse.analysis.clock import SECOND, format_elapsed
 from k8scourse.kube.addons.keda.scaled_object import autoscaler_name
-from k8scourse.kube.addons.keda.scaled_objects import Poll
 from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, ReconcileResult
 from k8scourse.kube.autoscaling.metric_specs import MetricError
 from k8scourse.kube.machinery.duration import parse_duration
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.views.drawing.figures import Band, ChartEvent, Panel, Series, bands, time_chart
 from k8scourse.views.drawing.markup import Html, element, view
 
@@ -154,8 +154,8 @@ def _drop_repeats(turns: Iterable[ScalingEntry]) -> Iterator[ScalingEntry]:
 
 def _keda_entries(cluster: BaseCluster, namespace: str, name: str) -> Iterator[ScalingEntry]:
     for one in cluster.view.journal.about(("ScaledObject", namespace, name)):
-        if isinstance(one.detail, Poll):
-            poll, time = one.detail, one.time - cluster.view.config.clock
+        if poll := one.reason.facts.get("poll"):
+            time = one.time - cluster.view.config.clock
             yield ScalingEntry(
                 time,
                 KEDA,
@@ -163,15 +163,15 @@ def _keda_entries(cluster: BaseCluster, namespace: str, name: str) -> Iterator[S
                 poll.decided,
                 describe_poll(poll),
                 trigger_lines(poll),
-                poll.rule.endswith("has not elapsed"),
+                one.reason.code == Code.COOLING_DOWN,
                 tuple((reading.metric, reading.value) for reading in poll.metrics if reading.value is not None),
             )
 
 
 def _hpa_entries(cluster: BaseCluster, namespace: str, name: str) -> Iterator[ScalingEntry]:
     for one in cluster.view.journal.about(("HorizontalPodAutoscaler", namespace, name)):
-        if isinstance(one.detail, ReconcileResult):
-            detail, time = one.detail, one.time - cluster.view.config.clock
+        if detail := one.reason.facts.get("result"):
+            time = one.time - cluster.view.config.clock
             yield ScalingEntry(
                 time,
                 AUTOSCALER,

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import json
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import (
     LAST_APPLIED_ANNOTATION,
     RESTARTED_AT_ANNOTATION,
 )
-from k8scourse.views.live.wording import enumeration, listing
+from k8scourse.views.live.wording import listing
 
 _NAMED_VALUES = {
     "spec.template.spec.containers[0].image": "the image",

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.verdict import NO_RULE, RULE, RuleMatch
 from k8scourse.views.live.scene import Card, Flow, News, Objects, Scene, Stage
-from k8scourse.views.live.wording import enumeration
 from k8scourse.views.policies.connection_graph import Arrow, ConnectionGraph, Peer, connection_graph
 
 if TYPE_CHECKING:

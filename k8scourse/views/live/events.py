@@ -1,7 +1,8 @@
-"""Decides which writes a teacher would mention, and words them."""
+"""Decides which writes a teacher would mention, and says what they did. Why is up to their reasons."""
 
 from __future__ import annotations
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_status import pod_condition
 from k8scourse.kube.component_helpers.taints import taint_text
@@ -13,18 +14,9 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import SELECTED_NODE
 from k8scourse.views.live import scene
-from k8scourse.views.live.causes import (
-    creation_cause,
-    deletion_cause,
-    failure_cause,
-    finalizer_cause,
-    restart_cause,
-    warning_cause,
-    why_unnoticed,
-)
 from k8scourse.views.live.changes import change_text
 from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of, pod_state
-from k8scourse.views.live.wording import MAIN_RANK, Event, about, enumeration, first_sentence, listing
+from k8scourse.views.live.wording import MAIN_RANK, Event, about, listing
 
 _ACTORS = {
     "": "**You**",
@@ -52,94 +44,47 @@ _ACTORS = {
 }
 _FOLLOWED_KINDS = (*scene.OWNERS, *scene.SCALERS, *scene.DATA, "Service", "PersistentVolume", "Namespace")
 """A controller's work on other kinds is bookkeeping."""
-_WARNINGS = {
-    "FailedCreate": "could not create a Pod for {}.",
-    "FailedMount": "cannot mount a volume of {}.",
-    "FailedAttachVolume": "cannot attach a volume for {}.",
-    "ProvisioningFailed": "could not create a volume for {}.",
-    "WaitForFirstConsumer": "leaves {} pending until a Pod uses it.",
-    "FailedBinding": "cannot bind {} to a volume.",
-    "Unhealthy": "probed {}, without success.",
-    "FailedGetResourceMetric": "cannot calculate a size for {}.",
-    "JobAlreadyActive": "postponed a run of {}.",
-    "BackoffLimitExceeded": "gave up on {}.",
-    "DeadlineExceeded": "gave up on {}.",
-    "ScaledObjectCheckFailed": "cannot use {}.",
-    "KEDAScalerFailed": "cannot read a trigger of {}.",
-}
-"""The reasons of Kubernetes Events about failures and delays that change no object."""
-_FAILURES = {
-    "ErrImagePull": "cannot pull the image of {}.",
+_BACK_OFFS = {
     "ImagePullBackOff": "waits before it tries to pull the image of {} again.",
     "CrashLoopBackOff": "waits before it restarts {} again.",
-    "OOMKilled": "reports that {} ran out of memory.",
-    "Error": "reports that {} exited with an error.",
-    "Completed": "reports that the program in {} has exited.",
-    "Evicted": "evicted {}.",
 }
 
 
 def event_of(author: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:
     """Return the event for a write by the component *author*, or None. *objects* is the state before the write."""
     obj = new or old
-    if obj is None or scene.is_system(obj) or obj["kind"] == "Lease":
+    if obj is None or scene.is_system(obj) or obj["kind"] in ("Event", "Lease"):
         return None
     actor = _ACTORS.get(author) or f"The **{author.replace('-', ' ')}**"
-    if obj["kind"] == "Event":
-        return None if old else _warning_event(actor, obj, objects)
     if obj["kind"] == "EndpointSlice":
         return _endpoints_event(old, new, objects) if new else None
     if author and old and new and not controller_key(old) and controller_key(new):
-        return about(obj, f"{actor} adopted {{}}.", cause="It takes over what matches the selector and has no owner.")
+        return about(obj, f"{actor} adopted {{}}.")
     if obj["kind"] == "Pod":
         event = _pod_event(author, actor, old, new, objects)
     elif obj["kind"] == "Node" and old and new:
-        event = _node_event(actor, old, new)
+        event = _node_event(author, actor, old, new)
     elif obj["kind"] == "ReplicaSet" and author == "deployment-controller" and new:
         return _rollout_event(actor, old, new, objects)
     elif obj["kind"] == "HTTPRoute" and author and old and new:
-        return _route_event(old, new)
+        is_accepted = scene.acceptance(new).get("status") == "True" != scene.acceptance(old).get("status")
+        return about(new, "The **Gateway** accepted {}.") if is_accepted else None
     elif not author or obj["kind"] in _FOLLOWED_KINDS:
         event = _object_event(actor, old, new, obj)
     else:
         return None
-    if event and author and old and _is_deletion(old, new):
-        return event._replace(cause=deletion_cause(author, old, objects) or event.cause)
-    if event and old is None:
-        return event._replace(cause=creation_cause(author, obj, objects))
     if event is None and not author and old and new:
         change = change_text(old, new)
         # An eviction first writes only a condition.
         if change or old.get("status") == new.get("status"):
-            return about(obj, f"{actor} {change or 'changed '}{{}}.", cause=why_unnoticed(old, new, objects))
+            is_outside_template = obj["kind"] == "Deployment" and old["spec"] == new["spec"]
+            remark = "The Pods are not affected, because the Pod template is unchanged." if is_outside_template else ""
+            return about(obj, f"{actor} {change or 'changed '}{{}}.", cause=remark)
     return event
-
-
-def _warning_event(actor: str, warning: Object, objects: Objects) -> Event | None:
-    reference = warning.get("involvedObject", {})
-    obj = objects.get("/".join(reference.get(part, "") for part in ("kind", "namespace", "name")))
-    reason = warning.get("reason", "")
-    message = warning.get("message", "")
-    if obj is None:
-        return None
-    if reason == "Killing" and "probe" in message:
-        return about(obj, f"{actor} stopped a container of {{}}.", cause=first_sentence(message))
-    if reason not in _WARNINGS:
-        return None
-    event = about(obj, f"{actor} {_WARNINGS[reason]}", 1, warning_cause(reason, message, obj, objects))
-    return event._replace(subject=f"**{label_of(obj)}**") if obj["kind"] in actor else event
 
 
 def _is_deletion(old: Object, new: Object | None) -> bool:
     return "deletionTimestamp" not in old["metadata"] and (new is None or "deletionTimestamp" in new["metadata"])
-
-
-def _removal_reason(obj: Object) -> str:
-    if obj["kind"] == "Namespace":
-        return "all its objects are now deleted"
-    if get_path(obj, "metadata.finalizers[0]") in ("orphan", "foregroundDeletion"):
-        return "it no longer waits for any dependent"
-    return "no finalizer is left"
 
 
 def _object_event(actor: str, old: Object | None, new: Object | None, obj: Object) -> Event | None:
@@ -147,12 +92,16 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
         role = f"the {obj['roleRef']['kind']} **{obj['roleRef']['name']}**"
         subjects = enumeration([f"**{subject['name']}**" for subject in obj["subjects"]])
         return about(obj, f"{actor} bound {role} to {subjects} with {{}}.")
+    if old is None and obj["kind"] == "CustomResourceDefinition":
+        kind = obj["spec"]["names"]["kind"]
+        remark = f"Objects of the kind `{kind}` can now be stored. Nothing happens to them without a controller."
+        return about(obj, f"{actor} created {{}}.", cause=remark)
     if old is None:
         return about(obj, f"{actor} created {{}}.")
     if new is None and not _is_deletion(old, new):
-        return about(obj, f"The **API server** removed {{}}, because {_removal_reason(old)}.", 1)
+        return about(obj, "The **API server** removed {}, which has no finalizer left.", 1)
     if new is None or _is_deletion(old, new):
-        return about(obj, f"{actor} deleted {{}}.", cause=finalizer_cause(new))
+        return about(obj, f"{actor} deleted {{}}.")
     if get_path(old, "metadata.ownerReferences") and not get_path(new, "metadata.ownerReferences"):
         return about(obj, f"{actor} removed the owner reference from {{}}.")
     before = get_path(old, "spec.replicas")
@@ -170,20 +119,12 @@ def _object_event(actor: str, old: Object | None, new: Object | None, obj: Objec
     selected_node = ("metadata", "annotations", SELECTED_NODE)
     if (node := get_path(new, selected_node)) and not get_path(old, selected_node):
         return about(obj, f"{actor} picked **{node}** for the Pod that uses {{}}, and waits for a volume there.")
-    if obj["kind"] == "Deployment" and _has_timed_out(new) and not _has_timed_out(old):
-        cause = "It made no progress within `progressDeadlineSeconds`. Kubernetes does not roll back by itself."
-        return about(obj, f"{actor} reports that the rollout of {{}} is stuck.", cause=cause)
     if obj["kind"] == "PersistentVolume":
         if get_path(old, "status.phase") != get_path(new, "status.phase") == "Released":
-            return about(obj, f"{actor} released {{}}, because its claim is gone.")
+            return about(obj, f"{actor} released {{}}.")
         if (size := get_path(new, "spec.capacity.storage")) != get_path(old, "spec.capacity.storage"):
             return about(obj, f"{actor} resized {{}} to {size}.")
     return None
-
-
-def _has_timed_out(deployment: Object) -> bool:
-    conditions = get_path(deployment, "status.conditions") or ()
-    return any(condition.get("reason") == "ProgressDeadlineExceeded" for condition in conditions)
 
 
 def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects) -> Event | None:
@@ -195,8 +136,7 @@ def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects
     size = pluralize(replicas, "Pod")
     subject = f"**{owner.rpartition('/')[2]}**"
     if old is None and others:
-        cause = "A changed Pod template needs new Pods."
-        return Event(f"{actor} created a new ReplicaSet of {size} for {{}}.", subject, owner, cause=cause)
+        return Event(f"{actor} created a new ReplicaSet of {size} for {{}}.", subject, owner)
     if old is None:
         return Event(f"{actor} created a ReplicaSet of {size} for {{}}.", subject, owner) if replicas else None
     if replicas == old["spec"]["replicas"]:
@@ -222,7 +162,7 @@ def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, 
         if is_replica:
             return about(pod, f"{actor} counted too many Pods, and deleted {{}}.", 1)
         if author == "kube-scheduler":
-            return about(pod, f"{actor} preempted {{}} to make room for a Pod with a higher priority.")
+            return about(pod, f"{actor} preempted {{}}.")
         is_evicted = pod_condition(pod, "DisruptionTarget") and author != "pod-garbage-collector-controller"
         return about(pod, f"{actor} {'evicted' if is_evicted else 'deleted'} {{}}.")
     if new is None:
@@ -232,27 +172,21 @@ def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, 
         if any(get_path(claim, ("metadata", "annotations", SELECTED_NODE)) == node for claim in claims):
             return about(pod, f"{actor} placed {{}} on **{node}**, where the volume is available.", 1)
         return Event(f"{actor} chose {{}}.", f"**{node}** for **{label_of(pod)}**", key_of(pod), 1)
-    if author == "kube-scheduler" and not pod_condition(old, "PodScheduled") and pod_condition(new, "PodScheduled"):
-        message = (pod_condition(new, "PodScheduled") or {}).get("message", "")
-        return about(pod, f"{actor} found no suitable node for {{}}.", cause=first_sentence(message))
+    if controller_key(old) and not controller_key(new):
+        return about(pod, f"{actor} removed the owner reference from {{}}.")
     return _status_event(actor, old, new)
 
 
 def _status_event(actor: str, old: Object, new: Object) -> Event | None:
     before = pod_state(old)
     after = pod_state(new)
-    status = pod_status(new)
-    if after == "failing" and status != pod_status(old):
-        words = _FAILURES.get(status.removeprefix("Init:"), f"reports `{status}` for {{}}.")
-        if status.startswith("Init:"):
-            words = words.replace("{}", "an init container of {}")
-        elif len(new["spec"]["containers"]) > 1 and status != "Evicted":
-            words = words.replace("{}", "a container of {}")
-        return about(
-            new, f"{actor} {words}", 1 if before == "failing" else 2, failure_cause(new, status.removeprefix("Init:"))
-        )
+    status = pod_status(new).removeprefix("Init:")
+    if after == "failing":
+        # The failure itself has an open reason, which gets its own caption.
+        is_news = status in _BACK_OFFS and not pod_status(old).endswith(status)
+        return about(new, f"{actor} {_BACK_OFFS[status]}", 1) if is_news else None
     if _restarts(new) > _restarts(old):
-        return about(new, f"{actor} restarted a container of {{}}.", cause=restart_cause(old, new))
+        return about(new, f"{actor} restarted a container of {{}}.")
     first_init = "status.initContainerStatuses[0].state.running"
     if after == "starting" and get_path(new, first_init) and not get_path(old, first_init):
         return about(
@@ -276,35 +210,23 @@ def _restarts(pod: Object) -> int:
     return sum(status.get("restartCount", 0) for status in get_path(pod, "status.containerStatuses") or ())
 
 
-def _node_event(actor: str, old: Object, new: Object) -> Event | None:
+def _node_event(author: str, actor: str, old: Object, new: Object) -> Event | None:
     is_cordoned = bool(get_path(new, "spec.unschedulable"))
     if is_cordoned != bool(get_path(old, "spec.unschedulable")):
-        return about(
-            new, f"{actor} cordoned {{}}, which keeps new Pods away." if is_cordoned else f"{actor} uncordoned {{}}."
-        )
+        remark = "That keeps new Pods away, unless they tolerate it." if is_cordoned else ""
+        return about(new, f"{actor} {'cordoned' if is_cordoned else 'uncordoned'} {{}}.", cause=remark)
     if node_status(old) != node_status(new):
         if node_status(new).startswith("Ready"):
             return about(new, "The **kubelet** reports that {} is ready.")
-        conditions = get_path(new, "status.conditions") or ()
-        messages = [condition.get("message") for condition in conditions if condition["type"] == "Ready"]
-        return about(new, f"{actor} marked {{}} as `NotReady`.", cause=first_sentence("".join(filter(None, messages))))
+        return about(new, f"{actor} marked {{}} as `NotReady`.")
     before, after = ({taint_text(taint) for taint in get_path(node, "spec.taints") or ()} for node in (old, new))
     # This taint only repeats that the node is cordoned.
     changed = sorted(taint for taint in before ^ after if not taint.startswith("node.kubernetes.io/unschedulable"))
     if added := [taint for taint in changed if taint in after]:
-        is_quiet = actor == _ACTORS[""] and all(taint.endswith(":NoSchedule") for taint in added)
+        is_quiet = not author and all(taint.endswith(":NoSchedule") for taint in added)
         effect = "`NoSchedule` keeps only new Pods away, so running Pods stay." if is_quiet else ""
         return about(new, f"{actor} added {listing('taint', added)} to {{}}.", cause=effect)
     return about(new, f"{actor} removed {listing('taint', changed)} from {{}}.") if changed else None
-
-
-def _route_event(old: Object, new: Object) -> Event | None:
-    condition = scene.acceptance(new)
-    if not condition or condition["status"] == scene.acceptance(old).get("status"):
-        return None
-    if condition["status"] == "True":
-        return about(new, "The **Gateway** accepted {}.")
-    return about(new, "The **Gateway** rejected {}.", cause=first_sentence(condition.get("message", "")))
 
 
 def _endpoints_event(old: Object | None, new: Object, objects: Objects) -> Event | None:
@@ -314,16 +236,9 @@ def _endpoints_event(old: Object | None, new: Object, objects: Objects) -> Event
     key = f"Service/{new['metadata']['namespace']}/{name}"
     if not any(after.values()):
         subject = f"the Service **{name}**"
-        if scene.lacks_ports(new) and not scene.lacks_ports(old):
-            cause = "They have no container port with the name in `targetPort`."
-            return Event("Pods match {}, but get no requests.", subject, key, cause=cause)
         if old is None:
             return Event("No ready Pod is behind {} yet.", subject, key, 1)
-        return (
-            Event("No ready Pod is behind {}, so requests fail.", subject, key, MAIN_RANK)
-            if any(before.values())
-            else None
-        )
+        return Event("No ready Pod is behind {} any more.", subject, key, MAIN_RANK) if any(before.values()) else None
     added = [pod for pod in after if after[pod] and not before.get(pod)]
     removed = [pod for pod in before if before[pod] and not after.get(pod)]
     names = [f"**{label_of(objects[pod])}**" for pod in added or removed if pod in objects]

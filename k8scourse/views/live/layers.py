@@ -7,6 +7,7 @@ from dataclasses import replace
 from textwrap import shorten
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.images.builder.builder import Build, CompletedStep
 from k8scourse.kube.images.builder.report import size_text
 from k8scourse.kube.images.builder.run_step import OPAQUE
@@ -16,7 +17,6 @@ from k8scourse.views.images.layers import hidden_bytes, hidden_paths
 from k8scourse.views.images.surface import attack_tools
 from k8scourse.views.live.scene import Card, News, Objects, Scene, Stage
 from k8scourse.views.live.story import MAX_STEPS
-from k8scourse.views.live.wording import enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

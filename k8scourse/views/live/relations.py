@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.access.denials import denial_reason
 from k8scourse.analysis.access.subjects import is_default, subject_of
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.live.decisions import unwritten_event
 from k8scourse.views.live.scene import (
     Card,
     Flow,
@@ -26,7 +27,7 @@ from k8scourse.views.live.scene import (
     key_beside,
     key_of,
 )
-from k8scourse.views.live.wording import enumeration
+from k8scourse.views.live.wording import cause_of, event_for
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -34,9 +35,7 @@ if TYPE_CHECKING:
 _BOOKKEEPING = ("Event", "Lease", "Endpoints")
 _BINDINGS = ("RoleBinding", "ClusterRoleBinding")
 _ROLES = ("Role", "ClusterRole")
-_VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 _MAX_RULES = 4
-_DENIAL = re.compile(r" cannot \w+ resource ")
 
 
 class OwnerStage(Stage):
@@ -124,13 +123,13 @@ class RoleStage(Stage):
             if check.number > self._seen and check.policy is cluster.view.policy:
                 caption = self._show(check)
                 if caption not in told:
-                    yield News(caption, self._path, cause="" if check.allowed else _denial_cause(check))
+                    yield News(caption, self._path, cause="" if check.allowed else cause_of(denial_reason(check), {}))
                 told.add(caption)
         self._seen = checks[-1].number if checks else 0
         # Admission, and the check against escalation, can still refuse a request that RBAC allows.
         for decision in cluster.view.journal.since(self._next_decision):
-            is_refusal = decision.verdict == "Rejected" and not _DENIAL.search(decision.rule)
-            if is_refusal and (event := unwritten_event(decision, {})):
+            is_refusal = decision.reason.code in (Code.REQUEST_REJECTED, Code.ESCALATION_REFUSED, Code.EVICTION_REFUSED)
+            if is_refusal and (event := event_for(decision.reason, {}, shows_causes=not self.hides_causes)):
                 self.begin_story()
                 yield News(event.sentence.replace("{}", event.subject), cause=event.cause)
         self._next_decision = cluster.view.journal.end
@@ -212,35 +211,6 @@ def _role(key: str, objects: Objects) -> Card:
     if len(rules) > _MAX_RULES:
         return replace(named(key, objects), notes=[pluralize(len(rules), "rule")])
     return replace(named(key, objects), notes=list(map(_rule_text, rules)))
-
-
-def _denial_cause(check: AccessCheck) -> str:
-    """Say why no rule matches, if possible with a request that differs in one part and would be allowed."""
-    info = check.info
-
-    def is_allowed(**changes: str) -> bool:
-        return find_grant(check.policy, check.user, replace(info, **changes)) is not None
-
-    if info.group and is_allowed(group=""):
-        return f"The rule for `{info.resource}` lacks the API group `{info.group}`."
-    if verbs := [f"`{verb}`" for verb in _VERBS if is_allowed(verb=verb)]:
-        return f"The rules allow {enumeration(verbs)}, but not `{info.verb}`."
-    if info.subresource and is_allowed(subresource="", verb="get"):
-        return f"A rule for `{info.resource}` does not include its subresources."
-    grants = [grant for grant in check.policy.grants(check.user) if _is_from_a_user(grant.binding)]
-    for grant in grants:
-        name = f"{grant.binding['kind']} **{grant.binding['metadata']['name']}**"
-        if grant.namespace and is_allowed(namespace=grant.namespace):
-            return f"The {name} applies only inside the namespace {grant.namespace}."
-        if grant.role is None:
-            return f"The {name} refers to a role that does not exist, and no other rule allows this."
-        for rule in grant.rules:
-            names = rule.get("resourceNames")
-            if names and is_allowed(name=names[0]):
-                return f"The rule covers only the name {enumeration([f'`{name}`' for name in names], 'or')}."
-    if grants:
-        return f"No role that is bound here has a rule for this request on `{info.resource}`."
-    return "No binding gives this subject a role for it, and what no rule allows is forbidden."
 
 
 def _rule_text(rule: Object) -> str:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
 from k8scourse.analysis.snapshot import workload_name
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
+from k8scourse.kube.component_helpers.queues import reads_queue
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
 from k8scourse.kube.controllers.endpointslice_rules import HEADLESS_LABEL
@@ -575,11 +576,6 @@ def target_key(scaler: Object) -> str:
     """Return the key of the workload that an autoscaler scales, or "" for a ScaledJob."""
     target = scaler["spec"].get("scaleTargetRef")
     return key_beside(scaler, target.get("kind", "Deployment"), target["name"]) if target else ""
-
-
-def reads_queue(scaler: Object) -> bool:
-    """Return whether the first trigger of a KEDA object counts messages."""
-    return get_path(scaler, "spec.triggers[0].type") in ("rabbitmq", "redis", "kafka", "aws-sqs-queue")
 
 
 def _queue(scaler: Object, length: float, pods_by_owner: Mapping[str, list[Object]]) -> Card:

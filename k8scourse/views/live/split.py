@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.traffic import REQUESTS, destination, route_probes, send
 from k8scourse.kube.networking.objects import HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.views.live.scene import Badge, Card, Flow, News, Objects, Scene, Stage
-from k8scourse.views.live.wording import enumeration
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

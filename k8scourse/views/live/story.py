@@ -8,14 +8,13 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8scourse.analysis.explain.containers import log_excerpt
-from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.analysis.reasons.words import capitalized, enumeration, has_flag
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.simulation.journal import Decision
-from k8scourse.views.live import decisions
+from k8scourse.kube.machinery.reasons import Code
+from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import Objects, Stage, is_system, key_of, pod_state
-from k8scourse.views.live.wording import MAIN_RANK, Event, enumeration
+from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
+from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -34,6 +33,7 @@ class Write(NamedTuple):
     key: str
     old: Object | None
     new: Object | None
+    reason: Reason | None = None
 
 
 class Step(NamedTuple):
@@ -62,7 +62,7 @@ class _Group:
     @property
     def caption(self) -> str:
         subjects = list(dict.fromkeys(event.subject for event in self.events))
-        return self.events[0].sentence.replace("{}", enumeration(subjects))
+        return capitalized(self.events[0].sentence.replace("{}", enumeration(subjects)))
 
     @property
     def is_essential(self) -> bool:
@@ -85,6 +85,7 @@ def writes_since(cluster: BaseCluster, revision: int) -> Iterator[Write]:
                 key_of(obj),
                 old,
                 new or None,
+                view.reason_of(change.revision),
             )
 
 
@@ -119,13 +120,15 @@ def steps_since(
     journal = cluster.view.journal
     recent = []
     for decision in journal.since(max(first_decision, journal.end - MAX_REVISIONS)):
-        if stage.tells_about(decision.subject[0], decision.component) and _is_after(decision, revision, cluster):
+        # What components decided after the write of *revision* may already belong to the past.
+        is_recent = decision.revision >= revision + (bool(decision.component) and not first_decision)
+        if is_recent and stage.tells_about(decision.reason.subject[0], decision.component):
             recent.append(decision)
     objects = stage.objects_of(cluster)
     for write in reversed(writes):
         _put(objects, write.key, write.old)
 
-    groups = _grouped(_with_events(cluster, writes, recent, dict(objects), stage))
+    groups = _grouped(_with_events(writes, recent, dict(objects), stage))
     if any(group.is_command for group in groups):
         told = ()
     if not stage.hides_causes:
@@ -133,59 +136,64 @@ def steps_since(
     steps = []
     for group in _shortened(groups, len(told)):
         for write in group.writes:
-            _put(objects, write.key, write.new)
+            if write.old or write.new:
+                _put(objects, write.key, write.new)
         keys = [event.key for event in group.events]
         is_main = group.is_essential or group.events[0].rank == MAIN_RANK
         steps.append(Step(group.caption, keys, group.time, dict(objects), group.is_command, group.cause, is_main))
     return steps
 
 
-def _is_after(decision: Decision, revision: int, cluster: BaseCluster) -> bool:
-    return decision.revision >= revision if decision.revision else decision.time >= cluster.view.time_of(revision)
-
-
 def _with_events(
-    cluster: BaseCluster, writes: list[Write], recent: list[Decision], objects: dict[str, Object], stage: Stage
+    writes: list[Write], recent: list[Decision], objects: dict[str, Object], stage: Stage
 ) -> list[tuple[Write, Event | None]]:
-    """Pair each write with its event. A decision that wrote nothing joins them as an empty write."""
-    by_moment: dict[tuple[str, int, str], list[Decision]] = {}
-    for decision in recent:
-        by_moment.setdefault(_moment(decision.component, decision.time, "/".join(decision.subject)), []).append(
-            decision
-        )
+    """Pair each write with its event. A reason that has no write joins them as an empty one."""
     known = dict(objects)
     pairs = []
     for write in writes:
         event = event_of(write.author, write.old, write.new, objects)
-        obj = known[write.key] = write.new or write.old or {}
-        if event and write.author and not stage.hides_causes:
-            cause = decisions.cause_of(obj, by_moment.get(_moment(write.author, write.time, write.key), ()), objects)
-            event = event._replace(cause=cause or _log_after_crash(cluster, write.new) or event.cause)
-        if event and obj["kind"] == "Event" and _was_warming_up(cluster, obj):
-            event = event._replace(cause="")
+        known[write.key] = write.new or write.old or {}
+        if event and write.reason and not has_flag(write.reason, "routine"):
+            event = event._replace(cause=cause_of(write.reason, known))
         _put(objects, write.key, write.new)
         pairs.append((write, event))
-    for decision, event in decisions.unwritten_events(cluster.view.journal, recent, known):
-        # What a component is waiting for would give a cause away.
-        if decision.component and stage.hides_causes:
-            continue
-        author = "" if decisions.is_command(decision) else decision.component or "kube-apiserver"
-        # Most components record no revision, so their decisions follow the writes of the same moment.
-        pairs.append((Write(decision.revision or cluster.revision, decision.time, author, "", None, None), event))
+    command_times = {write.time for write in writes if not write.author}
+    for decision in _news(recent, command_times):
+        key = "/".join(decision.reason.subject)
+        event = event_for(decision.reason, known, shows_causes=not stage.hides_causes)
+        if event and not _is_system(decision.reason, known.get(key)):
+            # `kubectl drain` repeats its evictions within one command.
+            is_command = not decision.component and decision.reason.code != Code.EVICTION_REFUSED
+            author = "" if is_command else decision.component or "kube-apiserver"
+            pairs.append((Write(decision.revision, decision.time, author, key, None, None, decision.reason), event))
     return sorted(pairs, key=lambda pair: (pair[0].time, pair[0].revision))
 
 
-def _moment(component: str, time: int, key: str) -> tuple[str, int, str]:
-    """Return what a write shares with its possible causes. One moment can have decisions about hundreds of Pods."""
-    return component, time, key if key.startswith("Pod/") else ""
+def _news(decisions: list[Decision], command_times: Collection[int]) -> Iterator[Decision]:
+    """Yield the decisions that deserve a step of their own.
+
+    A wait that ends at the moment at which it began is none. One whose facts change is news only after a command, or
+    if it quotes another error.
+    """
+    ended = {(one.time, id(one.reason)) for one in decisions if one.occasion is Occasion.CLOSED}
+    told = set()
+    for decision in decisions:
+        if decision.occasion in (Occasion.WRITE, Occasion.CLOSED) or has_flag(decision.reason, "quiet"):
+            continue
+        is_notable = decision.time in command_times or "error" in decision.reason.facts
+        if decision.occasion is Occasion.CHANGED and not is_notable:
+            continue
+        if decision.reason.code == Code.EVICTION_REFUSED:
+            if decision.reason.subject in told:
+                continue
+            told.add(decision.reason.subject)
+        if (decision.time, id(decision.reason)) not in ended or has_flag(decision.reason, "instant"):
+            yield decision
 
 
-def _was_warming_up(cluster: BaseCluster, warning: Object) -> bool:
-    """Return whether a Pod that refused a readiness probe is ready by now, so that the failure explains nothing."""
-    reference = warning["involvedObject"]
-    pod = cluster.view.informers.get("pods", reference["name"], reference.get("namespace", ""))
-    is_refusal = re.fullmatch("Readiness probe .* connection refused", warning.get("message", ""))
-    return bool(is_refusal and pod and pod_state(pod) == "ready")
+def _is_system(reason: Reason, obj: Object | None) -> bool:
+    kind, namespace, name = reason.subject
+    return bool(kind) and is_system(obj or {"metadata": {"namespace": namespace, "name": name}})
 
 
 def _assign_causes(groups: list[_Group], told: Collection[str]) -> None:
@@ -196,15 +204,6 @@ def _assign_causes(groups: list[_Group], told: Collection[str]) -> None:
         if len(causes) == 1 and not causes <= seen:
             group.cause = causes.pop()
             seen.add(group.cause)
-
-
-def _log_after_crash(cluster: BaseCluster, pod: Object | None) -> str:
-    """Quote the log of a Pod whose first container has just failed for the first time, or return ""."""
-    status = get_path(pod, "status.containerStatuses[0]")
-    if pod is None or get_path(status, "state.terminated.reason") != "Error" or "deletionTimestamp" in pod["metadata"]:
-        return ""
-    clause = "" if status.get("restartCount") else log_excerpt(cluster, pod, status)
-    return clause.replace("; it", "It", 1)
 
 
 def _put(objects: dict[str, Object], key: str, obj: Object | None) -> None:
@@ -327,8 +326,9 @@ def queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, fl
         ):
             if decision.time > time:
                 break
-            if demand := getattr(decision.detail, "demand", None):
+            poll = decision.reason.facts.get("poll")
+            if demand := getattr(poll, "demand", None):
                 queues[key] = demand.queue
-            elif (readings := getattr(decision.detail, "metrics", ())) and readings[0].value is not None:
+            elif (readings := getattr(poll, "metrics", ())) and readings[0].value is not None:
                 queues[key] = readings[0].value
     return queues

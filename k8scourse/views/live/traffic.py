@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from http import HTTPStatus
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
+from k8scourse.analysis.reasons.words import capitalized
 from k8scourse.kube.machinery.duration import SECOND
-from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking import request_trace
-from k8scourse.views.live.scene import Objects, is_system, key_beside, label_of, pod_state
-from k8scourse.views.live.wording import as_sentence, enumeration
+from k8scourse.views.live.scene import Objects, pod_state
+from k8scourse.views.live.wording import event_for
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -19,10 +18,6 @@ if TYPE_CHECKING:
 
 MAX_BARS = 80
 MAX_PAGE_LENGTH = 50_000
-_LOSSES = {
-    request_trace.TIMED_OUT: "The **network** drops requests, so they time out.",
-    request_trace.REFUSED: "Some requests go to an address at which no server is running.",
-}
 _BAR_SECONDS = (1, 2, 5, 10)
 _PHRASES = {status.value: status.phrase for status in HTTPStatus}
 _ERRORS = {
@@ -70,55 +65,13 @@ def _reaches_ready_pod(visit: Visit, objects: Objects) -> bool:
 
 
 def _trouble(visits: list[Visit], objects: Objects) -> tuple[str, str]:
-    """Return a caption and a cause for failed requests that no change of an object explains. Both can be empty."""
-    failed = [visit for visit in visits if not visit.is_answered and visit.path]
-    at_pods = [visit for visit in failed if _reaches_ready_pod(visit, objects)]
-    if at_pods:
-        pods = sorted({f"**{label_of(objects[visit.path[-1]])}**" for visit in at_pods})
-        verb = "counts" if len(pods) == 1 else "count"
-        visit = at_pods[0]
-        result = "requests get no answer" if visit.code is None else f"visitors get `{_error(visit)}`"
-        cause = _reason(visit)
-        if not any("readinessProbe" in container for container in objects[visit.path[-1]]["spec"]["containers"]):
-            if "no open ports" in cause:
-                cause = "Its program is not listening, and it has no readiness probe that would notice."
-            elif not cause:
-                cause = "The program itself sends this error. Without a readiness probe, a running Pod is ready."
-        return f"{enumeration(pods)} {verb} as ready, but {result}.", cause
-    for outcome, caption in _LOSSES.items():
-        if visit := next((visit for visit in failed if visit.outcome == outcome), None):
-            # Without any ready Pod, the delay of the proxy is beside the point.
-            own = [obj for obj in objects.values() if obj["kind"] == "Pod" and not is_system(obj)]
-            is_served = any(pod_state(pod) == "ready" for pod in own)
-            return caption, _reason(visit) if is_served else ""
-    for visit in failed:
-        if visit.outcome == request_trace.NO_ENDPOINTS and visit.path[-1] in objects:
-            return _empty_selector(objects[visit.path[-1]], objects), ""
+    """Return a caption and a cause for the first request that fails. Both are empty if none does."""
+    for visit in visits:
+        # Until its host name exists, nobody visits the application.
+        has_failed = not visit.is_answered and visit.outcome != request_trace.NO_SUCH_NAME
+        if has_failed and visit.why and (event := event_for(visit.why, objects, shows_causes=True)):
+            return capitalized(event.sentence.replace("{}", event.subject)), event.cause
     return "", ""
-
-
-def _reason(visit: Visit) -> str:
-    """Return why a request got no response from a Pod, or "" if it got one."""
-    if visit.outcome == request_trace.REACHED or not visit.reason:
-        return ""
-    return as_sentence(re.sub(r"pod \S+/[\w.-]+", "the Pod", visit.reason))
-
-
-def _empty_selector(service: Object, objects: Objects) -> str:
-    """Return a caption if a Service selects none of the Pods beside it, or ""."""
-    selector = service["spec"].get("selector")
-    pods = [pod for key, pod in objects.items() if key.startswith(key_beside(service, "Pod", ""))]
-    if not selector:
-        return ""
-    matching = []
-    for obj in objects.values():
-        if obj["kind"] == "Pod" and selector.items() <= (obj["metadata"].get("labels") or {}).items():
-            matching.append(obj["metadata"]["namespace"])
-    if service["metadata"]["namespace"] in matching or not (pods or matching):
-        return ""
-    wanted = ",".join(f"{key}={value}" for key, value in selector.items())
-    where = " in its own namespace" if matching else ""
-    return f"The Service **{label_of(service)}** refuses visitors, because no Pod{where} is labeled `{wanted}`."
 
 
 def _error(visit: Visit) -> str:

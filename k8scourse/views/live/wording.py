@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from textwrap import shorten
 from typing import NamedTuple
 
+from k8scourse.analysis.reasons.words import Severity, enumeration, has_flag, subject_phrase, table, with_causes, word
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.views.live.scene import controller_key, key_of, label_of
+from k8scourse.simulation.journal import Reason, Subject
+from k8scourse.views.live.scene import Objects, controller_key, key_of, label_of
 
 MAIN_RANK = 3
 """The rank of an event that no story leaves out."""
-_MAX_MESSAGE_LENGTH = 150
 
 
 class Event(NamedTuple):
@@ -29,27 +29,39 @@ class Event(NamedTuple):
 
 def about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:
     """Return an event whose subject is *obj*."""
+    return Event(sentence, _phrase(obj), key_of(obj), rank, cause)
+
+
+def event_for(reason: Reason, objects: Objects, *, shows_causes: bool) -> Event | None:
+    """Return the event for a reason that no write stands for, or None if nothing may be said about it."""
+    symptom = word(reason, shows_causes=shows_causes, subject="{}").symptom
+    if not symptom:
+        return None
+    cause = cause_of(reason, objects) if shows_causes else ""
+    rank = 1 if table()[reason.code].severity is Severity.WAITING else 2
+    return Event(symptom, _name(reason.subject, objects), "/".join(reason.subject), rank, cause)
+
+
+def cause_of(reason: Reason, objects: Objects) -> str:
+    """Return the cause of a reason, and those that led to it. What happened to another object is a cause, too."""
+    parts = []
+    for link in [reason] if has_flag(reason, "alone") else with_causes(reason):
+        symptom, cause, _ = word(link, subject=_name(link.subject, objects))
+        is_told = link is reason or (link.subject == reason.subject and cause)
+        parts += [cause] if is_told else [symptom, cause]
+    return " ".join(dict.fromkeys(filter(None, parts)))
+
+
+def _name(subject: Subject, objects: Objects) -> str:
+    obj = objects.get("/".join(subject))
+    return subject_phrase(subject) if obj is None else _phrase(obj)
+
+
+def _phrase(obj: Object) -> str:
     name = f"**{label_of(obj)}**"
     # A generated name is recognizable as a Pod's, and several of them make a caption long.
     is_obvious = obj["kind"] == "Node" or (obj["kind"] == "Pod" and controller_key(obj))
-    return Event(sentence, name if is_obvious else f"the {obj['kind']} {name}", key_of(obj), rank, cause)
-
-
-def first_sentence(message: str) -> str:
-    """Return the start of a message of Kubernetes, as `kubectl describe` would show it."""
-    return message and shorten(message.partition(". ")[0].rstrip(".") + ".", _MAX_MESSAGE_LENGTH, placeholder=" …")
-
-
-def as_sentence(clause: str) -> str:
-    """Add a period, and capitalize the first word unless it is the name of a field."""
-    return f"{clause[0].upper()}{clause[1:]}." if clause.partition(" ")[0].islower() else f"{clause}."
-
-
-def enumeration(subjects: list[str], conjunction: str = "and") -> str:
-    """Join up to three subjects with a conjunction, and count any others."""
-    if len(subjects) > 3:
-        return f"{subjects[0]}, {subjects[1]} {conjunction} {len(subjects) - 2} more"
-    return f" {conjunction} ".join(filter(None, [", ".join(subjects[:-1]), subjects[-1]]))
+    return name if is_obvious else f"the {obj['kind']} {name}"
 
 
 def listing(noun: str, values: list[str]) -> str:

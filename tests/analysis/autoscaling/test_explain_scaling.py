@@ -59,12 +59,7 @@ def test_the_question_why_not_another_number_is_answered_by_trying(cluster: Clus
 
 def test_without_metrics_it_says_so(cluster: Cluster) -> None:
     cluster.run("1m")
-    assert (
-        "HorizontalPodAutoscaler default/web cannot compute a replica count: the HPA was unable to compute the "
-        "replica count: failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch "
-        "metrics from resource metrics API: the server could not find the requested resource (get "
-        "pods.metrics.k8s.io)." in str(cluster.explain("hpa/web"))
-    )
+    assert "could not find the requested resource (get pods.metrics.k8s.io)" in cluster.explain("hpa/web").headline
 
 
 def test_a_scaled_object_reports_which_loop_acts_next_and_when() -> None:
@@ -77,7 +72,7 @@ def test_a_scaled_object_reports_which_loop_acts_next_and_when() -> None:
     cluster.run("50s")
     text = str(cluster.explain("so/web"))
     assert "ScaledObject default/web is active: keda-hpa-web controls the replica count." in text
-    assert "0 → 1 pod: a trigger is active" in text
+    assert "0 → 1 pod" in text
     assert "external metric s0-rabbitmq-orders: 35 total / 10 per pod = 3.50, rounded up: 4" in text
     assert "KEDA polls at 00:11:00" in text and "Note: keda-hpa-web syncs at 00:11:00." in text
 

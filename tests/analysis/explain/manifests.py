@@ -21,3 +21,8 @@ def explain_last(cluster: Cluster, manifest: str, duration: str) -> Explanation:
         return explain_rejected(cluster, last, manifest, error)
     cluster.run(duration)
     return explain_applied(cluster, last, reference)
+
+
+def codes(explanation: Explanation) -> list[str]:
+    """Return the codes of all reasons behind an explanation's findings."""
+    return [reason.code for finding in explanation.findings for reason in finding.chain]

@@ -105,7 +105,7 @@ def cluster() -> Cluster:
         (script('echo "a'), "error", "unterminated"),
         ({"image": "node:22", "command": ["npm", "start"]}, "not checked", "keep running"),
         ({"command": ["nginx", "-c", "/etc/nginx/nginx.conf"]}, "error", "daemon off"),
-        ({"command": ["sh", "-c", "echo hello; nginx"]}, "error", "exits with code 0"),
+        ({"command": ["sh", "-c", "echo hello; nginx"]}, "error", "code 0"),
         ({"command": ["sh", "-c", "echo hello; nginx -g 'daemon off;'"]}, "not checked", "a script starts nginx"),
         ({"image": "mongo", "securityContext": {"readOnlyRootFilesystem": True}}, "error", "/tmp"),
         ({"image": "redis", "args": ["--maxmemory", "much"]}, "not checked", "--maxmemory"),
@@ -154,7 +154,7 @@ def test_pod_settings(cluster: Cluster, spec: Spec, result: str, text: str) -> N
 def test_sidecar_keeps_a_pod_from_completing(cluster: Cluster) -> None:
     containers = [{"name": "task", "image": "busybox", "command": ["true"]}, {"name": "proxy", "image": "nginx"}]
     add_pod(cluster, {}, containers=containers, restartPolicy="Never")
-    check(cluster, "pod/p", "error", "proxy is still running")
+    check(cluster, "pod/p", "error", "`proxy` is still running")
 
 
 def test_service_link_replaces_a_default_port(cluster: Cluster) -> None:
@@ -210,7 +210,7 @@ def test_service_selects_an_unrelated_pod(cluster: Cluster) -> None:
     add_pod(cluster, {})
     add_pod(cluster, {"image": "redis"}, "cache")
     cluster.kubectl("expose pod p --port=80")
-    check(cluster, "svc/p", "error", "pod cache")
+    check(cluster, "svc/p", "error", "Pod cache")
 
 
 def test_policy_blocks_a_node_port(cluster: Cluster) -> None:

@@ -49,7 +49,7 @@ def test_a_deployment_in_an_eviction_loop_is_not_healthy(cluster: Cluster):
     cluster.patch("deployment", "web", {"spec": {"template": {"spec": {"tolerations": [toleration]}}}})
     cluster.shell("kubectl taint node n1 repair:NoExecute; sleep 210")
     assert "repair:NoExecute" in cluster.explain("deployment/web").headline
-    cluster.kubectl("taint node n1 repair-")
+    cluster.shell("kubectl taint node n1 repair-; sleep 300")
     assert cluster.explain("deployment/web").tone == "good"
 
 

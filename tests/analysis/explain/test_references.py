@@ -77,8 +77,8 @@ def custom_stateful_set(scope: str) -> str:
 
 
 CASES = {
-    "custom-kind": (custom_stateful_set("Namespaced") + SERVICE, "passed", "has none at the moment"),
-    "cluster-scoped-kind": (custom_stateful_set("Cluster") + SERVICE, "error", "selects no pod"),
+    "custom-kind": (custom_stateful_set("Namespaced") + SERVICE, "passed", "app=web"),
+    "cluster-scoped-kind": (custom_stateful_set("Cluster") + SERVICE, "error", "app=web"),
     "idle-service": (IDLE + SERVICE, "passed", "scaled to 0"),
     "idle-budget": (IDLE + BUDGET, "passed", "scaled to 0"),
     "idle-policy": (IDLE + policy("ingress: [{from: [{podSelector: {}}]}]"), "passed", ""),

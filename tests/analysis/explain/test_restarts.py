@@ -20,7 +20,7 @@ def deploy(**container: Any) -> tuple[Cluster, str]:
 @pytest.mark.parametrize(
     ("container", "cause"),
     [
-        ({"livenessProbe": {"httpGet": {"port": 81}}}, "liveness probe failed"),
+        ({"livenessProbe": {"httpGet": {"port": 81}}}, "livenessProbe"),
         ({"command": ["sh", "-c", "sleep 25; exit 3"]}, "code 3"),
     ],
 )
@@ -49,7 +49,7 @@ def test_a_container_that_outlives_its_previous_run_has_recovered():
 @pytest.mark.parametrize(
     ("container", "result", "cause"),
     [
-        ({"lifecycle": {"postStart": {"exec": {"command": ["false"]}}}}, "error", "postStart hook fails"),
+        ({"lifecycle": {"postStart": {"exec": {"command": ["false"]}}}}, "error", "hook failed"),
         ({"lifecycle": {"postStart": {"exec": {"command": ["sleep", "600"]}}}}, "error", "hook is still running"),
         ({"readinessProbe": {"httpGet": {"port": 80, "host": "127.0.0.1"}}}, "error", "127.0.0.1 is the node"),
         (

@@ -61,7 +61,7 @@ def run(container: dict[str, Any], **spec: Any) -> Cluster:
         ({"image": "redis:6", "securityContext": {"capabilities": {"drop": ["ALL"]}}}, "failed switching"),
         ({"image": "redis", "args": ["--appendonly", "yes"], **database("/data"), **USER}, "fsGroup"),
         ({"command": ["/s/run.sh"], "volumeMounts": [{"name": "s", "mountPath": "/s"}]}, "defaultMode"),
-        ({"command": ["wget", "web"]}, "cannot resolve web"),
+        ({"command": ["wget", "web"]}, "lockdown"),
         ({"image": "nginx", "readinessProbe": {"exec": {"command": ["wget", "localhost"]}}}, '"wget": executable file'),
         ({"image": "nginx:alpine", "command": ["/bin/bash", "-c", "sleep 1d"]}, "/bin/bash: no such file"),
     ],

@@ -63,7 +63,7 @@ def test_access_is_denied(
     start(cluster, volume, init, main, "", **context)
     found = cluster.explain("pod/p")
     assert found.result == "error"
-    assert cause in " ".join(found.notes)
+    assert cause in found.headline
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.explain.workload_checks import check_autoscaler
 from k8scourse.kube.kubelet.kubelet import MAX_REJECTIONS
+from tests.analysis.explain.manifests import codes
 
 NGINX = {"name": "c", "image": "nginx"}
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -53,7 +53,7 @@ def test_a_waiting_pod_is_admitted_when_another_one_frees_the_resources() -> Non
     [
         ({"command": ["sh", "-c", "exit 3"]}, "exited with code 3"),
         ({"envFrom": [{"secretRef": {"name": "login"}}]}, 'secret "login" not found'),
-        ({}, "was still running"),
+        ({}, "deadline"),
     ],
 )
 def test_a_failed_job_reports_the_pod_that_it_deleted(container: dict[str, Any], cause: str) -> None:
@@ -73,7 +73,7 @@ def test_a_shell_in_the_arguments_of_an_unknown_image_decides_the_probe() -> Non
         "livenessProbe": {"exec": {"command": ["cat", "/tmp/ok"]}},
     }
     apply(cluster, "Deployment", {"containers": [container]})
-    assert "liveness probe failed" in cluster.explain("deploy/web").headline
+    assert "killed_by_probe" in codes(cluster.explain("deploy/web"))
 
 
 def test_an_adopted_pod_cannot_get_a_new_volume() -> None:
@@ -92,7 +92,7 @@ def test_a_class_without_a_provisioner_needs_a_static_volume() -> None:
     """)
     claim = {"metadata": {"name": "v"}, "spec": {**CLAIM, "storageClassName": "local"}}
     apply(cluster, "StatefulSet", {}, volumeClaimTemplates=[claim])
-    assert "v-web-0 has no volume: its class has no provisioner" in cluster.explain("pod/web-0").headline
+    assert "class_is_static" in codes(cluster.explain("pod/web-0"))
 
 
 @pytest.mark.parametrize(("resource", "is_missing"), [("cpu", False), ("memory", True)])
@@ -102,6 +102,5 @@ def test_an_autoscaler_uses_default_requests_from_a_limit_range(resource: str, i
     cluster.apply({"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "defaults"}, "spec": spec})
     cluster.kubectl("create deployment web --image=nginx")
     cluster.kubectl("autoscale deployment web --max=3 --cpu=50%")
-    assert is_missing == any(
-        "requests no cpu" in problem.text for problem in check_autoscaler(cluster, cluster.get("hpa", "web"))
-    )
+    cluster.run("2m")
+    assert is_missing == ("missing request for cpu" in cluster.explain("hpa/web").headline)

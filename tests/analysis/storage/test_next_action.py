@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from k8scourse import Cluster
+from tests.analysis.explain.manifests import codes
 
 CLASS = """{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: slow}, provisioner: %s,
   volumeBindingMode: WaitForFirstConsumer}"""
@@ -27,10 +28,7 @@ def cluster_with(*manifests: str) -> Cluster:
 
 def test_a_volume_that_came_after_its_claim_waits_for_the_binder() -> None:
     cluster = cluster_with(CLAIM, VOLUME)
-    assert (
-        "PersistentVolumeClaim default/c is Pending: v matches and will be bound within 15 seconds."
-        in cluster.explain("pvc/c").headline
-    )
+    assert codes(cluster.explain("pvc/c")) == ["awaits_resync"]
     cluster.run("15s")
     assert "is bound to v" in cluster.explain("pvc/c").headline
 

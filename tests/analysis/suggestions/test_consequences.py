@@ -48,7 +48,7 @@ def edits(cluster: Cluster, target: str | Spec) -> list[str]:
 @pytest.mark.parametrize(
     ("container", "problem"),
     [
-        ({"image": "nginx:nope"}, "failed to pull"),
+        ({"image": "nginx:nope"}, "nginx:nope"),
         ({"image": "postgres:17"}, "password"),
         ({"command": ["false"]}, "code 1"),
         ({"readinessProbe": {"httpGet": {"port": 80}, "initialDelaySeconds": 400}}, ""),

@@ -121,7 +121,7 @@ def test_a_failed_check_says_what_was_expected_what_was_found_why_and_where(smal
     assert failed.expected == "the Pod `p` is on the node `n1`"
     assert failed.labels == ("expected", "found")
     assert "untolerated taint" in failed.found
-    assert "n1: untolerated taint" in failed.why
+    assert "gpu=yes:NoSchedule" in failed.why
     assert failed.line == 4, "the nearest field above the tolerations that are not there"
     assert failed.quoted == "spec:"
 
@@ -367,8 +367,8 @@ spec:
 @pytest.mark.parametrize(
     ("name", "why"),
     [
-        ("concepts/service-endpoints", "Service default/cart: port 80 targets a port named htpp, which"),
-        ("concepts/fix-image-and-port", "Deployment default/my-app: 0 of 3 replicas are ready; pod my-app-"),
+        ("concepts/service-endpoints", "container port named `htpp`"),
+        ("concepts/fix-image-and-port", "`my-app:v1` was not found"),
     ],
 )
 def test_what_is_missing_is_explained_by_the_fault_of_an_object_of_the_answer(name: str, why: str) -> None:

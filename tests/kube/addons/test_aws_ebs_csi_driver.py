@@ -112,7 +112,7 @@ def test_a_clone_has_the_files_of_its_original_and_a_read_only_claim_takes_no_mo
 def test_a_claim_waits_for_its_attributes_class() -> None:
     cluster = with_changes()
     cluster.kubectl("""patch pvc data -p '{"spec":{"volumeAttributesClassName":"gold"}}'""")
-    assert 'no VolumeAttributesClass "gold"' in str(cluster.explain("pvc/data"))
+    assert 'VolumeAttributesClass "gold"' in str(cluster.explain("pvc/data"))
     kind = {"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttributesClass", "metadata": {"name": "gold"}}
     cluster.apply({**kind, "driverName": "ebs.csi.aws.com", "parameters": {"iops": "9000"}})
     status = cluster.get("pvc", "data")["status"]

@@ -63,6 +63,7 @@ def test_restore_needs_an_existing_snapshot_and_enough_space(cluster: Cluster) -
     use_claim(cluster, "small", size="1Gi", dataSource=FROM_SNAPSHOT)
     assert '"monday" not found' in cluster.explain("pvc/small").headline
     snapshot(cluster)
+    cluster.run("5m")  # The provisioner tries again.
     assert "is less than the size" in cluster.explain("pvc/small").headline
 
 

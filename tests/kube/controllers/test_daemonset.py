@@ -234,4 +234,6 @@ def test_orphaned_pods_and_revisions_are_adopted(cluster: Cluster):
     cluster.create(daemon_set())
     assert {pod["metadata"]["uid"] for pod in cluster.list("pods")} == before
     assert len(cluster.list("controllerrevisions")) == 1
-    assert [decision for decision in cluster.internals.journal if decision.verdict == "SyncFailed"] == []
+    assert [
+        decision for decision in cluster.internals.journal if decision.reason.code in ("sync_failed", "pod_refused")
+    ] == []

@@ -313,7 +313,9 @@ def test_nothing_is_rejected_behind_the_scenes(cluster: Cluster):
     cluster.run("1m")
     cluster.delete("deploy", "web")
     cluster.run("1m")
-    assert [decision for decision in cluster.internals.journal if decision.verdict == "SyncFailed"] == []
+    assert [
+        decision for decision in cluster.internals.journal if decision.reason.code in ("sync_failed", "pod_refused")
+    ] == []
     with pytest.raises(ApiError):
         cluster.get("deploy", "web")
 

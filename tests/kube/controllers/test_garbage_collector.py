@@ -199,10 +199,9 @@ def test_who_was_deleted_and_why_is_in_the_journal(cluster: Cluster):
     root = make(cluster, "root")
     make(cluster, "child", reference(root))
     cluster.delete("cm", "root")
-    decision = cluster.internals.journal.last(("ConfigMap", "default", "child"))
-    assert decision is not None
-    assert (decision.verdict, decision.rule) == ("Deleted", "the owner is gone")
-    assert decision.detail["owners"] == ["root"]
+    reason = cluster.internals.journal.about(("ConfigMap", "default", "child"))[-1].reason
+    assert reason.code == "owner_gone"
+    assert reason.facts["owner"] == "root"
 
 
 def test_garbage_costs_nothing_while_nothing_happens(cluster: Cluster):

@@ -158,4 +158,6 @@ def test_events_of_a_terminating_namespace_do_not_stop_anybody(cluster: Cluster)
     cluster.delete("ns", "team")
     cluster.run("1m")
     assert not exists(cluster)
-    assert [decision for decision in cluster.internals.journal if decision.verdict == "SyncFailed"] == []
+    assert [
+        decision for decision in cluster.internals.journal if decision.reason.code in ("sync_failed", "pod_refused")
+    ] == []

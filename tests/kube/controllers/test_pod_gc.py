@@ -66,8 +66,10 @@ def test_pods_of_a_node_that_is_gone_go_after_its_quarantine():
     assert names(cluster) == ["p"]
     cluster.run("4s")
     assert names(cluster) == []
-    decision = cluster.internals.journal.last(("Pod", "default", "p"), component="pod-garbage-collector-controller")
-    assert decision is not None and decision.rule == "the node no longer exists"
+    decision = cluster.internals.journal.about(("Pod", "default", "p"), component="pod-garbage-collector-controller")[
+        -1
+    ]
+    assert decision.reason.code == "node_deleted"
 
 
 def test_a_node_that_comes_back_in_time_keeps_its_pods():

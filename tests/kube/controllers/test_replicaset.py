@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any
 
 import pytest
@@ -132,8 +133,8 @@ def test_more_than_500_pods_come_in_bursts():
     cluster = Cluster.from_config({"nodes": [], "components": ["etcd", "kube-apiserver", "kube-controller-manager"]})
     cluster.create(replica_set(1100))
     assert len(cluster.list("pods")) == 1100
-    bursts = [decision.detail["count"] for decision in cluster.internals.journal if decision.verdict == "CreatePods"]
-    assert bursts == [500, 500, 100]
+    reasons = [decision.reason for decision in cluster.internals.journal if decision.reason.code == "too_few_pods"]
+    assert Counter(reason.facts["active"] for reason in reasons) == {0: 500, 500: 500, 1000: 100}
 
 
 def test_pods_that_are_rejected_make_a_condition_that_goes_again(cluster: Cluster):

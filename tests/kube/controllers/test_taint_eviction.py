@@ -142,7 +142,5 @@ def test_budgets_do_not_protect_from_taints(cluster: Cluster):
 def test_the_journal_names_the_guilty_taint_and_the_field(cluster: Cluster):
     run_pod(cluster)
     taint(cluster, "a=b:NoExecute")
-    decision = cluster.internals.journal.last(("Pod", "default", "p"), component="taint-eviction-controller")
-    assert decision is not None
-    assert (decision.verdict, decision.field) == ("Evicted", "spec.tolerations")
-    assert decision.detail == {"key": "a", "value": "b", "effect": "NoExecute"}
+    reason = cluster.internals.journal.about(("Pod", "default", "p"), component="taint-eviction-controller")[-1].reason
+    assert (reason.code, reason.facts["taints"]) == ("taint_not_tolerated", ["a=b:NoExecute"])

@@ -144,7 +144,9 @@ def test_scaling_back_and_forth_ends_at_the_last_size(sizes: list[int]):
         cluster.run("1s")
     cluster.run("1m")
     assert pods_of(cluster) == (sizes[-1], sizes[-1])
-    assert [decision for decision in cluster.internals.journal if decision.verdict == "SyncFailed"] == []
+    assert [
+        decision for decision in cluster.internals.journal if decision.reason.code in ("sync_failed", "pod_refused")
+    ] == []
 
 
 def busy_cluster() -> Cluster:

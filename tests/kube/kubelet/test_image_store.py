@@ -51,7 +51,7 @@ def test_a_full_disk_loses_the_image_that_no_container_has() -> None:
     assert images(cluster) == ["mongo", "mysql"]
     cluster.run("5m")
     assert images(cluster) == ["mysql"]
-    assert cluster.internals.journal.about(("Node", "", "n1"))[-1].verdict == "ImageRemoved"
+    assert cluster.internals.journal.about(("Node", "", "n1"))[-1].reason.code == "image_removed"
 
 
 @pytest.mark.slow

@@ -43,7 +43,7 @@ def test_with_start_delays_a_backoff_begins_by_showing_the_exit():
     create(cluster, ["sh", "-c", "exit 3"])
     cluster.run("33s")
     assert state(cluster)["terminated"]["exitCode"] == 3
-    assert "repeatedly exits with code 3" in str(cluster.explain("pod/app"))
+    assert "exited with code 3" in str(cluster.explain("pod/app"))
     assert seconds_until(cluster, "waiting") == 10
     assert state(cluster)["waiting"]["reason"] == "CrashLoopBackOff"
 

@@ -134,7 +134,7 @@ def test_a_misspelled_program_is_not_found(cluster: Cluster):
     cluster.kubectl(["run", "script", "--image=busybox:1.36", "--", "sh", "-c", "slep 10; echo $?; sleep 1d"])
     cluster.run("10s")
     headline = cluster.explain("pod/typo").headline
-    assert 'cannot be started: "slep": executable file not found in $PATH' in headline
+    assert '"slep": executable file not found in $PATH' in headline
     assert cluster.kubectl("logs script").stdout == "sh: slep: not found\n127\n"
 
 

@@ -6,6 +6,7 @@ from k8scourse.api import Cluster
 from k8scourse.kube.scheduler.cycle import evaluate
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of
+from k8scourse.simulation.journal import Occasion
 from tests.kube.scheduler.worlds import pod
 
 SECOND = 1_000_000_000
@@ -169,7 +170,8 @@ def test_a_pod_waits_on_its_node_for_a_volume_that_nobody_makes():
     cluster.create(claim("data", storageClassName="fast"))
     cluster.create(plain("p", volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]))
     [note] = cluster.internals.journal.about(("Pod", "default", "p"))
-    assert (note.verdict, note.rule, note.detail) == ("WaitingForVolumes", "n1", ("data",))
+    assert (note.reason.code, note.reason.facts["node"]) == ("awaits_volumes", "n1")
+    assert note.reason.awaits == (("PersistentVolumeClaim", "default", "data"),)
     pod = cluster.get("pod", "p")
     assert "nodeName" not in pod["spec"]
     assert pod["status"]["nominatedNodeName"] == "n1"
@@ -226,19 +228,22 @@ def test_every_decision_can_be_worked_out_again_from_its_revision():
     decisions = [
         decision
         for decision in cluster.internals.journal
-        if decision.component == "kube-scheduler" and decision.verdict in ("Scheduled", "Unschedulable")
+        if decision.occasion is not Occasion.CLOSED and decision.reason.code in ("scheduled", "unschedulable")
     ]
-    assert {decision.verdict for decision in decisions} == {"Scheduled", "Unschedulable"}
+    assert {decision.reason.code for decision in decisions} == {"scheduled", "unschedulable"}
     for decision in decisions:
-        store = cluster.internals.store.at(decision.revision)
+        store = cluster.internals.store.at(decision.reason.facts.get("revision", decision.revision))
         objects = {key: record.value for key, record in store.range("/registry/")}
         snapshot = snapshot_of(value for value in objects.values() if "kind" in value)
-        _, namespace, name = decision.subject
+        _, namespace, name = decision.reason.subject
         outcome = evaluate(pod_info(objects[f"/registry/pods/{namespace}/{name}"]), snapshot)
-        if decision.verdict == "Scheduled":
-            assert (outcome.node, outcome.score) == (decision.detail["node"], decision.detail["score"])
+        if decision.reason.code == "scheduled":
+            assert (outcome.node, outcome.feasible) == (
+                decision.reason.facts["node"],
+                decision.reason.facts["feasible"],
+            )
         else:
-            assert outcome.message == decision.detail["message"]
+            assert outcome.message == decision.reason.facts["message"]
 
 
 def test_a_long_message_is_cut_in_the_event_only():

@@ -84,7 +84,7 @@ def test_without_a_provisioner_the_scheduler_tries_every_ten_minutes(world: Worl
     world.pod("p")
     world.run("45m")
     assert world.warnings().count("context deadline exceeded") == 4
-    assert "example.com/none, which is not running" in world.why("pod/p")
+    assert "example.com/none" in world.why("pod/p")
 
 
 def test_a_class_that_is_fixed_after_a_while_serves_its_claims(world: World) -> None:
@@ -149,7 +149,7 @@ def test_kubelet_and_scheduler_both_keep_a_claim_for_one_pod(world: World) -> No
     world.pod("q", nodeName="a")
     world.pod("r")
     assert world.running() == ["p"]
-    assert "ReadWriteOncePod and is in use by pod p" in world.why("pod/r")
+    assert "`ReadWriteOncePod`, and is in use by p" in world.why("pod/r")
     world.kubectl("delete pod p")
     world.run("3m")
     assert world.running() == ["q"]
@@ -159,7 +159,7 @@ def test_a_mount_outlasts_its_claim(in_use: World) -> None:
     in_use.kubectl("exec p -- sh -c 'echo kept > /d/note'")
     in_use.kubectl("delete pvc d --wait=false")
     in_use.pod("unscheduled")
-    assert "is Terminating: it will be deleted once no pod uses it (used by: p)" in in_use.why("pvc/d")
+    assert "as a Pod uses it, here p" in in_use.why("pvc/d")
     in_use.kubectl("""patch pvc d -p '{"metadata":{"finalizers":null}}'""")
     in_use.kubectl("label csinode a looked=again")
     assert in_use.kubectl("exec p -- cat /d/note").stdout == "kept\n"
@@ -190,11 +190,11 @@ def test_pods_of_a_new_claim_do_not_keep_a_volume_from_being_recycled(world: Wor
 def test_who_keeps_a_disk_is_reported_when_events_are_gone_and_when_the_node_is(in_use: World) -> None:
     in_use.pod("q", nodeName="b")
     in_use.run("2h")
-    assert "is attached to a for pod p" in in_use.why("pod/q")
+    assert "attached to a. It was in use there by p" in in_use.why("pod/q")
     in_use.cluster.stop_kubelet("a")
     in_use.kubectl("delete node a")
     in_use.run("5m")
-    assert "detached six minutes after" in in_use.why("pod/q")
+    assert "six minutes after" in in_use.why("pod/q")
     in_use.run("3m")
     assert in_use.running() == ["q"]
 

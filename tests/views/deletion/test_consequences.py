@@ -58,7 +58,7 @@ def test_background_takes_the_owner_first(web: Cluster):
 def test_foreground_takes_the_owner_last(web: Cluster):
     deletion = what_would_be_deleted(web, "deployment/web", "Foreground")
     assert [kind for kind, *_ in deletion.gone] == ["Pod", "Pod", "ReplicaSet", "Deployment"]
-    assert deletion.steps[-1].reason == "no dependent blocks the deletion any more"
+    assert deletion.steps[-1].reason == "No dependent blocks the deletion any more"
 
 
 def test_orphan_takes_the_owner_alone(web: Cluster):
@@ -95,7 +95,7 @@ def test_pods_of_a_node_go_when_the_pod_garbage_collector_finds_them(web: Cluste
     deletion = what_would_be_deleted(web, "node/n1")
     found = [step for step in deletion.steps if step.by == "pod-garbage-collector-controller"]
     assert [(step.time, step.what, step.reason) for step in found] == [
-        (60 * SECOND, "gone", "the node no longer exists")
+        (60 * SECOND, "gone", "Its node n1 no longer exists")
     ]
 
 

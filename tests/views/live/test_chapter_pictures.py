@@ -148,7 +148,10 @@ def test_an_orphan_is_adopted() -> None:
     ("script", "cause"),
     [
         ("kubectl run db --image=postgres:17; sleep 5", "superuser password"),
-        ("kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 290", "history limits"),
+        (
+            "kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 290",
+            "successfulJobsHistoryLimit",
+        ),
         (
             "kubectl create pdb web --selector=app=web --min-available=1; kubectl drain n1 --timeout=20s",
             "violate the pod's disruption budget",

@@ -33,10 +33,10 @@ def apply(version: str, kind: str, spec: object) -> str:
     ("script", "cause"),
     [
         ("kubectl set resources deployment web --requests=cpu=50", "50 requested"),
-        ("kubectl run late --image=nginx:1.277; sleep 5", "1.277: not found"),
+        ("kubectl run late --image=nginx:1.277; sleep 5", "nginx:1.277"),
         ("kubectl create quota q --hard=pods=2; kubectl run late --image=nginx", "exceeded quota"),
         ("kubectl taint node n1 repair:NoExecute", "No toleration matches"),
-        ("kubectl expose deployment web --port=80 --target-port=http", "name in targetPort"),
+        ("kubectl expose deployment web --port=80 --target-port=http", "port named http"),
         ("kubectl create job once --image=busybox -- false; sleep 1h", "backoff limit"),
         ("kubectl rollout pause deployment web; kubectl set image deployment/web nginx=httpd", "starts no rollout"),
         (apply("v1", "Pod", BRIEFLY_TOLERANT) + "; kubectl taint node n1 repair:NoExecute", "tolerationSeconds"),

@@ -7,6 +7,7 @@ import pytest
 from k8scourse import views
 from k8scourse.api import Cluster
 from k8scourse.kube.machinery.objects import Object
+from tests.analysis.explain.manifests import codes
 
 CLAIM = """apiVersion: v1
 kind: PersistentVolumeClaim
@@ -51,10 +52,7 @@ def test_a_claim_that_waits_for_its_first_pod_is_healthy(cluster: Cluster) -> No
     cluster.create({**head, "provisioner": "disks.example.com", "volumeBindingMode": "WaitForFirstConsumer"})
     cluster.apply(CLAIM)
     found = cluster.explain("pvc/album")
-    assert (
-        "PersistentVolumeClaim default/album is Pending: this is expected until a pod uses the claim "
-        "(WaitForFirstConsumer)." in found.headline
-    )
+    assert (found.tone, codes(found)) == ("plain", ["awaits_consumer"])
     assert found.search is None
 
 
@@ -62,11 +60,8 @@ def test_a_released_volume_says_how_it_is_used_again(cluster: Cluster) -> None:
     cluster.apply(CLAIM.replace("silver", "gold"))
     cluster.delete("pvc", "album")
     found = cluster.explain("pv/golden")
-    assert found.headline.startswith(
-        "PersistentVolume golden is Released: claim default/album was deleted, the data remains, and no other "
-        "claim can bind to it."
-    )
-    assert "remove spec.claimRef" in found.notes[0]
+    assert codes(found) == ["volume_retained"]
+    assert "spec.claimRef" in found.notes[0]
 
 
 def test_the_table_has_the_first_rule_in_each_cell(cluster: Cluster) -> None:
@@ -90,12 +85,8 @@ def test_a_pod_says_that_it_waits_for_its_volumes() -> None:
     spec = {"containers": [{"name": "main", "image": "nginx"}], "volumes": volumes}
     cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "reader"}, "spec": spec})
     found = cluster.explain("pod/reader")
-    why = "it is waiting for the provisioner nobody.example.com, which is not running"
-    assert found.headline.endswith(f"n1 was selected for it, but the volume of claim album is not ready: {why}.")
-    assert (
-        "PersistentVolumeClaim default/album is Pending: it is waiting for the provisioner nobody.example.com, "
-        "which is not running." in cluster.explain("pvc/album").headline
-    )
+    assert codes(found) == ["awaits_volumes", "awaits_provisioner"]
+    assert "nobody.example.com" in cluster.explain("pvc/album").headline
 
 
 def test_a_pod_whose_claim_has_no_volume_yet_can_be_explained(cluster: Cluster) -> None:

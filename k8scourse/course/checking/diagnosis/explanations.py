@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
+from k8scourse.analysis.reasons.links import Finding
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import scalars
 from k8scourse.course.checking.diagnosis.snapshot import Case, inspect_command, shorten
@@ -51,23 +52,29 @@ def explanation(case: Case, corrected: Cluster | None, suspect: str = "") -> Dia
         if problems and not has_waited:
             problems = object_problems(_after_start(case.cluster, obj), obj, has_warnings=has_warnings)
         for problem in problems:
-            if case.expectation.word == "ready_pods" or "are being created" in problem:
+            if case.expectation.word == "ready_pods":
                 continue  # A rollout is in progress.
             if case.hides_faults and not _is_added(case, obj, problem):
                 continue
             if corrected is None or not _persists(corrected, obj, problem):
-                verb = "get" if pod_spec(obj) and "pod" not in problem else "describe"
+                verb = "get" if pod_spec(obj) and not _is_about_pod(problem) else "describe"
                 # Of two objects of one kind, such as the policies at both ends, show the one with the mistake.
                 mistaken = case.stored.get(suspect, obj)
                 shown = mistaken if mistaken["kind"] == obj["kind"] else obj
-                return Diagnosis(sentence(shorten(problem, _MAX_LENGTH)), command=inspect_command(shown, verb))
+                return Diagnosis(sentence(shorten(problem.text, _MAX_LENGTH)), command=inspect_command(shown, verb))
     return None
 
 
-def _persists(corrected: Cluster, obj: Object, problem: str) -> bool:
-    if problem not in object_problems(corrected, obj):
-        return False
-    return problem in object_problems(_after_start(corrected, obj), obj)
+def _persists(corrected: Cluster, obj: Object, problem: Finding) -> bool:
+    return _has_problem(corrected, obj, problem) and _has_problem(_after_start(corrected, obj), obj, problem)
+
+
+def _has_problem(cluster: Cluster, obj: Object, problem: Finding) -> bool:
+    return any(other.identity == problem.identity for other in object_problems(cluster, obj))
+
+
+def _is_about_pod(problem: Finding) -> bool:
+    return any(reason.subject[0] == "Pod" for reason in problem.chain)
 
 
 def _after_start(cluster: Cluster, obj: Object) -> Cluster:
@@ -102,14 +109,14 @@ def _relevant_objects(case: Case, suspect: str, *, has_correction: bool) -> Iter
             yield case.stored[key]
 
 
-def _is_added(case: Case, obj: Object, problem: str) -> bool:
+def _is_added(case: Case, obj: Object, problem: Finding) -> bool:
     """Return whether the learner caused a problem, and did not merely uncover the next planted fault."""
     for written in case.objects.values():
         if written.given is None and written.latest["metadata"].get("uid") == obj["metadata"]["uid"]:
             return True
-    if problem in object_problems(case.runner.work.checkpoint.evidence.before, obj):
+    if _has_problem(case.runner.work.checkpoint.evidence.before, obj, problem):
         return False
-    words = {word.rstrip(".:") for word in re.findall(r"[\w./:-]+", problem)}
+    words = problem.values
     for key, written in case.objects.items():
         solved = case.reference.objects.get(key) if case.reference else None
         known = [value for _, value in scalars([written.given, solved and solved.obj])]

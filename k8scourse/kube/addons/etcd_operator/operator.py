@@ -14,6 +14,7 @@ from k8scourse.kube.client.informers import Key
 from k8scourse.kube.client.workqueue import SECOND, Controller
 from k8scourse.kube.etcd.errors import EtcdError
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.timestamps import format_time
 
 GROUP = "operator.etcd.io"
@@ -28,6 +29,7 @@ class EtcdOperator(Controller):
 
     name = "etcd-operator"
     user = "system:serviceaccount:etcd-operator-system:etcd-operator-controller-manager"
+    kind = "EtcdCluster"
     resource = CLUSTERS
 
     def __init__(self, context: ComponentContext) -> None:
@@ -77,7 +79,7 @@ class EtcdOperator(Controller):
         try:
             done = self._step(cluster, group, replicas, pods)
         except EtcdError as refused:  # for example, too few members are running
-            self._record_decision(cluster, "Waiting", refused.message)
+            self.wait(reason_for(cluster, Code.MEMBER_CHANGE_REFUSED, error=refused.message))
             return False
         if not done:
             group.cooldown_until = self.engine.now + REQUEUE
@@ -88,34 +90,30 @@ class EtcdOperator(Controller):
         etcd, size = group.etcd, cluster["spec"]["size"]
         for member in group.lost_members(pods):
             group.remove(member)
-            self._record_decision(cluster, "Removed", f"{member.name}: its disk is empty")
+            self.note(reason_for(cluster, Code.MEMBER_CHANGED, action="removed", member=member.name))
             return False
         for member in group.learners:
             if etcd.status(member.number) is None:
                 return False  # its pod has not started yet
             etcd.promote_member(member.number)
-            self._record_decision(cluster, "Promoted", f"{member.name} has caught up and is now a voting member")
+            self.note(reason_for(cluster, Code.MEMBER_CHANGED, action="promoted", member=member.name))
             return False
         urls = {url for member in etcd.members.values() for url in member.peer_urls}
         desired = [_peer_url(cluster, ordinal) for ordinal in range(max(replicas, min(size, replicas + 1)))]
         missing = [url for url in desired if url not in urls]
         if missing:
             etcd.add_member(missing[:1], learner=True)
-            self._record_decision(cluster, "Added", f"a learner at {missing[0]}")
+            self.note(reason_for(cluster, Code.MEMBER_CHANGED, action="added", member=missing[0]))
             if len(etcd.members) > replicas:
                 self._scale(cluster, replicas + 1)
             return False
         if replicas > size:
             last = _peer_url(cluster, replicas - 1)
             group.remove(next(member for member in etcd.members.values() if last in member.peer_urls))
-            self._record_decision(cluster, "Removed", f"{last}: the desired size is {size}")
+            self.note(reason_for(cluster, Code.MEMBER_CHANGED, action="removed", member=last))
             self._scale(cluster, replicas - 1)
             return False
         return etcd.is_available and all(etcd.status(number) is not None for number in etcd.members)
-
-    def _record_decision(self, cluster: Object, verdict: str, detail: str) -> None:
-        subject = ("EtcdCluster", cluster["metadata"]["namespace"], cluster["metadata"]["name"])
-        self.decide(subject, verdict, "spec.size", detail=detail)
 
     # Owned objects
 

@@ -8,14 +8,17 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Mapping, Sequence
 
+from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.project_images import GATEWAY_PROXY, container_with_image
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.timestamps import format_time
 from k8scourse.kube.networking.gateway import attachment
 from k8scourse.kube.networking.gateway.attachment import CONTROLLER, GROUP, Problem
 from k8scourse.kube.networking.objects import GATEWAY_CLASSES, GATEWAY_RESOURCES, GATEWAYS, HTTP_ROUTES
+from k8scourse.simulation.journal import Reason
 
 _ADDRESS_POOL = ipaddress.ip_network("192.0.2.0/24")
 """A documentation range (RFC 5737), which stands for the addresses of a cloud provider's load balancers."""
@@ -29,6 +32,11 @@ class GatewayController(Controller):
     name = "gateway-controller"
     user = "system:serviceaccount:gateway-system:gateway-proxy"
     resource = GATEWAYS
+
+    def __init__(self, context: ComponentContext) -> None:
+        super().__init__(context)
+        self._problems: list[Reason] = []
+        """The reasons for the false conditions of the object whose status is being computed."""
 
     def start(self) -> None:
         """Watch everything that a condition depends on."""
@@ -72,6 +80,8 @@ class GatewayController(Controller):
     def _write(self, resource: str, obj: Object, status: Object) -> None:
         if status != _status(obj):
             self.client.update_status(resource, {**obj, "status": status})
+        self.set_open(subject_of(obj), *self._problems)
+        self._problems = []
 
     def _conditions(self, obj: Object, previous: Object, problems: Mapping[str, Problem | None]) -> list[Object]:
         """Return one condition for each type, which keeps the time in *previous* unless its status has changed."""
@@ -80,6 +90,9 @@ class GatewayController(Controller):
         for name, problem in problems.items():
             status = str(problem is None)
             reason, message = problem or (name, "")
+            if problem and not any(known.facts["error"] == message for known in self._problems):
+                code = Code.GATEWAY_REJECTS if name != "ResolvedRefs" else Code.GATEWAY_CANNOT_RESOLVE
+                self._problems.append(reason_for(obj, code, condition=name, reason=reason, error=message))
             conditions.append(
                 {
                     "lastTransitionTime": since.get((name, status)) or format_time(self.engine.now),

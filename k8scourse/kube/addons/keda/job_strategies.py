@@ -56,7 +56,8 @@ class JobScalingDecision(NamedTuple):
     """The number of Jobs to create and the formula that produced it."""
 
     jobs: int
-    rule: str
+    formula: str
+    strategy: str = ""
 
 
 def jobs_to_create(spec: Object, desired: Demand, running: int, pending: int) -> JobScalingDecision:
@@ -66,7 +67,7 @@ def jobs_to_create(spec: Object, desired: Demand, running: int, pending: int) ->
     """
     minimum, maximum = bounds(spec)
     if running < minimum:
-        return JobScalingDecision(minimum - running, f"minReplicaCount {minimum} - {running} unfinished")
+        return JobScalingDecision(minimum - running, f"minReplicaCount {minimum} − {running} unfinished")
     strategy = spec.get("scalingStrategy") or {}
     beyond = running - minimum
     scale_to = desired.queue
@@ -78,22 +79,23 @@ def jobs_to_create(spec: Object, desired: Demand, running: int, pending: int) ->
         deduction = strategy.get("customScalingQueueLengthDeduction") or 0
         share = int(beyond * percentage)
         allowed = min(desired.jobs - deduction - share, maximum)
-        rule = f"custom: {desired.jobs} desired - {deduction} - {share} for {beyond} unfinished"
+        formula = f"{desired.jobs} desired − {deduction} − {share} for {beyond} unfinished"
     elif kind == "accurate":
         is_full = desired.jobs + beyond - pending > maximum
         allowed = maximum - beyond if is_full else desired.jobs - pending
-        rule = (
-            f"accurate: {maximum} at most - {beyond} unfinished"
+        formula = (
+            f"{maximum} at most − {beyond} unfinished"
             if is_full
-            else f"accurate: {desired.jobs} desired - {pending} pending"
+            else f"{desired.jobs} desired − {pending} not yet started"
         )
     elif kind == "eager":
         allowed, scale_to = min(maximum - beyond - pending, desired.jobs), maximum
-        rule = f"eager: {desired.jobs} desired, {maximum} at most - {beyond} unfinished - {pending} pending"
+        formula = f"{desired.jobs} desired, {maximum} at most − {beyond} unfinished − {pending} not yet started"
     else:
         allowed = desired.jobs - beyond
-        rule = f"default: {desired.jobs} desired - {beyond} unfinished"
-    return JobScalingDecision(max(min(scale_to, max(allowed, 0)), 0), rule)
+        kind = "default"
+        formula = f"{desired.jobs} desired − {beyond} unfinished"
+    return JobScalingDecision(max(min(scale_to, max(allowed, 0)), 0), formula, kind)
 
 
 def _number(text: str) -> float | None:

@@ -23,9 +23,12 @@ from k8scourse.kube.addons.keda.scaled_objects import trigger_summary_fields
 from k8scourse.kube.addons.keda.scalers import ScalerError, read
 from k8scourse.kube.addons.keda.scaling_controller import FINALIZER, CheckFailedError, ScalingController
 from k8scourse.kube.client.informers import Key
+from k8scourse.kube.component_helpers.queues import reading_facts, reads_queue
 from k8scourse.kube.machinery.copying import copy_json
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.simulation.journal import Reason
 
 JOBS = "jobs.batch"
 OWNER = "scaledjob.keda.sh/name"
@@ -146,37 +149,40 @@ class ScaledJobController(ScalingController):
             self._reconcile_scaled_job(key, obj)
             return
         minimum, maximum = bounds(obj["spec"])
-        metrics, active, names, has_error = self._read_triggers(key, obj)
+        metrics, active, names, errors = self._read_triggers(key, obj)
         calculation = (obj["spec"].get("scalingStrategy") or {}).get("multipleScalersCalculation", "max")
         desired = demand(metrics, calculation, minimum, maximum)
         unfinished = [job for job in self.jobs_of(key) if not _finished_condition(job)]
         pending = sum(not self._has_started(obj, job) for job in unfinished)
         count = jobs_to_create(obj["spec"], desired, len(unfinished), pending)
-        if desired.is_active and count.jobs:
-            self._create(obj, count.jobs)
-        self.decide((self.kind, *key), "Created", count.rule, None, JobPoll(desired, len(unfinished), pending, count))
-        self._report(key, obj, desired, active, names, has_error=has_error)
+        reason = _poll_reason(obj, JobPoll(desired, len(unfinished), pending, count))
+        if reason.code == Code.JOBS_FOR_QUEUE:
+            with self.because(reason):
+                self._create(obj, count.jobs)
+        failures = [reason_for(obj, Code.TRIGGER_FAILS, error=error) for error in errors[:1]]
+        self.set_open(reason.subject, *failures, *([] if reason.code == Code.JOBS_FOR_QUEUE else [reason]))
+        self._report(key, obj, desired, active, names, has_error=bool(errors))
         self._clean_up(key, obj)
 
-    def _read_triggers(self, key: Key, obj: Object) -> tuple[list[TriggerMetric], list[str], list[str], bool]:
-        """Return the trigger metrics, the active metric names, all metric names, and whether any trigger failed."""
+    def _read_triggers(self, key: Key, obj: Object) -> tuple[list[TriggerMetric], list[str], list[str], list[str]]:
+        """Return the trigger metrics, the active metric names, all metric names, and the errors of triggers."""
         try:
             scalers = [scaler for scaler in self.scalers_of(key, obj) if scaler.metric]
-        except ScalerError:
-            return [], [], [], True
+        except ScalerError as error:
+            return [], [], [], [str(error)]
         metrics: list[TriggerMetric] = []
         active: list[str] = []
-        has_error = False
+        errors: list[str] = []
         for scaler in scalers:
             try:
                 value, is_active = read(scaler, (self.kind, *key), self.scaler_context)
             except ScalerError as error:
                 self.record_event(obj, "KEDAScalerFailed", str(error), warning=True)
-                has_error = True
+                errors.append(str(error))
                 continue
             metrics.append(TriggerMetric(value, scaler.target / 1000, is_active))
             active += [scaler.metric] if is_active else []
-        return metrics, active, [scaler.metric for scaler in scalers], has_error
+        return metrics, active, [scaler.metric for scaler in scalers], errors
 
     def _has_started(self, obj: Object, job: Object) -> bool:
         """Return whether a pod of the Job has started, or meets all pendingPodConditions if they are set."""
@@ -265,3 +271,17 @@ def _finished_condition(job: Object) -> str:
     conditions = (job.get("status") or {}).get("conditions") or ()
     ends = (one["type"] for one in conditions if one["type"] in ("Complete", "Failed") and one["status"] == "True")
     return next(ends, "")
+
+
+def _poll_reason(obj: Object, poll: JobPoll) -> Reason:
+    count = poll.created
+    if poll.demand.is_active and count.jobs:
+        code = Code.JOBS_FOR_QUEUE
+    elif poll.running and not poll.demand.queue and reads_queue(obj):
+        code = Code.JOBS_FINISHING
+    else:
+        code = Code.ENOUGH_JOBS if poll.demand.is_active else Code.NO_WORK
+    formulas = {"formula": count.formula, "plain_formula": "" if count.strategy else count.formula}
+    return reason_for(
+        obj, code, poll=poll, strategy=count.strategy, **formulas, **reading_facts(poll.demand.queue, obj)
+    )

@@ -35,12 +35,14 @@ from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.component_helpers.project_images import KEDA_METRICS_SERVER
+from k8scourse.kube.component_helpers.queues import reading_facts
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError, failure, service_unavailable
 from k8scourse.kube.machinery.timestamps import format_time, parse_time
-from k8scourse.simulation.journal import Decision
+from k8scourse.simulation.journal import Decision, Occasion, Reason
 
 SECOND = 1_000_000_000
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
@@ -53,8 +55,7 @@ INACTIVE = ("ScalerNotActive", "Scaling is not performed because triggers are no
 COOLING = ("ScalerCooldown", "Scaler cooling down because triggers are not active")
 FALLS_BACK = ("FallbackExists", "At least one trigger is falling back on this scaled object")
 NO_FALLBACK = ("NoFallbackFound", "No fallbacks are active on this scaled object")
-AUTOSCALER_DECIDES = "a trigger is active and the target has replicas: the HPA controls the replica count"
-NOTHING_TO_DO = "no trigger is active, and KEDA has nothing to scale down"
+_SETTLED = (Code.HPA_IN_CONTROL, Code.NOTHING_TO_SCALE, Code.BELOW_ACTIVATION)
 _IGNORED_KINDS = frozenset({"Event", "Endpoints", "EndpointSlice", "Lease"})
 """Kinds whose changes cannot affect a target or its triggers."""
 BAD_TARGET = "ScaledObject doesn't have correct scaleTargetRef specification"
@@ -67,10 +68,14 @@ class Poll(NamedTuple):
     """The replica count before the poll."""
     decided: int
     is_active: bool
-    rule: str
+    reason: Reason
     metrics: tuple[TriggerReading, ...] = ()
     last_active: str = ""
     cooldown: int = COOLDOWN
+
+    def as_reason(self) -> Reason:
+        """Return its reason, with the whole poll among the facts."""
+        return self.reason._replace(facts={**self.reason.facts, "poll": self})
 
 
 class TriggerState(NamedTuple):
@@ -150,7 +155,7 @@ class ScaledObjectController(ScalingController):
         last = self._catch_up_active_time(key)
         if last is not None and format_time(last) != self._polls[key].last_active:
             poll = self._polls[key] = self._polls[key]._replace(last_active=format_time(last))
-            decision = Decision(last, 0, self.name, (self.kind, *key), "Kept", poll.rule, None, poll)
+            decision = Decision(last, self.engine.revision, self.name, poll.as_reason(), Occasion.CHANGED)
             self.engine.journal.record(decision)
         super().wake(key)
 
@@ -165,7 +170,7 @@ class ScaledObjectController(ScalingController):
     def is_settled(self, key: Key) -> bool:
         """Return whether further polls would have the same result until something else changes."""
         poll = self._polls.get(key)
-        if poll is None or poll.rule not in (AUTOSCALER_DECIDES, NOTHING_TO_DO) or self.context.measurements.moving:
+        if poll is None or poll.reason.code not in _SETTLED or self.context.measurements.moving:
             return False
         obj = self.current(key) or {}
         is_simple = not any(one.error or one.falls_back for one in poll.metrics)
@@ -391,7 +396,7 @@ class ScaledObjectController(ScalingController):
             try:
                 self._write_scale(self._target(obj)[1], original)
             except (ApiError, CheckFailedError) as error:
-                self.decide((self.kind, *key), "NotRestored", str(error), "spec.advanced.restoreToOriginalReplicaCount")
+                self.note(reason_for(obj, Code.SYNC_FAILED, error=str(error)))
         self.write(self.current(key) or obj, finalizers=[one for one in finalizers if one != FINALIZER])
         self.update_authentication_status(key, obj, "scaledobjects", remove=True)
         self.record_event(obj, "ScaledObjectDeleted", "ScaledObject was deleted", warning=True)
@@ -491,8 +496,9 @@ class ScaledObjectController(ScalingController):
         fell_back = rules.condition_status(obj, "Fallback") == "True"
         try:
             state = self.state(key, obj)
-        except ScalerError:
-            return  # Already reported in an event.
+        except ScalerError as error:
+            self.set_open(subject_of(obj), reason_for(obj, Code.TRIGGER_FAILS, error=str(error)))
+            return
         obj = self.current(key) or obj
         falls_back = any(one.falls_back for one in state.measured)
         if falls_back and not fell_back:
@@ -502,15 +508,14 @@ class ScaledObjectController(ScalingController):
         _ScaleExecutor(self, key, self.as_read(obj), state).execute()
 
     def record_poll(self, key: Key, poll: Poll) -> None:
-        """Record a poll in the journal unless it equals the previous one."""
-        if self._polls.get(key) != poll:
-            self._polls[key] = poll
-            verdict = "Scaled" if poll.decided != poll.replicas else "Kept"
-            self.decide((self.kind, *key), verdict, poll.rule, None, poll)
+        """Remember a poll, and state its reason."""
+        self._polls[key] = poll
+        self.set_open((self.kind, *key), poll.as_reason())
 
-    def scale_to(self, obj: Object, replicas: int) -> int:
+    def scale_to(self, obj: Object, replicas: int, reason: Reason) -> int:
         """Set the target's replica count and return the previous count. Raises ApiError."""
-        return self._write_scale(self._target(obj)[1], replicas)
+        with self.because(reason):
+            return self._write_scale(self._target(obj)[1], replicas)
 
     def replicas_of(self, obj: Object) -> int:
         """Return the target's replica count. Raises ApiError."""
@@ -592,7 +597,7 @@ class _ScaleExecutor:
             return
         is_forced = rules.is_enabled(self._obj, rules.FORCED)
         is_active = self._state.is_active or is_forced
-        rule = self._handle_active(replicas, is_forced=is_forced) if is_active else self._handle_inactive(replicas)
+        reason = self._handle_active(replicas, is_forced=is_forced) if is_active else self._handle_inactive(replicas)
         self._mirror_autoscaler()
         names, last = status.get("externalMetricNames") or [], status.get("lastActiveTime", "")
         if self._is_active_now:
@@ -608,31 +613,41 @@ class _ScaleExecutor:
             )
         cooldown = self._spec.get("cooldownPeriod", COOLDOWN)
         controller.record_poll(
-            self._key, Poll(replicas, self._decided, is_active, rule, self._state.measured, last, cooldown)
+            self._key, Poll(replicas, self._decided, is_active, reason, self._state.measured, last, cooldown)
         )
 
-    def _handle_active(self, replicas: int, *, is_forced: bool) -> str:
+    def _reason(self, code: Code, **facts: Any) -> Reason:
+        measured = self._state.measured
+        value = measured[0].value if len(measured) == 1 and not measured[0].falls_back else None
+        target = self._spec["scaleTargetRef"]["name"]
+        return reason_for(self._obj, code, target=target, **reading_facts(value, self._obj), **facts)
+
+    def _trigger_failure(self) -> Reason:
+        return self._reason(Code.TRIGGER_FAILS, error=next(one.error for one in self._state.measured if one.error))
+
+    def _handle_active(self, replicas: int, *, is_forced: bool) -> Reason:
         self._set_condition("Active", "True", "ScalerActive", FORCED if is_forced else ACTIVE)
         lowest = rules.min_replicas(self._spec)
         if replicas == 0 or (self._spec.get("idleReplicaCount") is not None and replicas < lowest):
             if rules.is_enabled(self._obj, rules.PAUSED_OUT):
-                return "scaling out is paused"
+                return self._reason(Code.DIRECTION_PAUSED, direction="out")
             cause = (
                 "caused by forced activation annotation"
                 if is_forced
                 else f"triggered by {';'.join(self._state.active)}"
             )
-            if self._write(replicas, max(lowest, 1), "Scaled", "KEDAScaleTargetActivated", f", {cause}"):
+            reason = self._reason(Code.ACTIVATED)
+            if self._write(replicas, max(lowest, 1), reason, "Scaled", "KEDAScaleTargetActivated", f", {cause}"):
                 self._is_active_now = True
-            return "a trigger is active: KEDA starts the first replicas, and then the HPA takes over"
+            return reason
         if self._state.has_error:
             text = "Some triggers defined in ScaledObject are not working correctly"
             self._set_condition("Ready", "Unknown", "PartialTriggerError", text)
-            return "a trigger is active, but another is failing"
+            return self._trigger_failure()
         self._is_active_now = True
-        return AUTOSCALER_DECIDES
+        return self._reason(Code.HPA_IN_CONTROL)
 
-    def _handle_inactive(self, replicas: int) -> str:
+    def _handle_inactive(self, replicas: int) -> Reason:
         self._set_condition("Active", "False", *INACTIVE)
         standby, idle, lowest = (
             self._spec.get("fallback"),
@@ -640,23 +655,27 @@ class _ScaleExecutor:
             rules.min_replicas(self._spec),
         )
         if self._state.has_error and standby and standby["replicas"] != 0:
-            return "a trigger is failing: waiting for the fallback"
+            return self._trigger_failure()
         if self._state.has_error and not standby:
             text = "Triggers defined in ScaledObject are not working correctly"
             self._set_condition("Ready", "False", "TriggerError", text)
-            return "a trigger is failing and none is active: the replica count is unchanged"
+            return self._trigger_failure()
         if (idle is not None and replicas > idle) or (replicas > 0 and lowest == 0):
             return self._to_zero_or_idle(replicas, lowest if idle is None else idle)
         if idle is None and replicas < lowest:
-            self._controller.scale_to(self._obj, lowest)
+            reason = self._reason(Code.BELOW_MINIMUM)
+            self._controller.scale_to(self._obj, lowest, reason)
             self._decided = lowest
-            return "fewer pods than minReplicaCount"
-        return NOTHING_TO_DO
+            return reason
+        if self._state.has_error:
+            return self._trigger_failure()
+        is_held_at_zero = not replicas and any(reading.value for reading in self._state.measured)
+        return self._reason(Code.BELOW_ACTIVATION if is_held_at_zero else Code.NOTHING_TO_SCALE)
 
-    def _to_zero_or_idle(self, replicas: int, desired: int) -> str:
+    def _to_zero_or_idle(self, replicas: int, desired: int) -> Reason:
         """Scale directly to zero or idleReplicaCount after the cooldown. HPA rate limits do not apply."""
         if rules.is_enabled(self._obj, rules.PAUSED_IN):
-            return "scaling in is paused"
+            return self._reason(Code.DIRECTION_PAUSED, direction="in")
         last = self._status.get("lastActiveTime")
         since = parse_time(last or self._obj["metadata"]["creationTimestamp"])
         field, default = ("cooldownPeriod", COOLDOWN) if last else ("initialCooldownPeriod", 0)
@@ -666,16 +685,17 @@ class _ScaleExecutor:
         # no virtual time has passed.
         if since + period > now or (last and since + period == now):
             self._set_condition("Active", "False", *COOLING)
-            return f"{field} has not elapsed"
-        self._write(replicas, desired, "Deactivated", "KEDAScaleTargetDeactivated")
-        return f"no trigger was active for {field}"
+            return self._reason(Code.COOLING_DOWN, period=field, cooldown=period // SECOND)
+        reason = self._reason(Code.DEACTIVATED if last else Code.NEVER_ACTIVE, cooldown=period // SECOND)
+        self._write(replicas, desired, reason, "Deactivated", "KEDAScaleTargetDeactivated")
+        return reason
 
-    def _write(self, before: int, after: int, action: str, reason: str, suffix: str = "") -> bool:
+    def _write(self, before: int, after: int, why: Reason, action: str, reason: str, suffix: str = "") -> bool:
         """Set the replica count and emit an event. Return whether the update succeeded."""
         about = f"{self._status.get('scaleTargetKind', '')} {self._key[0]}/{self._spec['scaleTargetRef']['name']}"
         message = f"{about} from {before} to {after}"
         try:
-            self._controller.scale_to(self._obj, after)
+            self._controller.scale_to(self._obj, after, why)
         except ApiError:
             verb = "deactivate" if after < before else "scale"
             word = "Deactivation" if after < before else "Activation"

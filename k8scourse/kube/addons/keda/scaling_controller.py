@@ -20,6 +20,7 @@ from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
 from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of
 from k8scourse.kube.machinery.status import ApiError, internal_error
 from k8scourse.kube.machinery.timestamps import format_time
 
@@ -78,7 +79,6 @@ class ScalingController(Controller):
 
     user = USER
     reporter = "keda-operator"
-    kind: ClassVar[str]
     path: ClassVar[str]
     """The resource name in plural.version.group form."""
     watched_annotations: ClassVar[tuple[str, ...]] = ()
@@ -159,7 +159,17 @@ class ScalingController(Controller):
             with self.batch_status_updates(key):
                 self.reconcile(key, obj)
         except CheckFailedError as error:
+            self.wait(reason_for(obj, Code.SCALER_REJECTED, error=str(error)))
             raise internal_error(str(error)) from error
+        # The reason from the latest poll still applies.
+        for reason in self.engine.journal.open_reasons(subject_of(obj), self.engine.now, component=self.name):
+            if reason.code not in (Code.SCALER_REJECTED, Code.SYNC_FAILED):
+                self.wait(reason)
+
+    def sync_failed(self, key: Key, error: ApiError) -> None:
+        """Give the API server's error as the reason, unless KEDA's own check has failed."""
+        if not isinstance(error.__cause__, CheckFailedError):
+            super().sync_failed(key, error)
 
     def reconcile(self, key: Key, obj: Object) -> None:
         """Reconcile one object. Raises CheckFailedError or ApiError."""
@@ -373,7 +383,7 @@ class ScalingController(Controller):
             with self.batch_status_updates(key):
                 self.check(key, obj)
         except ApiError as error:
-            self.decide((self.kind, *key), "PollFailed", error.message)
+            self.set_open(subject_of(obj), reason_for(obj, Code.SYNC_FAILED, error=error.message))
 
     def check(self, key: Key, obj: Object) -> None:
         """Run one poll (checkScalers). Raises ApiError."""

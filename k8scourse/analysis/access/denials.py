@@ -1,0 +1,47 @@
+"""The reason for a request that RBAC forbids.
+
+RBAC has no rule that denies, so there is no deciding branch. Each reason is tested instead: the authorizer allows a
+request that differs in just that part.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from k8scourse.analysis.access.subjects import is_default
+from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
+from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.simulation.journal import Reason
+
+_VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
+
+
+def denial_reason(check: AccessCheck) -> Reason:
+    """Return why no rule matches the request in *check*."""
+    info = check.info
+
+    def is_allowed(**changes: str) -> bool:
+        return find_grant(check.policy, check.user, replace(info, **changes)) is not None
+
+    def reason(code: Code, **facts: object) -> Reason:
+        return Reason(code, ("User", "", check.user.name), {"resource": info.resource, "verb": info.verb, **facts})
+
+    grants = []
+    for grant in check.policy.grants(check.user):
+        if not (is_default(grant.binding) or grant.binding["metadata"]["name"].startswith(("system:", "kubeadm:"))):
+            grants.append(grant)
+    for names in (rule.get("resourceNames") for grant in grants for rule in grant.rules):
+        if names and is_allowed(name=names[0]):
+            return reason(Code.NAME_NOT_COVERED if info.name else Code.REQUEST_HAS_NO_NAME, names=names)
+    if info.group and is_allowed(group=""):
+        return reason(Code.GROUP_NOT_COVERED, group=info.group)
+    if verbs := [verb for verb in _VERBS if is_allowed(verb=verb)]:
+        return reason(Code.VERB_NOT_COVERED, verbs=verbs)
+    if info.subresource and is_allowed(subresource="", verb="get"):
+        return reason(Code.SUBRESOURCE_NOT_COVERED)
+    for grant in grants:
+        if grant.namespace and is_allowed(namespace=grant.namespace):
+            return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, namespace=grant.namespace)
+        if grant.role is None:
+            return reason_for(grant.binding, Code.ROLE_MISSING)
+    return reason(Code.NO_RULE_MATCHES if grants else Code.NO_BINDING)

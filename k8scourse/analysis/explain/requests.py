@@ -1,0 +1,160 @@
+"""Traces requests to an object. Whatever `explain` says about traffic, including "healthy", comes from here."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from http import HTTPStatus
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis import traffic
+from k8scourse.analysis.reasons.links import Finding, follow
+from k8scourse.analysis.reasons.words import Severity, enumeration
+from k8scourse.analysis.snapshot import workload_name
+from k8scourse.kube.component_helpers.http_messages import HttpRequest
+from k8scourse.kube.component_helpers.pod_status import is_pod_ready
+from k8scourse.kube.component_helpers.services import HEADLESS
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, subject_of
+from k8scourse.kube.networking.addresses import address_of, key_of
+from k8scourse.kube.networking.request import OUTSIDE
+from k8scourse.kube.networking.request_trace import RequestTrace
+from k8scourse.kube.networking.service_routing import targets_of, usable
+from k8scourse.simulation.journal import Reason
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_MAX_ATTEMPTS = 12
+_MAX_CLIENTS = 20
+_DEPEND_ON_CLIENT = (Code.POLICY_DROPS, Code.REQUEST_STOPPED)
+
+
+def service_findings(cluster: BaseCluster, service: Object) -> Iterator[Finding]:
+    """Yield why requests to a Service fail: those of the visitors, and one for each port and endpoint."""
+    _, namespace, name = subject = subject_of(service)
+    visits = [visit for visit in cluster.view.visits(cluster.now) if "/".join(subject) in visit.path]
+    yield from _findings(cluster, (visit.why for visit in visits))
+    if service["spec"]["type"] == "ExternalName":
+        yield from _findings(cluster, [cluster.view.trace(f"dns://{name}.{namespace}.svc.cluster.local").why])
+        return
+    for port in service["spec"].get("ports") or ():
+        if port["protocol"] == "TCP":
+            yield from _port_findings(cluster, service, port)
+
+
+def _port_findings(cluster: BaseCluster, service: Object, port: Object) -> Iterator[Finding]:
+    targets = usable(targets_of(cluster.view.informers, service, port))[:_MAX_ATTEMPTS]
+    if service["spec"]["clusterIP"] == HEADLESS:
+        addresses = [_join(target.address, target.port) for target in targets]
+    else:
+        addresses = [_join(service["spec"]["clusterIP"], port["port"])] * max(len(targets), 1)
+    backends = {"/".join(target.pod) for target in targets if target.pod}
+    results: dict[str, list[Reason | None]] = {}
+    for client in _clients(cluster, service, backends):
+        results[client] = [_connect(cluster, address, client, attempt) for attempt, address in enumerate(addresses)]
+    stopped = {client: whys[0] for client, whys in results.items() if whys and all(map(_depends_on_client, whys))}
+    passing = [client for client in results if client not in stopped]
+    if passing:
+        yield from _findings(cluster, results[passing[0]])
+    answered = [client for client in passing if _is_own(client)]
+    refused = [client for client in stopped if _is_own(client)]
+    if not passing:
+        lead, shown = "No client can connect.", ["", *refused[:1]]
+    else:
+        lead = f"{enumeration(refused)} cannot connect to the Service {service['metadata']['name']}." if refused else ""
+        lead, shown = lead + (f" {enumeration(answered)} can." if answered else ""), refused[:2]
+    # Keeping some clients out is what a policy is for, so that is only a remark.
+    severity = Severity.NORMAL if answered else Severity.WARNING
+    for why in filter(None, map(stopped.get, shown)):
+        yield follow(cluster, why)._replace(severity=severity, lead=lead)
+    node = cluster.view.informers.get("nodes", targets[0].node) if targets and port.get("nodePort") else None
+    why = cluster.view.trace(f"tcp://{address_of(node)}:{port['nodePort']}", OUTSIDE).why if node else None
+    if why and why.code == Code.POLICY_DROPS:
+        yield follow(cluster, why)._replace(severity=Severity.WARNING, lead="External clients cannot connect.")
+
+
+def _is_own(client: str) -> bool:
+    """Return whether a client is one of the application's Pods."""
+    return bool(client) and not client.startswith("kube-")
+
+
+def _clients(cluster: BaseCluster, service: Object, backends: set[str]) -> list[str]:
+    """Return a Pod of each workload if it matters who connects, and then "" for a client that is no Pod."""
+    is_local = service["spec"].get("internalTrafficPolicy") == "Local"
+    clients = {}
+    for pod in cluster.view.informers.list("pods") if cluster.view.network.policies or is_local else ():
+        is_running = any("running" in status["state"] for status in pod["status"].get("containerStatuses", ()))
+        is_other = is_local or key_of(pod) not in backends
+        if is_running and is_other and pod["status"].get("podIP") and not pod["spec"].get("hostNetwork"):
+            clients.setdefault((pod["metadata"]["namespace"], workload_name(pod)), key_of(pod))
+    return [*sorted(clients.values(), key=_is_own, reverse=True)[:_MAX_CLIENTS], ""]
+
+
+def _join(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
+
+
+def _connect(cluster: BaseCluster, address: str, client: str, attempt: int) -> Reason | None:
+    """Return why a connection fails, or why the application behind it responds with a server error."""
+    if why := cluster.view.trace(f"tcp://{address}", client, attempt).why:
+        return why
+    response = cluster.view.trace(f"http://{address}", client, attempt).response
+    return response.why if response else None
+
+
+def _depends_on_client(why: Reason | None) -> bool:
+    return why is not None and why.code in _DEPEND_ON_CLIENT
+
+
+def ingress_findings(cluster: BaseCluster, ingress: Object) -> Iterator[Finding]:
+    """Yield why requests for the paths of an Ingress fail."""
+    spec = ingress["spec"]
+    secured = {host for entry in spec.get("tls") or () for host in entry.get("hosts") or ()}
+    urls = ["http://example.com/"] if spec.get("defaultBackend") else []
+    for rule in spec.get("rules") or ():
+        host = rule.get("host") or "example.com"
+        for path in (rule.get("http") or {}).get("paths") or ():
+            urls.append(
+                f"{'https' if host in secured else 'http'}://{host.replace('*', 'www')}{path.get('path') or '/'}"
+            )
+    for url in urls:
+        yield from _from_outside(
+            cluster, url, [cluster.view.trace(url, OUTSIDE, turn) for turn in range(_MAX_ATTEMPTS)]
+        )
+
+
+def route_findings(cluster: BaseCluster, route: Object) -> Iterator[Finding]:
+    """Yield why requests for the matches of an HTTPRoute fail."""
+    for probe in traffic.probes_of(cluster, route)[: traffic.MAX_PROBES]:
+        yield from _from_outside(cluster, probe.url, traffic.send(cluster, probe))
+
+
+def _from_outside(cluster: BaseCluster, url: str, traces: list[RequestTrace]) -> Iterator[Finding]:
+    failed = [trace for trace in traces if trace.why and (trace.server or (trace.code or 500) >= 500)]
+    if failed and (why := (trace := failed[0]).why):
+        finding = follow(cluster, why)
+        share = "Requests" if len(failed) == len(traces) else f"{len(failed)} of {len(traces)} requests"
+        result = f"get status {trace.code}" if trace.code else "fail"
+        is_client_error = (trace.code or 500) < HTTPStatus.INTERNAL_SERVER_ERROR
+        severity = Severity.WARNING if is_client_error else Severity.ERROR
+        yield finding._replace(severity=severity, lead=f"{share} for {url} {result}.")
+
+
+def application_findings(cluster: BaseCluster, pods: Iterable[Object]) -> Iterator[Finding]:
+    """Yield why the first application that fails although its Pod is ready does so. No status shows this."""
+    kubelet = cluster.view.find_component(Kubelet)
+    if kubelet is None:
+        return
+    for pod in filter(is_pod_ready, pods):
+        for container in pod["spec"]["containers"]:
+            response = kubelet.tools.processes.respond(pod, container, HttpRequest("GET", "/", (), "", 0))
+            if response is not None and response.why is not None:
+                yield follow(cluster, response.why)._replace(severity=Severity.WARNING)
+                return
+
+
+def _findings(cluster: BaseCluster, reasons: Iterable[Reason | None]) -> Iterator[Finding]:
+    """Yield a finding for the first reason with each code."""
+    for reason in {reason.code: reason for reason in reversed(list(filter(None, reasons)))}.values():
+        yield follow(cluster, reason)

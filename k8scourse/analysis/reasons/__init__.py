@@ -1,0 +1,1 @@
+"""Puts the reasons that components record into words, and follows their links."""

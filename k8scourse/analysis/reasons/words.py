@@ -1,0 +1,179 @@
+"""Words a reason with the table in words.yaml. Nothing here looks at the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from enum import IntEnum
+from functools import cache
+from http import HTTPStatus
+from importlib import resources
+from string import Formatter
+from typing import Any, NamedTuple
+
+import yaml
+
+from k8scourse.analysis.scheduling.filter_messages import amount_text, expression_text
+from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.simulation.journal import Reason, Subject
+
+_MAX_MESSAGE_LENGTH = 300
+_PHRASES = {status.value: f" {status.phrase}" for status in HTTPStatus}
+
+
+class Severity(IntEnum):
+    """How much an open reason matters."""
+
+    NORMAL = 0
+    WAITING = 1
+    WARNING = 2
+    ERROR = 3
+
+
+class Words(NamedTuple):
+    """An entry of the table, whose header explains the fields."""
+
+    symptom: str = ""
+    cause: Any = ""
+    remedy: str = ""
+    severity: Severity = Severity.NORMAL
+    flags: Iterable[str] = ()
+
+
+class Wording(NamedTuple):
+    """What may be said about one reason. Names are in `**`, and literal values in backticks."""
+
+    symptom: str
+    cause: str
+    remedy: str
+
+
+@cache
+def table() -> Mapping[str, Words]:
+    """Return the words by code."""
+    text = resources.files("k8scourse.analysis.reasons").joinpath("words.yaml").read_text(encoding="utf-8")
+    entries = yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    return {
+        code: Words(**{**entry, "severity": Severity[entry.get("severity", "normal").upper()]})
+        for code, entry in entries.items()
+    }
+
+
+def has_flag(reason: Reason, flag: str) -> bool:
+    """Return whether the table gives *reason* a flag, such as "quiet"."""
+    return flag in table()[reason.code].flags
+
+
+def subject_phrase(subject: Subject) -> str:
+    """Return how a sentence names an object."""
+    return f"the {subject[0]} **{subject[2]}**"
+
+
+def word(reason: Reason, *, shows_causes: bool = True, subject: str = "") -> Wording:
+    """Put one reason into words, without those that led to it.
+
+    This is the only place that decides what a diagnosis task or an exam may say about a reason.
+
+    Args:
+        reason: The reason.
+        shows_causes: False if the learner is to find the cause.
+        subject: What stands for the reason's object, if not its kind and name.
+    """
+    words = table()[reason.code]
+    kind, namespace, name = reason.subject
+    fields = {
+        "subject": subject or subject_phrase(reason.subject),
+        "kind": kind,
+        "name": name,
+        "reference": f"{kind.lower()} {name}" + ("" if namespace in ("", "default") else f" -n {namespace}"),
+        **reason.facts,
+    }
+    if not shows_causes:
+        return Wording("" if "reveals" in words.flags else _fill(words.symptom, fields), "", "")
+    return Wording(_fill(words.symptom, fields), _fill(words.cause, fields), _fill(words.remedy, fields))
+
+
+def with_causes(reason: Reason) -> Iterator[Reason]:
+    """Yield a reason and, depth first, those that led to it."""
+    yield reason
+    for cause in reason.causes:
+        yield from with_causes(cause)
+
+
+def in_full(reason: Reason) -> str:
+    """Return the symptom and the cause of a reason and of those that led to it, as plain text."""
+    parts = [part for link in with_causes(reason) for part in word(link)[:2] if part]
+    return plain(" ".join(dict.fromkeys(parts)))
+
+
+def plain(text: str) -> str:
+    """Remove the markup of names."""
+    return text.replace("**", "")
+
+
+def enumeration(items: list[str], conjunction: str = "and") -> str:
+    """Join up to three items with a conjunction, and count any others."""
+    if len(items) > 3:
+        return f"{items[0]}, {items[1]} {conjunction} {len(items) - 2} more"
+    return f" {conjunction} ".join(filter(None, [", ".join(items[:-1]), items[-1]]))
+
+
+def capitalized(text: str) -> str:
+    """Capitalize the first word, unless it is the name of a field or the like."""
+    return text[:1].upper() + text[1:] if text.partition(" ")[0].rstrip(":,").isalpha() and text[:3].islower() else text
+
+
+def _clause(text: str) -> str:
+    """Return a message without its period. A long one loses its middle, because errors end with their root."""
+    text = " ".join(text.split()).rstrip(".")
+    if len(text) <= _MAX_MESSAGE_LENGTH:
+        return text
+    start = text[: _MAX_MESSAGE_LENGTH // 2].rsplit(" ", 1)[0]
+    end = text[-_MAX_MESSAGE_LENGTH // 2 :].split(" ", 1)[-1]
+    return f"{start} … {end}"
+
+
+def _sentence(text: str) -> str:
+    return f"{capitalized(_clause(text))}."
+
+
+_FORMATS: Mapping[str, Callable[[Any], str]] = {
+    "if": lambda _: "",
+    "names": lambda names: enumeration([f"**{name}**" for name in names]),
+    "either": lambda names: enumeration([f"**{name}**" for name in names], "or"),
+    "values": lambda values: enumeration([f"`{value}`" for value in values]),
+    "alternatives": lambda values: enumeration([f"`{value}`" for value in values], "or"),
+    "message": lambda text: f"{_clause(text)}.",
+    "sentence": _sentence,
+    "sentences": lambda texts: " ".join(map(_sentence, texts)),
+    "clause": _clause,
+    "hints": lambda hints: " ".join(f"The container {hint}." for hint in hints),
+    "status": lambda code: f"`{code}{_PHRASES.get(code, '')}`",
+    "shortage": lambda shortage: f"`{shortage[0]}` ({amount_text(*shortage)})",
+    "expression": expression_text,
+    "mismatch": lambda mismatch: describe_mismatch(*mismatch),
+}
+"""The formats of a field, besides Python's own and `count NOUN`. A message is what a program printed."""
+
+
+class _EmptyFact(Exception):
+    """Leaves out the sentence that is being filled."""
+
+
+class _SentenceFormatter(Formatter):
+    def format_field(self, value: Any, format_spec: str) -> str:
+        if value is False or not (value or value == 0):
+            raise _EmptyFact
+        if format_spec.startswith("count "):
+            return pluralize(value, format_spec.removeprefix("count "))
+        return _FORMATS[format_spec](value) if format_spec in _FORMATS else format(value, format_spec)
+
+
+def _fill(template: str | list[Any], fields: Mapping[str, Any]) -> str:
+    if isinstance(template, list):
+        return " ".join(filter(None, (_fill(part, fields) for part in template)))
+    try:
+        text = _SentenceFormatter().vformat(template, (), fields)
+    except _EmptyFact:
+        return ""
+    return capitalized(text) if template.startswith("{subject}") else text

@@ -1,0 +1,773 @@
+# The words for each code in kube/machinery/reasons.py. Captions, `explain` and Check all use this table.
+#
+# symptom   What can be observed. The caption of a write does not use it, and says what the write did.
+# cause     Why: one sentence or a list. A diagnosis task and an exam leave it out.
+# remedy    What to do about it. Only `explain` shows it.
+# severity  Of an open reason: error, warning, waiting, or normal, which is the default.
+# flags     quiet: it gets no caption of its own, because it is usual or another caption says the same.
+#           routine: the caption of its write does not give the cause.
+#           alone: its caption leaves out what led to it, which has had a caption of its own.
+#           instant: it gets a caption even if it ends at the moment at which it began.
+#           reveals: the symptom gives the cause away, so it is left out with it.
+#           deletes: the reason is why its subject was deleted.
+#
+# {subject} is the object, with {kind} and {name}, and any other field is a fact.
+# A sentence is left out if one of its facts is empty or false.
+# The formats, such as {pods:names}, are listed in words.py. Names are in **, and literal values in backticks.
+# A component does not notice every change at once, so use the past tense for what it found at its last attempt.
+
+# The API server, and clients
+
+sync_failed:
+  symptom: A controller cannot do its work on {subject}.
+  cause: "{error:message}"
+  severity: error
+finalizers_remain:
+  symptom: The **API server** keeps {subject} for now.
+  cause: It is removed only when no finalizer is left, and it still has {finalizers:values}.
+  remedy: >-
+    If the controller for a finalizer no longer runs, remove it manually, which skips the cleanup:
+    `kubectl patch {reference} --type=merge -p '{{"metadata":{{"finalizers":null}}}}'`
+  severity: error
+request_rejected: &rejected
+  symptom: The **API server** rejected the request `{request}`.
+  cause: "{error:message}"
+request_forbidden: *rejected
+escalation_refused:
+  <<: *rejected
+  cause: It would grant permissions that its sender does not have.
+eviction_refused:
+  symptom: The **API server** refused to evict {subject}.
+  cause: ["{error:message}", "{budget:message}"]
+kind_unknown:
+  symptom: "**kubectl** could not send the **{name}**."
+  cause: The API server has no kind `{name}` in `{version}`.
+metric_set: {symptom: "**You** set the metric for **{name}** to {amount}."}
+metric_unset: {symptom: "**You** made the metric for **{name}** unavailable."}
+messages_delivered: {symptom: "**You** added {messages:count message} to the queue of **{name}**."}
+etcd_restored:
+  symptom: "**etcd** started from other data, such as a restored snapshot."
+  cause: "The cluster is what etcd stores: the objects in that data are back, and all later changes are lost."
+  flags: [quiet] # The picture begins a new story with it.
+member_change_refused:
+  symptom: The **etcd operator** cannot change the members of {subject}.
+  cause: "{error:message}"
+  severity: waiting
+member_changed: {symptom: "The **etcd operator** {action} the member `{member}` of {subject}."}
+
+# RBAC
+
+group_not_covered: {cause: "The rule for `{resource}` lacks the API group `{group}`."}
+verb_not_covered: {cause: "The rules allow {verbs:values}, but not `{verb}`."}
+subresource_not_covered: {cause: "A rule for `{resource}` does not include its subresources."}
+namespace_not_covered: {cause: "{subject} applies only inside the namespace {namespace}."}
+role_missing: {cause: "{subject} refers to a role that does not exist, and no other rule allows this."}
+name_not_covered: {cause: "The rule covers only the name {names:alternatives}."}
+request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` request has no name that could match."}
+no_rule_matches: {cause: "No role that is bound here has a rule for this request on `{resource}`."}
+no_binding: {cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."}
+
+# The scheduler
+
+scheduled:
+  cause:
+    - The Pod tolerates {tolerated:values}, which keeps other Pods away from **{node}**.
+    - "{passes_over_taint:if}A toleration permits a tainted node, but does not attract the Pod. Every node was suitable."
+unschedulable:
+  symptom: The **scheduler** found no suitable node for {subject}.
+  cause: It preempts {victims:names} on **{nominated}**, and waits for the room.
+  severity: error
+  flags: [instant]
+scheduler_summary: {cause: "{error:message}"}
+node_cordoned: {cause: "Not {nodes:either}: cordoned, and so unschedulable."}
+node_tainted: {cause: "Not {nodes:either}: no toleration matches the taint `{taint}`."}
+node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}."}
+node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`."}
+node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}."}
+host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}."}
+volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the Pod's volume does not allow it."}
+node_filtered: {cause: "Not {nodes:either}: {error}."}
+claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace."}
+claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}."}
+claim_unbound: {cause: A PersistentVolumeClaim that it uses is not bound to a volume.}
+awaits_volumes:
+  symptom: The **scheduler** picked **{node}** for {subject}, and waits for a volume there.
+  severity: waiting
+  flags: [quiet]
+binding_failed:
+  symptom: The **scheduler** could not bind {subject} to a node, and will try again.
+  cause: "{error:message}"
+  severity: error
+other_scheduler:
+  symptom: The default **scheduler** ignores {subject}.
+  cause: Its `schedulerName` leaves it to a scheduler named `{scheduler}`.
+  severity: error
+scheduling_gated:
+  symptom: The **scheduler** ignores {subject}.
+  cause: A Pod waits until its `schedulingGates` are removed, and it has {gates:values}.
+  severity: error
+scheduler_ignores: {cause: "{detail:sentence}", flags: [quiet]}
+preempted: {symptom: "{subject} was preempted.", cause: "**{by[1]}** has a higher priority, and needs the room on **{node}**.", flags: [deletes]}
+
+# The kubelet: before a container starts
+
+rejected_by_kubelet: &not_admitted
+  symptom: The **kubelet** on **{node}** rejects {subject}.
+  cause: "{error:message}"
+  remedy: "`spec.nodeName` bypasses the scheduler, but the kubelet still checks requests, selectors and host ports."
+  severity: error
+rejection_postponed:
+  <<: *not_admitted
+  cause: ["{error:message}", A real cluster would keep creating Failed Pods.]
+sandbox_failed:
+  symptom: The **kubelet** cannot create the sandbox of {subject}.
+  cause: "{error:message}"
+  severity: error
+mount_failed:
+  symptom: The **kubelet** could not mount a volume of {subject}.
+  cause: "{error:message}"
+  severity: error
+volume_not_attached:
+  symptom: The **kubelet** waits until a volume of {subject} is attached to **{node}**.
+  severity: waiting
+  flags: [quiet]
+container_creating:
+  symptom: The **kubelet** is creating the container `{container}` of {subject}.
+  severity: waiting
+  flags: [quiet]
+image_pulling:
+  symptom: The **kubelet** is pulling the image `{image}` for {subject}.
+  severity: waiting
+  flags: [quiet]
+image_unknown: &not_pulled
+  symptom: The **kubelet** cannot pull the image of {subject}.
+  cause: The registry has no repository for `{image}`, or requires a login.
+  severity: error
+image_tag_unknown:
+  <<: *not_pulled
+  cause: The image `{image}` was not found in the registry, which has no such tag.
+image_private:
+  <<: *not_pulled
+  cause:
+    - The image `{image}` is private, and none of the Pod's `imagePullSecrets` had credentials for its registry.
+    - Its namespace had no Secret {missing:names}.
+image_name_invalid:
+  <<: *not_pulled
+  cause: "`{image}` is not a valid image name: {error}."
+image_never_pulled:
+  <<: *not_pulled
+  cause: The `imagePullPolicy` is `Never`, and **{node}** does not have the image `{image}`.
+container_not_created:
+  symptom: The **kubelet** could not create the container `{container}` of {subject}.
+  cause: "{error:message}"
+  severity: error
+start_failed:
+  symptom: The container `{container}` of {subject} cannot be started.
+  cause: ["{error:message}", &hints "{hints:hints}"]
+  severity: error
+  flags: [instant]
+image_removed:
+  symptom: The **kubelet** removed the image `{image}` from {subject}.
+  cause: Disk usage exceeded the threshold, and no container was using that image.
+
+# The kubelet: running containers
+
+init_running: &initializing
+  symptom: The init container `{container}` of {subject} is still running.
+  cause: Later containers wait for it to complete.
+  severity: error
+init_is_server:
+  <<: *initializing
+  cause: Its program is a server, which never exits, and later containers wait for it to complete.
+  remedy: "If it is a sidecar, give it `restartPolicy: Always`."
+post_start_running:
+  symptom: The container `{container}` of {subject} has started, but its `postStart` hook is still running.
+  severity: error
+post_start_failed:
+  symptom: The **kubelet** stopped the container `{container}` of {subject}.
+  cause: Its `postStart` hook failed.
+  severity: error
+  flags: [instant]
+probe_pending:
+  symptom: The **kubelet** waits for the `{probe}` of {subject} to succeed.
+  severity: waiting
+  flags: [quiet]
+probe_failed: &probed
+  symptom: The **kubelet** probed {subject}, without success.
+  cause: ["The `{probe}` failed: {error:clause}.", *hints]
+  severity: error
+probe_too_early:
+  <<: *probed
+  cause: The `{probe}` failed, because the program had not opened its port yet.
+  severity: waiting
+killed_by_probe:
+  symptom: The **kubelet** stopped the container `{container}` of {subject}.
+  cause: Its `{probe}` reached the `failureThreshold` of {failures}.
+  severity: error
+  flags: [instant]
+request_fails:
+  symptom: A request from {subject} to `{url}` fails.
+  severity: warning
+settings_outdated:
+  symptom: The container `{container}` of {subject} still has the old values from the {source_kind} **{source}**.
+  cause: Environment variables and `subPath` mounts are set only when a container starts.
+  severity: warning
+  flags: [reveals]
+container_outlives_task:
+  symptom: The container `{done}` of {subject} has completed, but `{container}` is still running.
+  cause: A Pod finishes only when all its containers have exited.
+  remedy: "If `{container}` is a sidecar, move it to `initContainers`, with `restartPolicy: Always`."
+  severity: error
+
+# The kubelet: exits and restarts
+
+container_failed:
+  symptom: The container `{container}` of {subject} exited with code {exit_code}.
+  cause: [&log 'It logged "{log:clause}".', &obstacle "That is because {obstacle}.", *hints]
+  severity: error
+  flags: [instant]
+container_finished:
+  symptom: The container `{container}` of {subject} exited with code 0.
+  cause: [*obstacle, "Its program has finished, but the restart policy starts it again even after a success."]
+  remedy: Give the container a long-running command, or run it in a Job.
+  severity: error
+  flags: [instant]
+out_of_memory:
+  symptom: The container `{container}` of {subject} ran out of memory, and was `OOMKilled`.
+  cause:
+    - It needs more than its memory limit of `{limit}`.
+    - "{fraction:if}The suffix `m` means millibytes, and `Mi` means mebibytes."
+  severity: error
+  flags: [instant]
+image_changed:
+  symptom: The **kubelet** stops the container `{container}` of {subject}.
+  cause: Its image was changed to `{image}`.
+  severity: waiting
+restart_delayed: {cause: "The wait doubles after each failure, up to five minutes."}
+restarted:
+  cause:
+    - The restart policy is `{policy}`.
+    - &lost The new container starts from its image, without {lost:values}, which the old one had outside its volumes.
+  flags: [quiet, alone]
+restart_loop:
+  symptom: The container `{container}` of {subject} is running at the moment, but has had {restarts:count restart}.
+  cause: *lost
+  severity: error
+  flags: [quiet, alone]
+restarted_with_image: {cause: ["Its image was changed to `{image}`.", *lost], flags: [quiet]}
+evicted_by_kubelet:
+  symptom: The **kubelet** evicted {subject}.
+  cause: "{error:message}"
+  severity: error
+pod_deadline_exceeded:
+  symptom: The **kubelet** ends {subject}.
+  cause: "It has run for longer than `activeDeadlineSeconds: {seconds}`."
+  severity: error
+pod_stopping:
+  symptom: The **kubelet** is stopping the containers of {subject}, which have {seconds} s to exit.
+  severity: waiting
+  flags: [quiet]
+pre_stop_failed:
+  symptom: The `preStop` hook of the container `{container}` in {subject} failed.
+grace_period_over: {cause: "The container `{container}` was still running at the end of its grace period, and was killed."}
+pod_stopped:
+  cause:
+    - Files that a container writes outside its volumes are lost with it, such as {lost:values}.
+    - An `emptyDir` volume ends with its Pod, so the files in {emptied:values} are lost.
+
+# Nodes
+
+node_powered_off:
+  symptom: The node **{name}** is powered off, so neither its kubelet nor its containers are running.
+  severity: error
+  flags: [reveals]
+kubelet_disconnected:
+  symptom: The kubelet of the node **{name}** has stopped reporting to the API server.
+  severity: error
+  flags: [reveals]
+pod_unattended:
+  symptom: No kubelet on **{node}** starts {subject} or updates its status.
+  severity: error
+  flags: [quiet]
+node_missing:
+  symptom: No kubelet looks after {subject}.
+  cause: It is assigned to the node **{node}**, which does not exist.
+  severity: error
+deletion_unconfirmed:
+  symptom: "{subject} stays `Terminating`."
+  cause: Only the kubelet on **{node}** can confirm that its containers have stopped, and that kubelet is unreachable.
+  severity: error
+heartbeat_missed: {cause: Its kubelet sent no heartbeat within the grace period.}
+node_not_ready: {cause: "The node **{node}** is not ready."}
+taints_follow_conditions: {cause: The node controller keeps a node's taints in line with its status., flags: [routine]}
+taint_not_tolerated: {symptom: "{subject} was evicted.", cause: "No toleration matches the taint {taints:values} of **{node}**.", flags: [deletes]}
+toleration_expired:
+  symptom: "{subject} was evicted."
+  cause: "The Pod tolerated {taints:values} on **{node}** only for `tolerationSeconds: {seconds}`."
+  flags: [deletes]
+eviction_scheduled:
+  symptom: The **taint eviction controller** lets {subject} stay for now.
+  cause: The Pod tolerates {taints:values} for {seconds} s, and will then be evicted.
+  severity: warning
+  flags: [reveals]
+taint_tolerated:
+  symptom: The **taint eviction controller** lets {subject} stay.
+  cause: The Pod tolerates {taints:values} without a time limit.
+  flags: [reveals]
+never_scheduled: {cause: "It was terminating, and had never been scheduled.", flags: [deletes]}
+too_many_finished:
+  cause: There were more than {limit} finished Pods, which is the `terminated-pod-gc-threshold`.
+  flags: [deletes]
+node_out_of_service: {cause: "It was terminating on **{node}**, which is marked as out of service.", flags: [deletes]}
+node_deleted: {cause: "Its node **{node}** no longer exists.", flags: [deletes]}
+
+# Workloads
+
+pods_not_ready:
+  symptom: "{subject} has {ready} of {desired:count Pod} ready."
+  severity: waiting
+  flags: [quiet]
+pod_refused:
+  symptom: The **{kind} controller** could not create a Pod for **{name}**.
+  cause: "{error:message}"
+  severity: error
+scaled_to_zero:
+  symptom: "{subject} is scaled to 0 replicas."
+  severity: waiting
+  flags: [quiet]
+too_few_pods: &counted {cause: "It counted {active:count active Pod}, and wants {desired}.", flags: [routine]}
+too_many_pods: *counted
+pod_lost: {cause: "The desired number is still {desired}, so every lost Pod is replaced."}
+cheapest_pods: {cause: "Of the ready Pods, those with the lowest `pod-deletion-cost` go first."}
+adopted: {cause: "The {owner[0]} **{owner[2]}** takes over what matches its selector and has no controller."}
+released_by_owner: {cause: "Its labels no longer match the selector of the {owner[0]} **{owner[2]}**."}
+
+first_replica_set: {cause: No ReplicaSet has its Pod template., flags: [routine]}
+template_changed: {cause: "The Pod template differs from that of each existing ReplicaSet, so it needs new Pods."}
+replica_set_lost: {cause: "The Deployment no longer has its current ReplicaSet, and needs one for its Pod template."}
+deployment_resized: {cause: The Deployment's number of replicas has changed., flags: [routine]}
+new_pods_complete: {cause: The new ReplicaSet has all its Pods., flags: [routine]}
+surge_allows: {cause: "It adds as many new Pods as `maxSurge: {maxSurge}` allows.", flags: [routine]}
+enough_available: {cause: "An old Pod goes as soon as `maxUnavailable: {maxUnavailable}` allows it."}
+old_pods_unavailable: {cause: Old Pods that are not available go first.}
+recreate_stops: {cause: The strategy `Recreate` stops all old Pods before it starts new ones.}
+recreate_starts: {cause: No old Pod is left., flags: [routine]}
+history_limit: {cause: "`revisionHistoryLimit` keeps only {limit:count old ReplicaSet}."}
+rollout_waits:
+  symptom: The rollout of {subject} waits, with {available} of {size:count new Pod} available.
+  severity: waiting
+  flags: [quiet]
+recreate_waits:
+  symptom: The rollout of {subject} waits until all old Pods are gone, because its strategy is `Recreate`.
+  severity: waiting
+  flags: [quiet]
+rollout_paused:
+  symptom: The **Deployment controller** does not roll out {subject}.
+  cause: While a Deployment is paused, a changed Pod template starts no rollout.
+  remedy: Continue it with `kubectl rollout resume`.
+  severity: error
+rollout_overdue:
+  symptom: The **Deployment controller** reports that the rollout of {subject} is stuck.
+  cause: "It made no progress within `progressDeadlineSeconds: {seconds}`. Kubernetes does not roll back by itself."
+  severity: error
+
+ordinal_missing: {cause: "It has no Pod named **{pod}**.", flags: [routine]}
+ordinal_finished: {cause: "**{pod}** has ended, and its replacement needs the same name."}
+ordinal_surplus: {cause: "Its ordinal is outside the desired range, and the highest goes first."}
+ordinal_outdated: {cause: "It has an old revision, and a rolling update begins with the highest ordinal."}
+ordinal_not_ready: &ordered
+  symptom: The **StatefulSet controller** waits for **{pod}**.
+  cause: It works on one Pod at a time, and does nothing else until that Pod is ready.
+  severity: waiting
+  flags: [reveals]
+ordinal_terminating:
+  <<: *ordered
+  cause: A name can be used again only when the old Pod is gone, so it creates no replacement before then.
+ordinal_blocks_update:
+  <<: *ordered
+  cause: That Pod has an old revision, and the controller replaces it only once it is ready.
+  remedy: "If it cannot become ready, delete it manually: `kubectl delete pod {pod}`."
+ordinal_lacks_claim:
+  symptom: The **StatefulSet controller** cannot update **{pod}**.
+  cause: The Pod lacks a volume from `volumeClaimTemplates`, and a Pod's volumes cannot be changed.
+  remedy: "Delete it manually: `kubectl delete pod {pod}`."
+  severity: error
+
+node_needs_daemon: {cause: A DaemonSet has one Pod on each node that accepts it.}
+daemon_unwanted: {cause: "The Pod has ended, is a duplicate, or is on a node that no longer accepts it.", flags: [routine]}
+daemon_surges: {cause: "With `maxSurge`, a node gets its new Pod before the old one goes."}
+daemon_outdated: {cause: A rolling update replaces the Pods that have an old template.}
+daemon_not_tolerated:
+  symptom: "{subject} has no Pod on {nodes:either}."
+  cause: Its Pod template does not tolerate the taint `{taint}`.
+  severity: warning
+daemon_selects_no_node:
+  symptom: No node is eligible for the Pods of {subject}.
+  cause: [No node matches the node selector and the node affinity., "The selector requires {labels:values}."]
+  severity: error
+
+job_running:
+  symptom: "{subject} is running, with {done} of {desired:count completion} so far."
+  severity: waiting
+  flags: [quiet]
+job_suspended:
+  symptom: "{subject} is suspended."
+  remedy: Set `spec.suspend` to false to let it run.
+  severity: waiting
+  flags: [reveals]
+job_backs_off:
+  symptom: The **Job controller** waits before it creates another Pod for {subject}.
+  cause: The wait doubles after each failed Pod. The `backoffLimit` is {limit}.
+  severity: error
+job_failed:
+  symptom: The **Job controller** gave up on {subject}.
+  cause: "{error:message}"
+  remedy: A failed Job is not retried. Delete it, and create it again.
+  severity: error
+job_over: {cause: "The Job has ended, so its remaining Pods are deleted, with their logs."}
+job_stops_pods: {cause: A suspended Job has no running Pods.}
+ttl_expired: {cause: "The Job has finished, and `ttlSecondsAfterFinished: {seconds}` is over.", flags: [deletes]}
+
+run_due: {cause: Its schedule was due.}
+run_replaced: {cause: "The next run is due, and the `concurrencyPolicy` is `Replace`."}
+job_history_limit: {cause: "`{field}` keeps only {limit:count Job}."}
+run_postponed:
+  symptom: The **CronJob controller** postponed a run of {subject}.
+  cause: The Job **{job}** is still running, and the `concurrencyPolicy` is `Forbid`.
+  severity: error
+run_missed:
+  symptom: The **CronJob controller** skipped a run of {subject}.
+  cause: "It could not start within `startingDeadlineSeconds: {seconds}`."
+  severity: error
+schedule_suspended:
+  symptom: "{subject} is suspended, so it creates no Jobs."
+  remedy: Set `spec.suspend` to false to let it run.
+  severity: waiting
+  flags: [reveals]
+schedule_invalid:
+  symptom: The **CronJob controller** creates no Jobs for {subject}.
+  cause: "The schedule `{schedule}` is invalid: {error:clause}."
+  severity: error
+first_run_not_due:
+  symptom: The first run of {subject} is not due yet (`{schedule}`, {zone}).
+  severity: waiting
+  flags: [quiet]
+schedule_followed: {symptom: "{subject} creates its Jobs on schedule.", flags: [quiet]}
+
+budget_exhausted:
+  symptom: "{subject} allows no eviction now."
+  cause: It requires {desired:count healthy Pod}, and has {healthy}.
+  remedy: "`kubectl drain` waits until there are more ready Pods, or the budget requires fewer."
+  severity: error
+  flags: [quiet]
+budget_selects_no_pod:
+  symptom: "{subject} covers no Pod."
+  remedy: Compare `spec.selector` with the labels of the Pods.
+  severity: error
+  flags: [reveals]
+
+# Garbage collection
+
+owner_gone: {cause: "Its owner, the {owner_kind} **{owner}**, no longer exists.", flags: [deletes]}
+owner_waits:
+  cause: Its owner, the {owner_kind} **{owner}**, is deleted in the foreground, and waits for its dependents.
+  flags: [deletes]
+owner_elsewhere:
+  cause: Its owner, the {owner_kind} **{owner}**, is in another namespace, which an owner reference cannot refer to.
+  flags: [deletes]
+owner_mismatch: {cause: Its owner reference has the UID of an object with another name or kind., flags: [deletes]}
+owner_uid_differs:
+  cause: A {owner_kind} **{owner}** exists, but does not have the UID in the owner reference.
+  flags: [deletes]
+another_owner_remains: {cause: "One owner is gone, but another still exists."}
+orphaned: {cause: "The {owner_kind} **{owner}** is deleted with the policy `Orphan`, so its dependents stay."}
+dependents_orphaned: {cause: No dependent refers to it any more.}
+dependents_gone: {cause: No dependent blocks the deletion any more.}
+dependents_remain:
+  symptom: "{subject} waits for its dependents."
+  cause: In a foreground deletion, the owner stays until its dependents are gone.
+  severity: waiting
+  flags: [instant]
+owner_kind_unknown: &uncollected
+  symptom: The **garbage collector** cannot look up an owner of {subject}, and so never deletes it.
+  cause: "The `apiVersion` or the kind in the owner reference is unknown: {error:clause}."
+  severity: warning
+owner_is_namespaced:
+  <<: *uncollected
+  cause: A cluster-scoped object cannot have a namespaced owner.
+namespace_deleted: {cause: Deleting a namespace deletes everything in it.}
+namespace_empty: {cause: All its objects are now deleted.}
+content_remains:
+  symptom: "{subject} stays `Terminating` until its {resource} are gone."
+  severity: waiting
+
+# Volumes
+
+bound_as_best_match: {cause: "Of the matching volumes, **{volume}** has the fewest access modes, and then the least capacity."}
+bound_by_name: {cause: "The claim requests **{volume}** by name."}
+bound_as_reserved: {cause: "The `claimRef` of the volume reserves it for a claim with this name."}
+bound_as_prepared: {cause: "The volume was created or chosen for this claim.", flags: [routine]}
+provisioned:
+  cause:
+    - The claim **{name}** asks for the StorageClass **{storage_class}**, whose provisioner creates a volume for each claim.
+    - It is created where **{node}** can reach it.
+volume_mismatch: {cause: "{subject} {mismatch:mismatch}."}
+awaits_consumer:
+  symptom: The **volume controller** leaves {subject} pending until a Pod that uses it is scheduled.
+  cause: The StorageClass **{storage_class}** has the mode `WaitForFirstConsumer`.
+  severity: waiting
+  flags: [instant]
+consumer_bypassed_scheduler: &unbound
+  symptom: The **volume controller** cannot bind {subject} to a volume.
+  cause: With `WaitForFirstConsumer`, the scheduler starts the binding, but **{pod}** sets `nodeName`, which bypasses it.
+  remedy: Use a `nodeSelector` instead.
+  severity: error
+claim_has_no_class:
+  symptom: &no_volume The **volume controller** found no volume for {subject}.
+  cause:
+    - '{is_refused:if}Its `storageClassName` is `""`, so none will be provisioned.'
+    - "{lacks_default:if}It names no StorageClass, and there was no default, so none will be provisioned."
+  severity: error
+class_missing:
+  symptom: *no_volume
+  cause: No volume matched, and there was no StorageClass **{storage_class}** to provision one.
+  severity: error
+class_is_static:
+  symptom: *no_volume
+  cause: The StorageClass **{storage_class}** has no provisioner that creates volumes, and no existing volume matches.
+  severity: error
+static_volumes_unfit:
+  symptom: *no_volume
+  cause: No volume of the class **{storage_class}** matches, and nothing provisions new ones.
+  severity: error
+awaits_provisioner:
+  symptom: "{subject} waits for a volume."
+  cause: The StorageClass **{storage_class}** leaves that to the provisioner `{driver}`, which has not created one.
+  severity: error
+provisioning_failed:
+  symptom: The **storage driver** could not create a volume for {subject}.
+  cause: "At its last attempt, `{driver}` refused: {error:clause}."
+  severity: error
+awaits_resync:
+  symptom: The volume **{volume}** matches {subject}.
+  cause: The volume controller looks at pending claims every 15 seconds, and will bind them then.
+  severity: waiting
+  flags: [quiet]
+named_volume_missing:
+  symptom: *no_volume
+  cause: It requests the volume **{volume}** by name, which did not exist.
+  severity: error
+named_volume_unfit:
+  symptom: *no_volume
+  cause: It requests **{volume}** by name.
+  severity: error
+volume_lost:
+  symptom: "{subject} has lost its volume."
+  cause: The PersistentVolume **{volume}** was deleted.
+  remedy: Create the volume again if the disk still exists, or restore a backup.
+  severity: error
+attached_elsewhere:
+  symptom: The **volume controller** cannot attach a volume for {subject}.
+  cause:
+    - The volume can be attached to only one node at a time (Multi-Attach), and is attached to **{node}**.
+    - It was in use there by {pods:names}.
+    - "{is_unused:if}An unreachable node loses a volume six minutes after its last Pod there is deleted."
+  severity: error
+claim_in_use:
+  symptom: "{subject} stays `Terminating`."
+  cause: The finalizer `kubernetes.io/pvc-protection` keeps a claim for as long as a Pod uses it, here {pods:names}.
+  severity: waiting
+volume_in_use:
+  symptom: "{subject} stays `Terminating`."
+  cause: The finalizer `kubernetes.io/pv-protection` keeps a volume for as long as it is bound, here to **{claim}**.
+  severity: waiting
+claim_gone: {cause: "Its claim **{claim}** is gone."}
+volume_reclaimed: {cause: "Its reclaim policy is `Delete`, so the data is lost.", flags: [deletes]}
+volume_retained:
+  symptom: "{subject} stays `Released`."
+  cause: Its reclaim policy is `Retain`, so the data remains. No new claim can bind to it while its `claimRef` is set.
+  remedy: Remove `spec.claimRef` to make it available, or only its `uid` to reserve it for a new claim named **{claim}**.
+  severity: waiting
+awaits_deleter:
+  symptom: "{subject} is `Released`, and keeps its data until its driver deletes it."
+  severity: waiting
+  flags: [quiet]
+reclaim_failed:
+  symptom: The **volume controller** cannot apply the reclaim policy `{policy}` to {subject}, which keeps its data.
+  cause: "{error:message}"
+  severity: error
+
+# Services and gateways
+
+selects_no_pod:
+  symptom: "{subject} selects no Pod."
+  cause:
+    - No Pod in its namespace is labeled `{selector}`.
+    - Such Pods exist in {elsewhere:values}, but a Service selects only in its own namespace.
+  severity: error
+  flags: [reveals]
+no_pod_ready:
+  symptom: "{subject} selects {count:count Pod}, and none is ready."
+  severity: waiting
+  flags: [quiet]
+port_name_unknown:
+  symptom: Pods match {subject}, but are not its endpoints for every port.
+  cause: ["They have no container port named `{target}`, which is the `targetPort`.", "Their names are {names:values}."]
+  remedy: Give that name to the container port, or use a number as the `targetPort`.
+  severity: error
+gateway_rejects:
+  symptom: The **Gateway controller** rejected {subject}, or a part of it.
+  cause: &gateway "`{reason}`: {error:clause}."
+  severity: error
+gateway_cannot_resolve:
+  symptom: The **Gateway controller** cannot resolve a reference in {subject}.
+  cause: *gateway
+  severity: error
+
+# Traced requests
+
+no_endpoints:
+  symptom: Requests to {subject} fail, because it has no ready endpoint for port {port}.
+  severity: waiting # The Service's own reasons say whether this will pass.
+no_selector:
+  symptom: Requests to {subject} fail.
+  cause: It has no selector, and no manually created EndpointSlice has a ready endpoint for port {port}.
+  remedy: Set `spec.selector`.
+  severity: error
+service_lacks_port:
+  symptom: Requests to port {port} of {subject} time out.
+  cause: ["The Service has no port {port}/{protocol}.", "It has {ports}."]
+  severity: error
+headless_port:
+  symptom: Connections to port {port} of {subject} are refused.
+  cause: A headless Service does not map ports, so clients must connect to {target}.
+  severity: error
+endpoint_stale:
+  symptom: Some requests to {subject} go to an address at which no server is running.
+  cause: The Pod has stopped, but its removal has not reached the proxy yet.
+  severity: waiting
+policy_drops:
+  symptom: The **network** drops requests to `{name}`, so they time out.
+  cause: &policy ["{detail:sentence}", "{mismatches:sentences}"]
+  severity: error
+policy_drops_dns:
+  symptom: The **network** drops DNS queries, so the client cannot resolve `{name}`.
+  cause: *policy
+  severity: error
+server_powered_off:
+  symptom: Requests to {subject} time out.
+  cause: Its node **{node}** is powered off.
+  severity: error
+no_container_runs:
+  symptom: "{subject} refuses connections."
+  cause: None of its containers is running.
+  severity: error
+port_closed:
+  symptom: "{subject} refuses connections."
+  cause:
+    - The Service **{service}** forwards requests to its `targetPort`, {port}.
+    - In the Pod, nothing listens on port {port}.
+    - Its containers listen on {ports:values}.
+  severity: error
+server_starting:
+  symptom: "{subject} gets requests, but refuses them."
+  cause: ["Its program is not listening yet.", "{is_unprobed:if}It has no readiness probe that would notice."]
+  severity: error
+listens_on_localhost:
+  symptom: "{subject} refuses connections to port {port}."
+  cause: Its program listens only on localhost, because {detail}.
+  remedy: Let it listen on 0.0.0.0.
+  severity: error
+server_error:
+  symptom: "{subject} responds with status {status:status}."
+  cause: *log
+  severity: error
+page_error:
+  symptom: "{subject} responds to `{path}` with status {status:status}."
+  cause: The request reaches its program, which sends this status itself.
+  severity: error
+name_not_resolved:
+  symptom: The name `{name}` does not resolve.
+  cause: "{detail:sentence}"
+  severity: error
+error_response:
+  symptom: A request to `{name}` gets status {status:status}.
+  cause: "{detail:sentence}"
+  severity: error
+request_stopped:
+  symptom: A request to `{name}` gets no response.
+  cause: "{detail:sentence}"
+  severity: error
+
+# Autoscalers
+
+hpa_scales:
+  cause: &calculation
+    - "{is_out_of_bounds:if}The number of Pods was outside the autoscaler's range of {minimum} to {maximum}."
+    - "{falls_back:if}A trigger keeps failing. With its `fallback`, the result is {proposed:count Pod}."
+    - "Of {metrics} metrics, `{largest}` asks for the most: {proposed:count Pod}."
+    - Usage is {percent}% of the requests, and the target is {target_percent}%.
+    - &reading ["The queue has {messages:count message}.", "{is_empty:if}The queue is empty.", "The metric is {value:g}."]
+    - At {per_pod:g} for each Pod, that calls for {proposed:count Pod}.
+    - "{follows_usage:if}That calls for {proposed:count Pod}."
+    - "{is_other_metric:if}The metric calls for {proposed:count Pod}."
+    - The autoscaler uses its {extreme} result of the last {window} s.
+    - The autoscaler's {bound} is {decided}.
+    - The autoscaler's {rate_limit} allows {decided} for now.
+hpa_holds:
+  symptom: The **HorizontalPodAutoscaler** keeps **{target}** at {decided:count Pod}.
+  cause: *calculation
+  flags: [reveals]
+hpa_satisfied: {symptom: "{subject} wants {decided:count Pod}.", flags: [quiet]}
+hpa_disabled:
+  symptom: "{subject} is inactive."
+  cause: Scaling is disabled while the target has 0 replicas.
+  severity: waiting
+  flags: [quiet]
+hpa_fails:
+  symptom: The **HorizontalPodAutoscaler** cannot calculate a size for **{target}**.
+  cause: "{error:message}"
+  severity: error
+
+scaler_rejected:
+  symptom: "**KEDA** cannot use {subject}."
+  cause: "{error:message}"
+  severity: error
+trigger_fails:
+  symptom: "**KEDA** cannot read a trigger of {subject}."
+  cause: "{error:message}"
+  severity: error
+activated:
+  cause: [*reading, "A trigger is active: KEDA starts the first replicas, and then the HPA takes over."]
+  flags: [quiet]
+deactivated:
+  cause: [*reading, "No trigger was active for the `cooldownPeriod` of {cooldown} s."]
+  flags: [quiet]
+never_active: {cause: [*reading, No trigger has been active so far.], flags: [quiet]}
+below_minimum: {cause: There were fewer Pods than `minReplicaCount`., flags: [quiet]}
+hpa_in_control: {cause: "A trigger is active and the target has replicas: the HPA controls the replica count.", flags: [quiet]}
+nothing_to_scale: {cause: "No trigger is active, and KEDA has nothing to scale down.", flags: [quiet]}
+below_activation:
+  symptom: "**KEDA** keeps **{target}** at zero."
+  cause: [*reading, No trigger is above its activation threshold.]
+  severity: waiting
+  flags: [reveals]
+cooling_down:
+  symptom: "**KEDA** waits before it scales **{target}** down."
+  cause: [*reading, "The `{period}` of {cooldown} s has not elapsed."]
+  severity: waiting
+  flags: [reveals]
+direction_paused:
+  symptom: "**KEDA** does not scale **{target}** {direction}."
+  cause: An annotation pauses scaling {direction}.
+  severity: waiting
+  flags: [reveals]
+jobs_for_queue: {cause: &job_count [*reading, "The strategy `{strategy}` counts Jobs: {formula}.", "KEDA counts Jobs: {plain_formula}."]}
+enough_jobs:
+  symptom: "**KEDA** created no Job for {subject}."
+  cause: *job_count
+  flags: [reveals]
+jobs_finishing:
+  symptom: "**KEDA** sees no more messages for {subject}, and lets the Jobs finish."
+  flags: [reveals]
+no_work: {cause: No trigger is active., flags: [quiet]}

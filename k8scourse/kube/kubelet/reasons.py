@@ -1,0 +1,190 @@
+"""The kubelet's reasons that take more than a line to put together. The branches that decide call these functions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+
+from k8scourse.kube.component_helpers.container_restart import container_should_restart
+from k8scourse.kube.component_helpers.pod_requests import is_sidecar
+from k8scourse.kube.kubelet.dependencies import Dependencies
+from k8scourse.kube.kubelet.error_hints import error_hints
+from k8scourse.kube.kubelet.restarts import BACK_OFF_RESET
+from k8scourse.kube.kubelet.runtime import (
+    EPHEMERAL_CONTAINERS,
+    INIT_CONTAINERS,
+    RUNNING,
+    ContainerRuntime,
+    PodRuntime,
+    Target,
+    all_containers,
+)
+from k8scourse.kube.kubelet.usage import OOM_KILLED, limit_of
+from k8scourse.kube.kubelet.written_files import pod_disk_prefix, writable_layer
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.kube.shell.commands import ProcessExit
+from k8scourse.kube.shell.etcd_programs import SNAPSHOT
+from k8scourse.kube.shell.machine import FOREVER, OPEN
+from k8scourse.simulation.journal import Reason
+
+_MAX_LINE_LENGTH = 160
+_RUNC_PREFIX = re.compile(r"^(.*\W)?(exec|container init): ")
+
+
+def open_reasons(tools: Dependencies, pod: Object, runtime: PodRuntime) -> list[Reason]:
+    """Collect the reasons that the kubelet's branches have left in the state of a pod."""
+    if "deletionTimestamp" in pod["metadata"]:
+        seconds = pod["metadata"].get("deletionGracePeriodSeconds", 0)
+        return [] if runtime.finished else [reason_for(pod, Code.POD_STOPPING, seconds=seconds)]
+    if runtime.why is not None or runtime.eviction is not None:
+        return [runtime.why] if runtime.why else []
+    reasons = []
+    for container in all_containers(pod):
+        state = runtime.containers.get(container["name"])
+        if state is None or state.place == EPHEMERAL_CONTAINERS:
+            continue
+        if state.state == RUNNING and not state.stopping:
+            reasons += _of_running(tools, (pod, container, runtime, state))
+        if state.why is not None:
+            reasons.append(state.why)
+    return reasons
+
+
+def _of_running(tools: Dependencies, target: Target) -> Iterator[Reason]:
+    pod, container, runtime, state = target
+    name = container["name"]
+    request = _failing_request(tools, target)
+    if state.post_start is not None:
+        yield reason_for(pod, Code.POST_START_RUNNING, container=name)
+    elif state.place == INIT_CONTAINERS and not is_sidecar(container):
+        is_endless = state.ending is None and not state.responses and tools.processes.servers.ports(container)
+        yield reason_for(pod, Code.INIT_IS_SERVER if is_endless else Code.INIT_RUNNING, request, container=name)
+        return
+    elif state.probe_failure is not None:
+        yield state.probe_failure
+    elif not state.ready and state.probes:
+        probe = "readinessProbe" if state.started else "startupProbe"
+        yield reason_for(pod, Code.PROBE_PENDING, container=name, probe=probe)
+    elif len(runtime.containers) > 1 and not is_sidecar(container) and (done := _completed_container(pod, runtime)):
+        yield reason_for(pod, Code.CONTAINER_OUTLIVES_TASK, container=name, done=done)
+    if request is not None:
+        yield request
+    for (resource, source_name), source in (state.pinned or {}).items():
+        current = tools.informers.get(resource, source_name, pod["metadata"]["namespace"])
+        if source and current is not None and _used_data(container, current) != _used_data(container, source):
+            yield reason_for(
+                pod, Code.SETTINGS_OUTDATED, container=name, source_kind=current["kind"], source=source_name
+            )
+
+
+def _used_data(container: Object, source: Object) -> Object:
+    """Return the values of a ConfigMap or Secret that single variables use, or else all of them."""
+    field = "configMapKeyRef" if source["kind"] == "ConfigMap" else "secretKeyRef"
+    references = [variable.get("valueFrom", {}).get(field, {}) for variable in container.get("env") or ()]
+    keys = [reference["key"] for reference in references if reference.get("name") == source["metadata"]["name"]]
+    data = source.get("data") or {}
+    return {key: data.get(key) for key in keys} if keys else data
+
+
+def _completed_container(pod: Object, runtime: PodRuntime) -> str:
+    for container in pod["spec"]["containers"]:
+        ended = runtime.containers[container["name"]].termination
+        if ended is not None and not ended.exit_code and not container_should_restart(container, pod["spec"], 0):
+            return container["name"]
+    return ""
+
+
+def _failing_request(tools: Dependencies, target: Target) -> Reason | None:
+    """Return why the last of the failing requests of a container's process fails, if any does."""
+    pod, container, runtime, state = target
+    for url, replies in reversed(state.latest_replies.items()):
+        for attempt, reply in enumerate(replies):
+            if url.startswith(SNAPSHOT) or (reply.outcome == OPEN and (reply.code or 0) < 400):
+                continue
+            with suppress(ValueError):  # The URL is invalid.
+                if why := tools.processes.network(pod, runtime, state).trace(url, attempt).why:
+                    address = url.removeprefix("dns://").partition("#")[0].rstrip(".")
+                    return reason_for(pod, Code.REQUEST_FAILS, why, container=container["name"], url=address)
+    return None
+
+
+def exit_reason(tools: Dependencies, target: Target, ending: ProcessExit) -> Reason | None:
+    """Return why a container is not running after its process has ended by itself, or None if its work is done."""
+    pod, container, _, state = target
+    name = container["name"]
+    if ending.reason == OOM_KILLED:
+        limit = limit_of(pod, container, "memory")
+        fraction = str(limit) if str(limit).endswith("m") else ""
+        return reason_for(pod, Code.OUT_OF_MEMORY, container=name, limit=str(limit), fraction=fraction)
+    is_init = state.place == INIT_CONTAINERS and not is_sidecar(container)
+    if not ending.code and (is_init or not container_should_restart(container, pod["spec"], 0)):
+        return None
+    log = "".join(text for _, text in tools.processes.log(*target, state.started_at, tools.now))
+    lines = [line.strip() for line in log.splitlines() if line.strip()]
+    line = next((line for line in lines if re.search("error|^fatal", line.lower())), lines[-1] if lines else "")
+    facts = {"container": name, "log": line[:_MAX_LINE_LENGTH], "obstacle": tools.processes.startup_cause(*target)}
+    if not ending.code:
+        return reason_for(pod, Code.CONTAINER_FINISHED, **facts)
+    request = _failing_request(tools, target)
+    hints = error_hints(tools.processes, target, f"code {ending.code}: {line}")
+    return reason_for(pod, Code.CONTAINER_FAILED, request, exit_code=ending.code, hints=hints, **facts)
+
+
+def probe_reason(tools: Dependencies, target: Target, probe: str, output: str, cause: Reason | None) -> Reason:
+    """Return the reason for a probe that has failed with *output*. *probe* is the name of its field."""
+    pod, container, _, state = target
+    earlier = state.probe_failure
+    error = start_error_text(output.strip().removesuffix(": unknown"))
+    if earlier is not None and (earlier.facts["probe"], earlier.facts["error"]) == (probe, error) and not cause:
+        return earlier
+    starts_later = tools.now - state.started_at < state.listens_after < FOREVER
+    code = Code.PROBE_TOO_EARLY if starts_later else Code.PROBE_FAILED
+    hints = error_hints(tools.processes, target, output)
+    facts = {"container": container["name"], "probe": probe, "error": error, "hints": hints}
+    return reason_for(pod, code, cause, **facts)
+
+
+def start_error_text(error: str) -> str:
+    """Return the part of runc's message that names the cause."""
+    return _RUNC_PREFIX.sub("", error)
+
+
+def restart_reason(tools: Dependencies, pod: Object, container: Object, state: ContainerRuntime) -> Reason | None:
+    """Return why a container is about to start again, or None if this is its first start."""
+    ended = state.termination
+    if ended is None:
+        return None
+    facts = {"container": container["name"], "lost": _files_on(tools, writable_layer(pod, container, state).disk)}
+    if state.image != container["image"]:
+        return reason_for(pod, Code.RESTARTED_WITH_IMAGE, until=tools.now, image=container["image"], **facts)
+    # A container that outlives its previous run has recovered.
+    duration = ended.finished_at - (ended.started_at or ended.finished_at)
+    until = tools.now + (duration if duration < BACK_OFF_RESET else 0)
+    policy = container.get("restartPolicy") or pod["spec"]["restartPolicy"]
+    code = Code.RESTART_LOOP if state.restarts and duration < BACK_OFF_RESET else Code.RESTARTED
+    return reason_for(pod, code, state.ended_why, until=until, policy=policy, restarts=state.serial, **facts)
+
+
+def removal_reason(tools: Dependencies, pod: Object, runtime: PodRuntime) -> Reason:
+    """Return the reason for removing a pod that has stopped, with the files that go with it."""
+    lost = []
+    for container in pod["spec"]["containers"]:
+        if (state := runtime.containers[container["name"]]).serial:
+            lost += _files_on(tools, writable_layer(pod, container, state).disk)
+    emptied = []
+    for volume in pod["spec"].get("volumes") or ():
+        if "emptyDir" in volume and _files_on(tools, f"{pod_disk_prefix(runtime.uid)}{volume['name']}"):
+            emptied.append(volume["name"])
+    endings = (state.ended_why for state in runtime.containers.values() if state.ended_why)
+    killed = [reason for reason in endings if reason.code == Code.GRACE_PERIOD_OVER]
+    return reason_for(pod, Code.POD_STOPPED, *killed[:1], lost=lost, emptied=emptied)
+
+
+def _files_on(tools: Dependencies, disk: str) -> list[str]:
+    return [
+        f"/{path}"
+        for path, text in sorted(tools.processes.disks.read(disk).items())
+        if text is not None and path[-1:] not in "/"
+    ]

@@ -1,0 +1,119 @@
+"""The reasons for the result of a scheduling cycle, made from the snapshot on which the cycle ran."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from k8scourse.kube.component_helpers.taints import taint_text
+from k8scourse.kube.machinery.reasons import Code, reason_for
+from k8scourse.kube.scheduler import messages
+from k8scourse.kube.scheduler.cycle import ScheduleResult
+from k8scourse.kube.scheduler.explanation import Finding, explain
+from k8scourse.kube.scheduler.pod_info import PodInfo
+from k8scourse.kube.scheduler.snapshot import Snapshot
+from k8scourse.simulation.journal import Reason
+
+_MAX_OBSTACLES = 3
+_MAX_NODES = 8
+_MAX_PODS = 80
+"""In a larger cluster, the scheduler's own summary takes the place of a reason for each node."""
+_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
+
+
+def scheduled_reason(info: PodInfo, outcome: ScheduleResult, snapshot: Snapshot, revision: int) -> Reason:
+    """Return why a pod goes to the node in *outcome*."""
+    taints = snapshot.nodes[outcome.node or ""].taints
+    tolerated = [taint_text(taint) for taint in taints if taint["effect"] != "PreferNoSchedule"]
+    is_daemon = any(owner["kind"] == "DaemonSet" for owner in info.pod["metadata"].get("ownerReferences", ()))
+    # A few unsuitable nodes do not explain the choice, and the pod of a DaemonSet is made for one node.
+    is_narrow = outcome.feasible <= outcome.total / 2 and not is_daemon and _is_small(snapshot)
+    has_passed_taints = outcome.feasible == outcome.total and not taints and _is_small(snapshot)
+    return reason_for(
+        info.pod,
+        Code.SCHEDULED,
+        *(_obstacles(info, snapshot, snapshot.nodes.keys() - {outcome.node}, limit=1) if is_narrow else ()),
+        node=outcome.node,
+        nodes=outcome.total,
+        feasible=outcome.feasible,
+        rejections=outcome.reasons,
+        revision=revision,
+        tolerated=() if is_daemon else tolerated,
+        passes_over_taint=has_passed_taints and any(_is_reserved(node.taints) for node in snapshot.nodes.values()),
+    )
+
+
+def unschedulable_reason(info: PodInfo, outcome: ScheduleResult, snapshot: Snapshot, revision: int) -> Reason:
+    """Return why a pod fits on no node. It waits for those of its claims that have no volume."""
+    namespace = info.key[0]
+    claims = {name: snapshot.storage.claim(namespace, name) for name in info.claims}
+    missing = [name for name, claim in claims.items() if claim is None and name in info.volumes.named]
+    awaits = [("PersistentVolumeClaim", namespace, name) for name in claims if name not in missing]
+    causes = [reason_for(info.pod, Code.CLAIM_MISSING, claim=name) for name in missing]
+    if any(messages.CLAIM_IN_USE in status.reasons for status in outcome.statuses.values()):
+        pods = (pod for node in snapshot.nodes.values() for pod in node.pods.values() if pod.key[0] == namespace)
+        users = [pod.key[1] for pod in pods if set(pod.claims) & set(claims)]
+        causes.append(reason_for(info.pod, Code.CLAIM_TAKEN, pods=users))
+    if not causes and _is_small(snapshot):
+        causes = _obstacles(info, snapshot, outcome.statuses, limit=_MAX_OBSTACLES)
+    if not causes:
+        causes = [reason_for(info.pod, Code.SCHEDULER_SUMMARY, error=outcome.message.partition(". ")[0])]
+    for cause in causes:
+        if cause.code == Code.NODE_TAINTED:
+            awaits += [("Node", "", node) for node in cause.facts["nodes"]]
+    facts: dict[str, Any] = {"message": outcome.message, "victims": [victim.key[1] for victim in outcome.victims]}
+    if outcome.nominated or info.nominated_node:
+        facts["revision"] = revision  # The cycle cannot be replayed once its nomination has changed.
+    return reason_for(info.pod, Code.UNSCHEDULABLE, *causes, awaits=awaits, nominated=outcome.nominated, **facts)
+
+
+def _is_small(snapshot: Snapshot) -> bool:
+    nodes = snapshot.nodes.values()
+    return len(nodes) <= _MAX_NODES and sum(len(node.pods) for node in nodes) <= _MAX_PODS
+
+
+def _is_reserved(taints: Collection[Any]) -> bool:
+    return any(taint["effect"] != "PreferNoSchedule" for taint in taints)
+
+
+def _obstacles(info: PodInfo, snapshot: Snapshot, nodes: Collection[str], *, limit: int) -> list[Reason]:
+    """Return a reason for each thing that rules out some of *nodes*, up to *limit* for each node."""
+    grouped: list[tuple[tuple[Code, dict[str, Any]], list[str]]] = []
+    findings = {node: found for node, found in explain(info, snapshot).items() if node in nodes and found}
+    # That applications stay off the control plane is no news, as long as there are other nodes.
+    workers = [node for node in findings if not _keeps_off_control_plane(findings[node])]
+    for node in workers if len(snapshot.nodes) > len(findings) - len(workers) else findings:
+        for obstacle in [obstacle for finding in findings[node] for obstacle in _in_detail(finding)][:limit]:
+            names = next((names for known, names in grouped if known == obstacle), None)
+            if names is None:
+                grouped.append((obstacle, [node]))
+            else:
+                names.append(node)
+    return [reason_for(info.pod, code, nodes=names, **facts) for (code, facts), names in grouped]
+
+
+def _keeps_off_control_plane(findings: Collection[Finding]) -> bool:
+    return any(taint["key"] == _CONTROL_PLANE for finding in findings for taint in finding.facts.get("taints", ()))
+
+
+def _in_detail(finding: Finding) -> Iterator[tuple[Code, dict[str, Any]]]:
+    facts = finding.facts
+    if finding.plugin == "NodeUnschedulable":
+        yield Code.NODE_CORDONED, {}
+    elif finding.plugin == "TaintToleration":
+        # This taint only repeats that the node is cordoned.
+        taints = [taint_text(taint) for taint in facts["taints"] if taint["key"] != "node.kubernetes.io/unschedulable"]
+        yield from ((Code.NODE_TAINTED, {"taint": taint}) for taint in taints[:1])
+    elif finding.plugin == "NodeResourcesFit" and facts:
+        yield from ((Code.NODE_TOO_FULL, {"shortage": shortage}) for shortage in facts.items())
+    elif finding.plugin == "NodeAffinity" and (facts["nodeSelector"] or facts.get("expressions")):
+        yield from ((Code.NODE_LACKS_LABEL, {"label": "=".join(label)}) for label in facts["nodeSelector"].items())
+        yield from ((Code.NODE_FAILS_AFFINITY, {"expression": unmet}) for unmet in facts.get("expressions", ()))
+    elif finding.plugin == "NodePorts" and facts["ports"]:
+        yield Code.HOST_PORT_TAKEN, {"port": facts["ports"][0]["port"]}
+    elif messages.UNBOUND_CLAIMS in finding.reasons:
+        yield Code.CLAIM_UNBOUND, {}
+    elif messages.VOLUME_NODE_AFFINITY in finding.reasons:
+        yield Code.VOLUME_ELSEWHERE, {}
+    else:
+        yield Code.NODE_FILTERED, {"error": "; ".join(finding.reasons)}

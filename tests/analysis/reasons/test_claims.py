@@ -1,0 +1,170 @@
+"""Every reason is true of the objects at its moment, and every failure has a reason."""
+
+from __future__ import annotations
+
+import json
+import random
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from k8scourse import Cluster
+from k8scourse.analysis.reasons.words import table
+from k8scourse.course import Attempt
+from k8scourse.course.content import content_dir
+from k8scourse.course.learner.lesson_start import lesson_cluster, lesson_start
+from k8scourse.course.loader import exercise_ids, find_task, task_ids
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.variants import SELF_STUDY
+from k8scourse.kube.controllers import garbage_collector
+from k8scourse.kube.machinery.reasons import Code
+from k8scourse.views.live.scene import Stage
+from k8scourse.views.live.story import steps_since
+from tests.analysis.reasons.auditing import Auditor
+from tests.analysis.reasons.predicates import PREDICATES
+
+FAULTS = yaml.safe_load(Path(__file__).with_name("faults.yaml").read_text(encoding="utf-8"))
+LESSONS = sorted(content_dir("notebooks").glob("*/*.ipynb"))
+TASKS = [*task_ids(), *exercise_ids(content_dir("exercises"))]
+
+
+@pytest.fixture(scope="module")
+def shop() -> Cluster:
+    addons = ["aws-ebs-csi-driver"]
+    cluster = Cluster.from_config(
+        {"nodes": 3, "addons": addons, "start_delays": True, "visitors": {"url": "http://web"}}
+    )
+    assert all(output.ok for _, output in cluster.terminal().transcript(FAULTS["start"]))
+    return cluster
+
+
+def inject(cluster: Cluster, name: str) -> None:
+    fault = FAULTS["faults"][name]
+    if fault.get("loses_node"):
+        node = cluster.list("pods", selector=fault["loses_node"])[0]["spec"].get("nodeName", "n1")
+        cluster.control.power_off(node)
+        cluster.stop_kubelet(node)
+    cluster.shell(FAULTS["functions"] + fault["script"])
+
+
+def test_each_code_has_words_and_a_predicate() -> None:
+    assert set(table()) == set(PREDICATES) == set(Code)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", FAULTS["faults"])
+def test_a_fault_is_named_by_the_captions_and_by_explain(shop: Cluster, name: str) -> None:
+    fault = FAULTS["faults"][name]
+    cluster = shop.fork()
+    auditor = Auditor()
+    inject(cluster, name)
+    auditor.audit(cluster, name)
+    assert not auditor.problems
+    findings = cluster.explain(fault["explain"]).findings
+    assert any(finding.has(fault["root"]) for finding in findings), findings
+    if "caption" in fault:
+        steps = steps_since(cluster, shop.revision, Stage())
+        assert fault["caption"] in " ".join(f"{step.caption} {step.cause}" for step in steps)
+
+
+@pytest.mark.parametrize(
+    "seed", [pytest.param(seed, marks=pytest.mark.slow if seed < 8 else pytest.mark.long) for seed in range(200)]
+)
+def test_reasons_are_true_with_several_faults_at_once(shop: Cluster, seed: int) -> None:
+    choices = random.Random(seed)
+    cluster = shop.fork()
+    auditor = Auditor()
+    steps = [*choices.sample(sorted(FAULTS["faults"]), 2), *choices.sample(FAULTS["commands"], 4)]
+    for step in choices.sample(steps, len(steps)):
+        if step in FAULTS["faults"]:
+            inject(cluster, step)
+        else:
+            cluster.shell(step)
+        auditor.audit(cluster, step)
+    assert not auditor.problems
+
+
+def test_a_wrong_reason_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
+    def problems() -> list[str]:
+        cluster = Cluster(nodes=1)
+        reference = {"apiVersion": "v1", "kind": "ConfigMap", "name": "kube-root-ca.crt"}
+        reference["uid"] = cluster.get("configmap", reference["name"], namespace="kube-system")["metadata"]["uid"]
+        cluster.create(
+            {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a", "ownerReferences": [reference]}}
+        )
+        auditor = Auditor()
+        auditor.audit(cluster, "test")
+        return auditor.problems
+
+    assert not problems()
+    about_owner = garbage_collector._about_owner
+    monkeypatch.setattr(
+        garbage_collector, "_about_owner", lambda obj, _, owner: about_owner(obj, Code.OWNER_GONE, owner)
+    )
+    assert problems() == ["test: owner_gone is false of Secret/default/a"]
+
+
+def test_a_failure_without_a_reason_is_noticed() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.kubectl("run web --image=nginx:1.277")
+    cluster.view.journal.close_all(("Pod", "default", "web"), cluster.now, cluster.revision)
+    auditor = Auditor()
+    auditor.audit(cluster, "test")
+    assert auditor.problems == ["test: Pod/default/web has no reason"]
+
+
+def lesson_steps(path: Path) -> Iterator[Cluster]:
+    """Run a lesson's manifests and commands, and yield its cluster after each cell."""
+    cluster = None
+    for cell in json.loads(path.read_text(encoding="utf-8"))["cells"]:
+        source = "".join(cell["source"]) if cell["cell_type"] == "code" else ""
+        magic, _, body = source.partition("\n")
+        if lesson := re.search(r"^%lesson (\S+) ?(.*)", source, re.MULTILINE):
+            cluster = lesson_cluster(lesson[1], lesson_start(lesson[1], yaml.safe_load(lesson[2]) or {}))
+        elif cluster and magic.startswith("%%manifest"):
+            name = magic.split()[1]
+            cluster.workspace.makedirs(cluster.workspace.parent(name))
+            cluster.workspace.write_text(name, f"{body}\n")
+        elif cluster and magic == "%%shell":
+            list(cluster.terminal().transcript(body))
+            yield cluster
+
+
+def sampled(values: list, step: int) -> list:
+    """Mark every *step*-th value as slow, and the others as long."""
+    return [
+        pytest.param(value, marks=pytest.mark.long if index % step else pytest.mark.slow)
+        for index, value in enumerate(values)
+    ]
+
+
+@pytest.mark.parametrize("path", sampled(LESSONS, 8), ids=lambda path: f"{path.parent.name}/{path.stem}")
+def test_reasons_in_lessons_are_true(path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    auditor = Auditor()
+    for number, cluster in enumerate(lesson_steps(path), 1):
+        auditor.audit(cluster, f"command {number}")
+    assert not auditor.problems
+
+
+@pytest.mark.parametrize("name", sampled(TASKS, 25))
+def test_reasons_in_solutions_and_wrong_answers_are_true(name: str) -> None:
+    task = find_task(name)
+    if task.solution is None or task.has_only_questions:
+        return
+    problems = []
+    for wrong in (None, *task.solution.wrong):
+        attempt = Attempt.open(name)
+        if wrong is None:
+            attempt.apply_solution()
+        else:
+            attempt.adopt(dict(as_answers(task, wrong.answer, task.variant(SELF_STUDY))))
+        cluster = attempt.cluster.fork()
+        cluster.run("30s")
+        auditor = Auditor()
+        auditor.audit(cluster, str(wrong and wrong.answer)[:80])
+        problems += auditor.problems
+    assert not problems
