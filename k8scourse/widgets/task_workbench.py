@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Literal
 
+from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
@@ -25,7 +26,6 @@ from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.live.scene import News
-from k8scourse.views.live.wording import as_sentence
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import PANELS, LivePanel

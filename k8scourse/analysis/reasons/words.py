@@ -133,7 +133,8 @@ def _clause(text: str) -> str:
     return f"{start} … {end}"
 
 
-def _sentence(text: str) -> str:
+def as_sentence(text: str) -> str:
+    """Return a clause as a sentence."""
     return f"{capitalized(_clause(text))}."
 
 
@@ -144,8 +145,8 @@ _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "values": lambda values: enumeration([f"`{value}`" for value in values]),
     "alternatives": lambda values: enumeration([f"`{value}`" for value in values], "or"),
     "message": lambda text: f"{_clause(text)}.",
-    "sentence": _sentence,
-    "sentences": lambda texts: " ".join(map(_sentence, texts)),
+    "sentence": as_sentence,
+    "sentences": lambda texts: " ".join(map(as_sentence, texts)),
     "clause": _clause,
     "hints": lambda hints: " ".join(f"The container {hint}." for hint in hints),
     "status": lambda code: f"`{code}{_PHRASES.get(code, '')}`",
