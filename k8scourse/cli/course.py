@@ -19,7 +19,7 @@ from k8scourse.course.authoring.validation import blocking_errors
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.loader import find_task, load_all, load_solution
 from k8scourse.course.outline import course_outline
-from k8scourse.grading.classroom.assigned import asks_the_same
+from k8scourse.grading.classroom.assigned import asks_the_same, read_task_lists
 from k8scourse.grading.classroom.course import (
     COURSE_FILE,
     EXERCISES_FOLDER,
@@ -30,7 +30,8 @@ from k8scourse.grading.classroom.course import (
     Course,
     load_course,
 )
-from k8scourse.grading.classroom.handouts import PREVIEW_FOLDER, hand_out
+from k8scourse.grading.classroom.csv_tables import read_table
+from k8scourse.grading.classroom.handouts import MOODLE_UPLOAD, PREVIEW_FOLDER, RECIPIENTS, hand_out
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import PLANS, copy_exercise, create_course
 from k8scourse.grading.gradebook.book import Gradebook
@@ -94,7 +95,7 @@ def _load(args: argparse.Namespace) -> Course:
             f"{args.course / COURSE_FILE} does not exist; change to the course's folder, pass it with -C, or create "
             "a course with `k8scourse course init DIR`"
         )
-    return load_course(args.course)
+    return load_course(args.course, args.name if args.verb == "assign" else "")
 
 
 def _load_assignment(args: argparse.Namespace) -> tuple[Course, Assignment]:
@@ -141,11 +142,16 @@ def _assign(args: argparse.Namespace) -> int:
     if errors := _exam_errors(course, [one for one in assignment.exercises if isinstance(one, Exam)]):
         print(*errors, "No handouts were written. Run `k8scourse course check`.", sep="\n")
         return 1
+    earlier = read_task_lists(course.folder).get(assignment.name, {})
     files = hand_out(course, assignment)
+    for name in sorted(earlier.keys() - {*assignment.graded_ids, *assignment.dropped}):
+        print(f"{name} is no longer part of the assignment. Whoever has worked on it is pending until you `drop` it.")
     # An exam that is not private takes its faults, and so its fixes, from the package.
-    if any(one.id not in course.own_exercises or type(one) is Exam for one in assignment.exercises):
+    if any(one.source_id not in course.own_exercises or type(one) is Exam for one in assignment.exercises):
         print(PRACTICE_NOTICE)
     for one in assignment.exercises:
+        if one.id != one.source_id:
+            print(f"{one.source_id} was assigned before. Here it is {one.id}, with its own values, log and grade.")
         if any(not asks_the_same(one, one.variant(seed), entry.version) for seed, entry in one.assigned.items()):
             print(f"{one.id} has changed. An answer to its earlier version is pending if it now loses points.")
     folder = files[0].parent
@@ -154,7 +160,9 @@ def _assign(args: argparse.Namespace) -> int:
         for path in files[1:]:
             print(f"Wrote {path}. It has a personal deadline, so send it only to that learner.")
     else:
-        print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner the one with their ID.")
+        print(f"Wrote {pluralize(len(files), 'file')} to {folder}. Send each learner their own; see {RECIPIENTS}.")
+    if (folder / MOODLE_UPLOAD).is_file():
+        _describe_moodle_upload(folder)
     identity = "their ID from the roster's `learner` column" if course.learners else "their name"
     print(f"Learners choose Open assignment in the Course menu, and enter {identity}.")
     if (folder / PREVIEW_FOLDER).is_dir():
@@ -162,9 +170,15 @@ def _assign(args: argparse.Namespace) -> int:
     return 0
 
 
+def _describe_moodle_upload(folder: Path) -> None:
+    print(f'To send them through Moodle, choose "Upload multiple feedback files in a zip" with {MOODLE_UPLOAD}.')
+    absent = [row.cell(0) for row in read_table(folder / RECIPIENTS).rows if row.cells[-1] == "no"]
+    print_attention({"not in the worksheet, so send the file yourself": absent}, sys.stdout, RECIPIENTS)
+
+
 def _validate_own_exercises(course: Course, assignment: Assignment) -> None:
     """Refuse an exercise that fails validation."""
-    own = [one for one in assignment.exercises if one.id in course.own_exercises and not isinstance(one, Exam)]
+    own = [one for one in assignment.exercises if one.source_id in course.own_exercises and not isinstance(one, Exam)]
     errors = [f"{one.id}: {error}" for one in own for error in blocking_errors(one, load_solution(one))]
     if errors:
         raise UsageError(

@@ -38,16 +38,26 @@ from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.nbgrader import check_release
-from k8scourse.grading.reports.console import print_attention, print_changes, print_class, with_progress
+from k8scourse.grading.reconciliation import Reconciliation
+from k8scourse.grading.reports.console import (
+    attention_lines,
+    print_attention,
+    print_changes,
+    print_class,
+    with_progress,
+)
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import FILE as PAGE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines, write_live_page
-from k8scourse.grading.reports.output_folder import STATE, open_output
+from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
+from k8scourse.grading.reports.output_folder import ALL_ATTENTION, HAND_INS, LOSSES, STATE, open_output
 from k8scourse.grading.reports.outputs import Outputs, output_names
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings, has_secret_mismatch
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.archives import UnreadableArchiveError
 from k8scourse.grading.submissions.collection import collect
+from k8scourse.grading.submissions.receipts import find_hand_ins, save_hand_ins
+from k8scourse.host.atomic import atomic_write
 from k8scourse.host.output import OutputConflictError, OutputFolder
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
@@ -120,8 +130,13 @@ class GradingJob:
     overrides: Path
     grader: Grader
     roster: Sequence[Learner] | None
-    rules: GradingPolicy
+    assignment: Assignment
     sheet: GradeSheet | None
+
+    @property
+    def rules(self) -> GradingPolicy:
+        """The assignment's policy."""
+        return self.assignment.policy
 
     @classmethod
     def of(cls, course: Course, assignment: Assignment, *, with_worksheet: bool = True) -> GradingJob:
@@ -143,7 +158,7 @@ class GradingJob:
                 dropped_faults=assignment.dropped_faults,
             ),
             roster=course.learners,
-            rules=policy,
+            assignment=assignment,
             sheet=GradeSheet(worksheet, assignment.canvas_assignment, policy.zone) if worksheet else None,
         )
 
@@ -153,7 +168,7 @@ class GradingJob:
         self.out.mkdir(parents=True, exist_ok=True)
         # The system's temporary folder may be too small for a class.
         with tempfile.TemporaryDirectory(prefix=".unpacked-", dir=self.out) as scratch:
-            submissions = collect(self.submissions, Path(scratch), system, leave_out=self.out)
+            submissions = collect(self.submissions, Path(scratch), system, leave_out=self.out, zone=self.rules.zone)
             if self.sheet is None:
                 yield entries_of(submissions, self.roster)
             else:
@@ -215,7 +230,11 @@ def _grade_entries(
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
             problem = "the gradebook has no record of the previous run, so earlier attempts and releases do not count"
             attention[problem] = ["restore it from a backup if you need them"]
-        changes = gradebook.write(*update, dry_run=args.dry_run)
+        hand_ins = {
+            one.learner.id: find_hand_ins(one.submission, job.assignment.name) for one in entries if one.submission
+        }
+        reconciliation = Reconciliation(job.assignment, hand_ins)
+        changes = gradebook.write(*update, review=reconciliation.review, dry_run=args.dry_run)
         if args.dry_run:
             print_changes(changes, outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
@@ -223,11 +242,14 @@ def _grade_entries(
             folder.claim(output_names(entries, job.sheet))
             with pool.borrow() as worker:
                 attention |= outputs.run_attention(job.sheet, partial(job.grader.evaluate, call=worker.call))
+            attention |= fallen_grades(changes)
             outputs.write_run_attention(attention)
+            save_hand_ins(job.out / HAND_INS, hand_ins)
             attention |= grading_warnings(outputs.scores_and_grades(), outputs.people, job.rules)
-            _write_outputs(job, outputs, attention, out)
+            attention |= loss_warnings(outputs.scores_and_grades(), outputs.people, job.assignment, reconciliation)
+            _write_outputs(job, outputs, reconciliation, attention, out)
             if any(change.before for change in changes):
-                print_changes(changes, outputs.people, out)
+                print_changes(changes, outputs.people, out, is_brief=True)
             if job.sheet is not None and not outputs.has_matched_submission:
                 outputs.remove_lms_files(job.sheet)
                 print("no LMS file was written, because no submission belongs to a learner", file=out)
@@ -308,10 +330,16 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
     return 0
 
 
-def _write_outputs(job: GradingJob, outputs: Outputs, attention: Attention, out: TextIO) -> None:
+def _write_outputs(
+    job: GradingJob, outputs: Outputs, reconciliation: Reconciliation, attention: Attention, out: TextIO
+) -> None:
     digest = outputs.write()
+    write_losses(job.out / LOSSES, reconciliation)
+    with atomic_write(job.out / ALL_ATTENTION) as file:
+        file.writelines(f"{line}\n" for line in attention_lines(attention))
     print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
-    print_attention(attention, out)
+    print(summarize_losses(reconciliation), file=out)
+    print_attention(attention, out, ALL_ATTENTION)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")
     print(f"{', '.join(counts)}; digest {digest[:16]}", file=out)
     print(f"wrote {FINAL_GRADES_FILE}, the raw scores and the reports to {job.out}", file=out)

@@ -1,4 +1,4 @@
-"""`k8scourse gradebook points | settle | withdraw | release | history`: override, release and audit grades."""
+"""`k8scourse gradebook points | settle | deduction | withdraw | release | history`: change and audit grades."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from k8scourse.grading.classroom.written import InvalidRubricScoreError
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import GradebookChange, HistoryEntry, current_author
+from k8scourse.grading.lms.grade_entry import parse_number
 from k8scourse.grading.sanitize import printable
 from k8scourse.scenario.diagnostics import suggest
 
@@ -41,6 +42,14 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     points.add_argument(
         "--rubric", nargs="+", metavar="NAME=POINTS", help="points for each criterion of a written answer"
     )
+    points.add_argument(
+        "--deduct", nargs=2, action="append", metavar=("POINTS", "TEXT"), help="with --rubric: a reusable comment"
+    )
+    deduction = verbs.add_parser("deduction", help="change a reusable comment on all written answers that have it")
+    deduction.add_argument("exercise", metavar="QUESTION", help="assignment/slug")
+    deduction.add_argument("text", metavar="TEXT", help="the present comment")
+    deduction.add_argument("points", metavar="POINTS", type=float, help="the points that it deducts from now on")
+    deduction.add_argument("--text", dest="new_text", metavar="TEXT", help='the new wording, or "" to remove it')
     points.add_argument("--extra-credit", action="store_true", help="allow more points than the exercise has")
     points.add_argument("--clear", action="store_true", help="remove the points and the comment")
     settle = verbs.add_parser("settle", help="decide all of a learner's pending grades, as after a wrong upload")
@@ -56,9 +65,9 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     history = verbs.add_parser("history", help="list changes with their author, time and reason")
     history.add_argument("learner", nargs="?", default="", metavar="LEARNER")
     history.add_argument("--exercise", default="", metavar="EXERCISE")
-    for verb in (points, settle, withdraw, release, history):
+    for verb in (points, settle, deduction, withdraw, release, history):
         verb.add_argument("-C", "--course", type=Path, default=Path(), metavar="DIR", help="the course's folder")
-    for verb in (points, settle, withdraw, release):
+    for verb in (points, settle, deduction, withdraw, release):
         verb.add_argument("--reason", required=True, metavar="TEXT", help="reason to record in the history")
         verb.add_argument("--author", metavar="NAME", help="author of the change (default: current user)")
     parser.set_defaults(run_command=main)
@@ -87,6 +96,9 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
     author = current_author(args.author, args.reason)
     if args.verb == "release":
         changes = gradebook.release(args.exercises, author)
+    elif args.verb == "deduction":
+        new_text = args.text if args.new_text is None else args.new_text
+        changes = gradebook.change_deduction(args.exercise, args.text, author, new_text, args.points)
     elif args.verb == "settle":
         assignments = load_course(args.course).assignments
         if args.assignment not in assignments:
@@ -104,7 +116,12 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
         changes = gradebook.clear_override(args.learner, args.exercise, author)
     elif args.rubric:
         earned, comment = _rubric_score(args)
-        changes = gradebook.override(args.learner, args.exercise, author, earned=earned, comment=comment)
+        deductions = {text: _deducted_points(points) for points, text in args.deduct or ()}
+        changes = gradebook.override(
+            args.learner, args.exercise, author, earned=earned, comment=comment, deductions=deductions
+        )
+    elif args.deduct:
+        raise GradebookError("--deduct takes points from those of the rubric, so add --rubric")
     else:
         if args.points is None and args.comment is None:
             raise GradebookError("nothing to change: specify POINTS, --comment or --clear")
@@ -115,10 +132,17 @@ def _run_subcommand(args: argparse.Namespace, gradebook: Gradebook, out: TextIO)
             earned=args.points,
             comment=args.comment,
             extra_credit=args.extra_credit,
+            deductions=None if args.points is None else {},
         )
     for change in changes:
         print(_format_change(change), file=out)
     print(_RERUN_HINT if changes else "nothing changed", file=out)
+
+
+def _deducted_points(text: str) -> float:
+    if (points := parse_number(text)) is None:
+        raise GradebookError(f'--deduct needs a number and then the comment, got "{text}"')
+    return points
 
 
 def _rubric_score(args: argparse.Namespace) -> tuple[float, str]:

@@ -63,6 +63,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
         atexit.register(gc.freeze)
         if os.name == "nt" and isinstance(sys.stdout, io.TextIOWrapper):
             sys.stdout.reconfigure(encoding="utf-8")  # Redirected output defaults to a code page that lacks most names.
+        if isinstance(sys.stdout, io.TextIOWrapper):
+            sys.stdout.reconfigure(errors="backslashreplace")  # As on stderr, so that no name can end a command.
     try:
         return _run(words)
     except ModuleNotFoundError as error:

@@ -13,6 +13,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from k8scourse.cli import grade
+from k8scourse.grading.classroom.assigned import RECORDS_FOLDER
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings
@@ -51,7 +52,7 @@ def run(args: argparse.Namespace, title: str, jobs: Mapping[str, grade.GradingJo
 
 
 def _settings(job: grade.GradingJob) -> ReviewSettings:
-    return ReviewSettings(job.out, job.gradebook, job.overrides, job.grader.items, job.roster, job.rules)
+    return ReviewSettings(job.out, job.gradebook, job.overrides, job.grader.items, job.roster, job.assignment)
 
 
 def _review(args: argparse.Namespace, name: str, job: grade.GradingJob, load: JobLoader) -> AssignmentReview:
@@ -63,15 +64,18 @@ def _review(args: argparse.Namespace, name: str, job: grade.GradingJob, load: Jo
     return AssignmentReview(name, _settings(job), lambda: _settings(load(name, False)), run_grading)
 
 
-def _graded_at(review: AssignmentReview) -> float:
-    path = review.settings.out / FINAL_GRADES_FILE
-    return path.stat().st_mtime if path.is_file() else 0
+def _latest_activity(review: AssignmentReview) -> list[float]:
+    """Return when an assignment was graded, when its submissions arrived, and when it was handed out."""
+    settings = review.settings
+    record = settings.overrides.parent / RECORDS_FOLDER / f"{review.name}.json"
+    paths = settings.out / FINAL_GRADES_FILE, settings.assignment.submissions, record
+    return [path.stat().st_mtime if path.exists() else 0 for path in paths]
 
 
 async def _serve(args: argparse.Namespace, title: str, reviews: Sequence[AssignmentReview]) -> None:
     from k8scourse.grading.review.server import ReviewServer  # Other commands need no web server.
 
-    first = args.name or max(reviews, key=_graded_at).name
+    first = args.name or max(reviews, key=_latest_activity).name
     server = ReviewServer(title, reviews, first, current_author(args.author, "review page"), args.port)
     try:
         await _wait_for_interrupt(server, args)

@@ -208,7 +208,8 @@ class _Validator:
         self.report.all_mutants += len(mutants)
         for change, answers in mutants[:: self.every]:
             # Most commands of a solution are independent, and an instructor need not list each pair.
-            if not (self.is_own and "swap lines" in change):
+            is_listed = self._find_equivalent(change, variant) is not None
+            if is_listed or not (self.is_own and "swap lines" in change):
                 self._check_mutant(variant, change, answers)
 
     def _check_starter(self, variant: Variant) -> None:

@@ -35,6 +35,7 @@ from k8scourse.course.learner.assignments import (
     attempt_key,
     describe_update,
     find_assignment,
+    item_claim,
     item_status,
     log_name,
     typed_cells,
@@ -59,6 +60,7 @@ from k8scourse.course.tasks.assignment_file import (
     read_assignment_file,
     read_manifest,
 )
+from k8scourse.course.tasks.receipt import Claim, write_receipt
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
@@ -176,7 +178,8 @@ def hand_in(folder: Path, name: str) -> HandIn:
     files[_PROGRESS] = json.dumps(
         {key: entry for key, entry in Progress(folder).read().items() if key in keys}
     ).encode()
-    statuses = [item_status(assignment, item, files.get) for item in assignment.items]
+    claims = _add_receipt(files, assignment, checks=True)
+    statuses = [item_status(assignment, item, claims[item.id], files.get) for item in assignment.items]
     return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
 
 
@@ -195,7 +198,16 @@ def pack_work(folder: Path, written: Iterable[str] | None = None) -> tuple[bytes
     """
     paths = _files_in(folder) if written is None else _visible_files(folder, written)
     files, notes = _collect(folder, paths)
+    for name in list(files):
+        if _kind(name) == "assignment":  # Some learners submit this file.
+            _add_receipt(files, parse_assignment(json.loads(files[name])), checks=False)
     return _zip(files), notes
+
+
+def _add_receipt(files: dict[str, bytes], assignment: LearnerAssignment, *, checks: bool) -> dict[str, Claim]:
+    claims = {item.id: item_claim(assignment, item, files.get, checks=checks) for item in assignment.items}
+    files[f"{assignment.folder}/{MANIFEST}"] = write_receipt(assignment, claims)
+    return claims
 
 
 def _zip(files: Mapping[str, bytes]) -> bytes:

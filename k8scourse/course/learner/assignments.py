@@ -10,14 +10,16 @@ import json
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any, Literal, NamedTuple
 
 from k8scourse.course.learner.answer_text import answers_digest
-from k8scourse.course.learner.attempt import attempt_path
+from k8scourse.course.learner.attempt import Attempt, attempt_path, check_of, work_digest
 from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import progress_key
 from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
+from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.assignment_file import (
     FOLDER,
     MANIFEST,
@@ -27,6 +29,7 @@ from k8scourse.course.tasks.assignment_file import (
     read_manifest,
 )
 from k8scourse.course.tasks.handout import parse_handout
+from k8scourse.course.tasks.receipt import Check, Claim, log_checksum
 from k8scourse.course.tasks.variants import SELF_STUDY
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import is_log
@@ -166,31 +169,62 @@ def typed_cells(content: bytes | None, item: Item) -> set[str]:
     return {source for source in sources if not is_log(source.partition("\n")[2])}
 
 
-def item_status(assignment: LearnerAssignment, item: Item, read: Reader) -> ItemStatus:
-    """Return what the files hold for a task or a question. The points are those of the learner's own checks."""
+def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, *, checks: bool) -> Claim:
+    """Return what the files hold for a task or a question.
+
+    Args:
+        assignment: The assignment.
+        item: One of its items.
+        read: Reads the files that are handed in.
+        checks: Whether to check a log that has changed since its last result. No file is changed.
+    """
     content = read(assignment.path(item)) or b""
     if item.kind == "question":
-        words = len(content.split())
-        return ItemStatus(item.title, "done", pluralize(words, "word")) if words else _empty(item)
-    journal = Journal.from_bytes(read(log_name(item)) or b"")
+        return Claim(bool(content.strip()))
+    log = read(log_name(item)) or b""
+    journal = Journal.from_bytes(log)
+    best = journal.settings.get("best")
+    best = best if isinstance(best, int) else 0
     if item.kind == "exercise" and _has_unchecked_answer(content, item, journal):
-        return ItemStatus(item.title, "started", "Typed in the notebook, not checked")
-    earned = journal.settings.get("earned" if item.kind == "exercise" else "best")
-    if not (has_work(journal.actions) or (item.kind == "task" and earned)):
-        return _empty(item)
+        return Claim(True, best, log_checksum(log))
+    if not (has_work(journal.actions) or journal.earlier or best):
+        return Claim(False, 0, log_checksum(log))
+    check = Check.from_json(journal.settings.get("check"))
+    if journal.settings.get("checked work") != work_digest(journal.actions):
+        check = _check_again(item, log) if checks else None
+    return Claim(True, best, log_checksum(log), check)
+
+
+def _check_again(item: Item, log: bytes) -> Check | None:
+    with TemporaryDirectory() as folder:
+        copy = Path(folder, log_name(item))
+        copy.parent.mkdir(parents=True)
+        copy.write_bytes(log)
+        try:
+            task = parse_handout(item.content) if item.kind == "exercise" else find_task(item.id)
+            return check_of(Attempt(task, task.variant(item.variant or SELF_STUDY), folder).check())
+        except Exception:  # noqa: BLE001 - whatever the cause, the learner must be able to hand in their work
+            return None
+
+
+def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: Reader) -> ItemStatus:
+    """Return what to tell the learner about a task or a question. The points are those of their own checks."""
+    if not claim.is_started:
+        return ItemStatus(item.title, "empty", "No answer")
+    if item.kind == "question":
+        return ItemStatus(item.title, "done", pluralize(len((read(assignment.path(item)) or b"").split()), "word"))
     visible_points = item.points - item.hidden_points
     if not visible_points:
         return ItemStatus(item.title, "done", "Your instructor checks this")
-    if not isinstance(earned, int):
-        return ItemStatus(item.title, "started", "Not checked yet")
+    if claim.check is None:
+        return ItemStatus(item.title, "started", "Not checked; open it and select Check")
+    earned = max(claim.check.earned, claim.best if item.kind == "task" else 0)
     detail = f"{earned} of {pluralize(visible_points, 'point')}"
     if item.hidden_points:
         detail += f"; your instructor checks {item.hidden_points} more"
+    if claim.best > earned:
+        detail += f"; you had {claim.best} before, and Undo leads back"
     return ItemStatus(item.title, "done" if earned >= visible_points else "started", detail)
-
-
-def _empty(item: Item) -> ItemStatus:
-    return ItemStatus(item.title, "empty", "No answer")
 
 
 def _has_unchecked_answer(notebook: bytes, item: Item, journal: Journal) -> bool:

@@ -34,6 +34,7 @@ from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.handout import Handout
 from k8scourse.course.tasks.model import Goal, Task
 from k8scourse.course.tasks.project import EARLIER
+from k8scourse.course.tasks.receipt import Check
 from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
 from k8scourse.host.atomic import atomic_write
@@ -135,6 +136,9 @@ class Attempt(Recording):
     # Working
 
     def do(self, action: Action) -> str:
+        self.sync()
+        if has_work([action]) and not has_work(self.journal.actions):
+            self.remember("version", self._version)
         output = super().do(action)
         for words in self._take_course_commands():
             output += super().do(Action("note", run_course_command(self, words)))
@@ -186,6 +190,7 @@ class Attempt(Recording):
         if is_untouched or (is_from_workbench and has_work(self.journal.actions)):
             return
         self.replace(log_of(self.task, self.variant, answers))
+        self.remember("version", self._version)
         self.remember_cells(answers)
         self._identify_log()
 
@@ -275,11 +280,12 @@ class Attempt(Recording):
         """Do the work of `check`, pausing after each goal. Actions during a pause do not affect the result."""
         answers = self.answers()
         signature = self.signature
+        work = work_digest(self.journal.actions)
         diagnoses = diagnoses and not self.task.is_timed
         result = yield from check_session(self.session, answers, self._evaluations, diagnoses=diagnoses)
         self.result = result
         self._result_signature = signature
-        self._record(result)
+        self._record(result, work)
         return result
 
     def record_test(self) -> RecordedTest | None:
@@ -347,9 +353,18 @@ class Attempt(Recording):
             if isinstance(self.task, Handout):
                 self._report(answered=True)
 
-    def _record(self, result: TaskResult) -> None:
+    @property
+    def _version(self) -> str:
+        return f"{self.task.version} {__version__}"
+
+    def _record(self, result: TaskResult, work: str) -> None:
+        """Save the result for the log with the digest *work*. Only new work on this version can lower it."""
         if has_work(self.journal.actions):
-            self.remember("earned", result.earned)
+            is_new_work = work != self.setting("checked work", str) and self.setting("version", str) == self._version
+            if is_new_work or result.earned >= self.setting("earned", int):
+                self.remember("earned", result.earned)
+                self.remember("check", list(check_of(result)))
+                self.remember("checked work", work)
             self.remember("best", max(result.earned, self.setting("best", int)))
             if result.complete and not self.setting("solved", bool):
                 self.remember("solved", True)
@@ -380,9 +395,9 @@ class Attempt(Recording):
 
     def _compare_with_recorded(self) -> None:
         """If the task or the simulator has changed since the log was written, keep what the replay would lose."""
-        version = f"{self.task.version} {__version__}"
-        recorded = self.setting("version", str)
-        if recorded not in ("", version) and has_work(self.journal.actions):
+        # "version" is that on which the log was begun, which tells the grader what the learner was asked.
+        recorded = self.setting("opened version", str) or self.setting("version", str)
+        if recorded not in ("", self._version) and has_work(self.journal.actions):
             earned = self.setting("earned", int)
             message = "The course was updated since you worked on this task, so your actions were repeated on it."
             present = self.session.files.texts()
@@ -394,7 +409,19 @@ class Attempt(Recording):
             if not self.task.is_timed and self.check().earned < earned:
                 message += " The result is lower than before, but your recorded score stays."
             self.notices.append(message)
-        self.remember("version", version)
+        self.remember("opened version", self._version)
+
+
+def work_digest(actions: Sequence[Action]) -> str:
+    """Return a digest of a log that does not change while time passes."""
+    work = [action for action in actions if has_work([action])]
+    return hashlib.sha256(ascii(work).encode()).hexdigest()[:12]
+
+
+def check_of(result: TaskResult) -> Check:
+    """Return what a hand-in says about a result."""
+    goals = [None if goal.verdict == "hidden" else goal.earned for goal in result.goals]
+    return Check(result.version, goals, result.earned, result.has_violation)
 
 
 def attempt_path(key: str) -> Path:

@@ -206,6 +206,11 @@ class Task:
     """The variants that were handed out, by seed. They keep their values when the variables are edited."""
 
     @property
+    def source_id(self) -> str:
+        """The ID of the task's file. An exercise that a course assigns a second time has another `id` there."""
+        return "/".join(self.folder.absolute().parts[-2:]) if self.has_notebook else self.id
+
+    @property
     def title(self) -> str:
         return self.raw["title"]
 

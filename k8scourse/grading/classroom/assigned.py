@@ -18,6 +18,8 @@ from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDia
 
 RECORDS_FOLDER = "records"
 
+_DAMAGED = "is damaged; restore it from a backup, or delete it and run `k8scourse course assign` again"
+
 
 def write_record(task: Task, folder: Path, variants: Mapping[str, Variant]) -> None:
     """Save the record of *task* in a course's *folder*, adding the *variants* by learner. Raises OSError."""
@@ -55,8 +57,7 @@ def with_record(task: Task, folder: Path) -> Task:
         entries = json.loads(path.read_text("utf-8"))
         task = replace(task, assigned={seed: _parse_entry(entry) for seed, entry in entries.items()})
     except (ValueError, TypeError, AttributeError) as error:
-        text = "is damaged; restore it from a backup, or delete it and run `k8scourse course assign` again"
-        raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "", text)]) from error
+        raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "", _DAMAGED)]) from error
     for seed, assigned in task.assigned.items():
         try:
             if assigned.version != task.version:
@@ -68,6 +69,30 @@ def with_record(task: Task, folder: Path) -> Task:
             )
             raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, task.id, "values", text)]) from error
     return task
+
+
+def write_task_list(folder: Path, assignment: str, sources: Mapping[str, str]) -> None:
+    """Record what an assignment hands out: the task or question from which each graded ID comes. Raises OSError."""
+    path = folder / RECORDS_FOLDER / f"{assignment}.json"
+    path.parent.mkdir(exist_ok=True)
+    with atomic_write(path) as file:
+        json.dump(sources, file, indent=1)
+
+
+def read_task_lists(folder: Path) -> dict[str, dict[str, str]]:
+    """Return what `write_task_list` has recorded, by assignment. Raises InvalidScenarioFileError or OSError."""
+    lists = {}
+    for path in sorted(folder.glob(f"{RECORDS_FOLDER}/[!.]*.json")):
+        try:
+            lists[path.stem] = {name: str(source) for name, source in json.loads(path.read_text("utf-8")).items()}
+        except (ValueError, AttributeError) as error:
+            raise InvalidScenarioFileError([ScenarioDiagnostic(str(path), 1, "", "", _DAMAGED)]) from error
+    return lists
+
+
+def has_record(task_id: str, folder: Path) -> bool:
+    """Return whether a task was ever handed out from a course's *folder*."""
+    return (folder / RECORDS_FOLDER / f"{task_id}.json").is_file()
 
 
 def _parse_entry(entry: Mapping[str, Any]) -> AssignedVariant:

@@ -21,12 +21,11 @@ from k8scourse.course.loader import (
 )
 from k8scourse.course.outline import Chapter, course_outline
 from k8scourse.course.tasks.model import Task
-from k8scourse.grading.classroom.assigned import with_record
+from k8scourse.grading.classroom.assigned import has_record, read_task_lists, with_record
 from k8scourse.grading.classroom.config_file import ConfigFile, read_config_file
 from k8scourse.grading.classroom.lesson_tasks import PROJECT, select_tasks
 from k8scourse.grading.classroom.policy import (
     GradingPolicy,
-    check_extension_columns,
     check_extensions,
     parse_deadline,
     parse_policy,
@@ -57,7 +56,13 @@ class Assignment:
     questions: tuple[WrittenQuestion, ...]
     policy: GradingPolicy
     regrade: frozenset[str]
+    dropped: frozenset[str]
+    """The tasks and questions that count for nobody."""
     dropped_faults: frozenset[str]
+    unissued: tuple[str, ...]
+    """What course.yaml selects although it was not handed out. It is not graded."""
+    unlisted: tuple[str, ...]
+    """What was handed out although course.yaml no longer selects it. It is graded."""
     has_separate_files: bool
     submissions: Path
     worksheet: Path | None
@@ -91,7 +96,8 @@ class Course:
     @property
     def exercise_ids(self) -> list[str]:
         """The IDs of the built-in exercises and tasks, and of the instructor's own exercises."""
-        return [*exercise_ids(), *task_ids(), *self.own_exercises]
+        repeated = [task.id for one in self.assignments.values() for task in one.exercises if task.id != task.source_id]
+        return [*exercise_ids(), *task_ids(), *self.own_exercises, *repeated]
 
 
 def course_schema() -> dict[str, Any]:
@@ -109,11 +115,13 @@ def _default_gradebook(folder: Path) -> str:
     return f"sqlite:///{folder / 'grades' / 'gradebook.db'}"
 
 
-def load_course(folder: Path) -> Course:
+def load_course(folder: Path, assigning: str = "") -> Course:
     """Read and validate a course.
 
     Args:
         folder: The folder that contains course.yaml.
+        assigning: The assignment that is about to be handed out. It has the tasks that course.yaml selects now,
+            whereas the others have those that were handed out.
 
     Returns:
         The course, with its roster, secret and exercises loaded.
@@ -130,13 +138,19 @@ def load_course(folder: Path) -> Course:
     learners = read_roster(roster) if roster else None
     own = _load_own_exercises(file)
     assignments: dict[str, Assignment] = {}
+    recorded = read_task_lists(folder)
     for name in file.value["assignments"]:
-        assignments[name] = _parse_assignment(file, name, own, assignments)
+        taken = {one: other for other, assignment in assignments.items() for one in assignment.graded_ids}
+        for other, sources in recorded.items():
+            # An assignment that is no longer in course.yaml still has its logs and its grades.
+            if other != name and (other in file.value["assignments"] or name in (assigning, *recorded)):
+                taken |= dict.fromkeys(sources, other)
+        selected = _selection(file, name, own, taken, recorded.get(name, {}))
+        issued = selected if name == assigning else recorded.get(name, selected)
+        assignments[name] = _parse_assignment(file, name, own, selected, issued)
     _check_weights(file, assignments)
-    ids = [name for assignment in assignments.values() for name in assignment.graded_ids]
     if roster and learners:
-        check_extensions(parse_policy(file), learners)
-        check_extension_columns(learners, [*assignments, *ids, *(one.partition("/")[0] for one in ids)], roster)
+        check_extensions(learners, list(assignments), roster)
     gradebook = file.value.get("gradebook", _default_gradebook(folder))
     return Course(
         folder,
@@ -189,10 +203,11 @@ def _load_own_exercises(file: ConfigFile) -> dict[str, Task]:
     return dict(zip(names, load_all([root / name for name in names]), strict=True))
 
 
-def _parse_assignment(
-    file: ConfigFile, name: str, own: Mapping[str, Task], earlier: Mapping[str, Assignment]
-) -> Assignment:
-    key, value, folder = ("assignments", name), file.value["assignments"][name], file.path.parent
+def _selection(
+    file: ConfigFile, name: str, own: Mapping[str, Task], taken: Mapping[str, str], recorded: Mapping[str, str]
+) -> dict[str, str]:
+    """Return the task or question that course.yaml selects for each graded ID. *taken* has those of the others."""
+    key, value = ("assignments", name), file.value["assignments"][name]
     if not NAME.fullmatch(name):
         raise file.error(key, f"is not a valid assignment name; {NAME_RULE}")
     if not any(value.get(kind) for kind in ("exercises", "tasks", "written")):
@@ -202,27 +217,52 @@ def _parse_assignment(
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     tasks = _select(file, (*key, "tasks"), value.get("tasks", ()), task_ids(), select_tasks)
     if value.get("tasks") == [PROJECT]:  # A milestone may already be assigned with its lesson.
-        tasks = [one for one in tasks if not any(one in other.graded_ids for other in earlier.values())]
-    ids = [*tasks, *_select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own])]
-    for other in earlier.values():
-        if repeated := [exercise.id for exercise in other.exercises if exercise.id in ids]:
-            text = f"{repeated[0]} is already part of {other.name}; an exercise has one grade, so assign it only once"
-            raise file.error((*key, "tasks" if repeated[0] in tasks else "exercises"), text)
+        tasks = [one for one in tasks if one not in taken]
+    for one in tasks:
+        if taken.get(one) in file.value["assignments"] and one not in recorded:
+            text = f"{one} is already part of {taken[one]}; a lesson's task has one log, so assign it only once"
+            raise file.error((*key, "tasks"), text)
+    sources = {one: one for one in tasks}
+    issued_as = {source: one for one, source in recorded.items()}
+    for one in _select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own]):
+        # Under an ID of its own, a retake has its own values, log and grade.
+        sources[issued_as.get(one) or (f"{one}-{name}" if one in taken else one)] = one
+    return sources | {f"{name}/{slug}": f"{name}/{slug}" for slug in value.get("written", {})}
+
+
+def _issued_task(file: ConfigFile, assignment: str, graded_id: str, source: str, own: Mapping[str, Task]) -> Task:
+    try:
+        task = own.get(source) or find_task(source)
+    except TaskNotFoundError as error:
+        text = f"{graded_id} was handed out, but no longer exists; restore it, or list it under `drop`"
+        raise file.error(("assignments", assignment), text) from error
+    return with_record(task if task.id == graded_id else replace(task, id=graded_id), file.path.parent)
+
+
+def _parse_assignment(
+    file: ConfigFile, name: str, own: Mapping[str, Task], selected: Mapping[str, str], issued: Mapping[str, str]
+) -> Assignment:
+    key, value, folder = ("assignments", name), file.value["assignments"][name], file.path.parent
     policy = parse_policy(file)
     deadline = parse_deadline(file, key, policy.zone)
+    dropped = value.get("drop", [])
+    written = {f"{name}/{slug}": slug for slug in value.get("written", {})}
+    ids = [one for one in issued if one not in written]
     known = [*exercise_ids(), *task_ids(), *own]
-    questions = tuple(_question(file, name, slug, known, ids) for slug in value.get("written", {}))
-    graded_ids = [*ids, *(question.id for question in questions)]
+    questions = [_question(file, name, slug, known, ids) for slug in written.values()]
+    graded_ids = list({**issued, **selected})
     extra_credit = frozenset(_select(file, (*key, "extra_credit"), value.get("extra_credit", ()), graded_ids))
     penalty = value.get("penalty", file.value.get("penalty"))
-    exercises = [with_record(own.get(one) or find_task(one), folder).with_penalty(penalty) for one in ids]
+    exercises = [
+        _issued_task(file, name, one, issued[one], own).with_penalty(penalty) for one in ids if one not in dropped
+    ]
     faults = [fault for exam in exercises if isinstance(exam, Exam) for fault in exam.fault_names]
-    dropped = value.get("drop", [])
     for index, one in enumerate(dropped):
-        if one not in (*graded_ids, *faults):
+        is_removed = has_record(one, folder) or one.rpartition("/")[0] == name
+        if one not in (*graded_ids, *faults) and not is_removed:
             text = f'the assignment has no task or fault "{one}"; {suggest(one, [*graded_ids, *faults])}'
             raise file.error((*key, "drop", index), text)
-    if extra_credit.union(dropped).issuperset(graded_ids):
+    if extra_credit.union(dropped).issuperset(issued):
         text = "includes every exercise, so the maximum is 0; leave at least one out"
         raise file.error((*key, "drop" if dropped else "extra_credit"), text)
     policy = replace(policy, extra_credit=extra_credit)
@@ -231,12 +271,15 @@ def _parse_assignment(
         chapters=tuple(
             _chapter(file, (*key, "chapters", index), text) for index, text in enumerate(value.get("chapters", ()))
         ),
-        exercises=tuple(task for task in exercises if task.id not in dropped),
-        questions=tuple(question for question in questions if question.id not in dropped),
+        exercises=tuple(exercises),
+        questions=tuple(question for question in questions if question.id in issued and question.id not in dropped),
+        dropped=frozenset(dropped),
+        unissued=tuple(one for one in selected if one not in issued and one not in dropped),
+        unlisted=tuple(one for one in issued if one not in selected and one not in dropped),
         dropped_faults=frozenset(faults).intersection(dropped),
         has_separate_files=value.get("separate_files", bool(faults)),
         policy=replace(policy, general=replace(deadline, late=deadline.late or policy.general.late), assignment=name),
-        regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), ids)),
+        regrade=frozenset(_select(file, (*key, "regrade"), value.get("regrade", ()), graded_ids)),
         submissions=folder / value.get("submissions", f"submissions/{name}"),
         worksheet=folder / value["worksheet"] if "worksheet" in value else None,
         canvas_assignment=value.get("canvas_assignment", ""),

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import io
 import re
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -20,14 +22,23 @@ from k8scourse.course.tasks.assignment_file import (
 )
 from k8scourse.course.tasks.handout import parse_handout
 from k8scourse.course.tasks.variants import derive_seed
-from k8scourse.grading.classroom.assigned import write_record
+from k8scourse.grading.classroom.accounts import Account, match_accounts
+from k8scourse.grading.classroom.assigned import write_record, write_task_list
 from k8scourse.grading.classroom.course import Assignment, Course
+from k8scourse.grading.classroom.csv_tables import format_csv
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
-from k8scourse.grading.sanitize import file_name
+from k8scourse.grading.lms import moodle
+from k8scourse.grading.lms.grade_sheet import GradeSheet
+from k8scourse.grading.sanitize import escape_formula, file_name
+from k8scourse.host.filenames import is_portable
 from k8scourse.host.output import OutputFolder
 
 PREVIEW_FOLDER = "preview"
+RECIPIENTS = "recipients.csv"
+MOODLE_UPLOAD = "moodle-upload.zip"
+
+_MAX_NAME_BYTES = 200
 
 
 def hand_out(course: Course, assignment: Assignment) -> list[Path]:
@@ -50,6 +61,7 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
         return LearnerAssignment(course.title.strip(), course_id, assignment.name, issued, learner.id, reading, items)
 
     files: dict[str, bytes] = {}
+    recipients: dict[str, Learner] = {}
     is_shared = not (assignment.has_separate_files and course.learners)
     if is_shared:
         issued = _now()
@@ -57,10 +69,12 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
         files[f"{assignment.name}{SUFFIX}"] = write_assignment_file(parts, course.secret or "")
     issued = _now()  # A personal file is the newer one, so that it replaces the file for the class.
     for learner in learners:
-        if not is_shared or assignment.policy.deadline(assignment.graded_ids[0], learner).is_extended:
-            name = f"{assignment.name}-{file_name(learner.id)}{SUFFIX}"
+        if not is_shared or assignment.policy.deadline(learner).is_extended:
+            name = _personal_name(assignment, learner)
+            recipients[name] = learner
             files[name] = write_assignment_file([part_of(learner, issued)], is_personal=True)
     names = list(files)
+    files |= _distribution_files(assignment, learners, recipients, files)
     first = read_assignment_file(files[names[0]], learners[0].id or "anyone")
     for name, content in assignment_files(first, lambda _: None).items():
         if name.endswith(".ipynb"):
@@ -72,7 +86,42 @@ def hand_out(course: Course, assignment: Assignment) -> list[Path]:
             (staging / name).write_bytes(content)
         for task in assignment.exercises:
             write_record(task, course.folder, {one.id: variant_for(task, one.id, course.secret) for one in learners})
+        sources = {task.id: task.source_id for task in assignment.exercises}
+        write_task_list(course.folder, assignment.name, sources | {one.id: one.id for one in assignment.questions})
     return [target / name for name in names]
+
+
+def _personal_name(assignment: Assignment, learner: Learner) -> str:
+    name = f"{assignment.name}-{learner.id}{SUFFIX}"
+    is_usable = is_portable(name) and len(name.encode()) <= _MAX_NAME_BYTES
+    return name if is_usable else f"{assignment.name}-{file_name(learner.id)}{SUFFIX}"
+
+
+def _distribution_files(
+    assignment: Assignment, learners: Sequence[Learner], recipients: Mapping[str, Learner], files: Mapping[str, bytes]
+) -> dict[str, bytes]:
+    """Return the list of who gets each personal file, and the archive that sends them through Moodle."""
+    if not recipients:
+        return {}
+    accounts: dict[str, Account] = {}
+    if assignment.worksheet is not None and assignment.worksheet.is_file():
+        sheet = GradeSheet(assignment.worksheet, assignment.canvas_assignment)
+        if sheet.system == moodle.SYSTEM:
+            matches = match_accounts(sheet.accounts, learners)
+            accounts = {learner.id: account for account, members in matches.items() for learner in members}
+    rows = [["learner", "name", "email", "file", "in Moodle archive"]]
+    uploads = []
+    for name, learner in recipients.items():
+        cells = [learner.id, learner.name, learner.email, name, "yes" if learner.id in accounts else "no"]
+        rows.append(list(map(escape_formula, cells)))
+        if learner.id in accounts:
+            uploads.append((accounts[learner.id], name, files[name]))
+    extra = {RECIPIENTS: format_csv(rows).encode()}
+    if uploads:
+        archive = io.BytesIO()
+        moodle.pack_feedback(archive, uploads)
+        extra[MOODLE_UPLOAD] = archive.getvalue()
+    return extra
 
 
 def _now() -> str:
@@ -87,7 +136,7 @@ def _reading(chapter: Chapter | Path) -> Item:
 
 
 def _item(item: GradedItem, learner: Learner, course: Course, assignment: Assignment) -> Item:
-    deadline = assignment.policy.deadline(item.id, learner).due
+    deadline = assignment.policy.deadline(learner).due
     due = deadline.isoformat() if deadline else ""
     title = item.title.strip() + (" (extra credit)" if item.id in assignment.policy.extra_credit else "")
     if isinstance(item, WrittenQuestion):

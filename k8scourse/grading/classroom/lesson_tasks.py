@@ -28,10 +28,11 @@ def select_tasks(names: Sequence[str], known: Sequence[str]) -> list[str]:
         for page in _lessons():
             for task in (task for task in page.tasks if task in known):
                 folder = task.partition("/")[0]
-                groups[task] = [task]
                 groups.setdefault(f"{folder}/*", []).append(task)
                 if page.core or task in milestones:
                     groups.setdefault(folder, []).append(task)
+        if name in known:  # It may also be on the start page.
+            groups[name] = [name]
         if name not in groups:
             raise TaskNotFoundError(f'there is no lesson task or chapter "{name}"; {suggest(name, groups)}')
         selected += groups[name]

@@ -14,10 +14,11 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.config_file import ConfigFile
 from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.lms.timestamps import parse_time
 from k8scourse.scenario.diagnostics import suggest
 
 _UNITS = {"m": timedelta(minutes=1), "h": timedelta(hours=1), "d": timedelta(days=1), "w": timedelta(weeks=1)}
-_DURATION = re.compile(r"\+?\s*(\d+)\s*([mhdw])[a-z]*", re.IGNORECASE)
+_DURATION = re.compile(r"\+?\s*(\d{1,4})\s*(m|min|minutes?|h|hours?|d|days?|w|weeks?)", re.IGNORECASE)
 _EXTENSION = "extension"
 
 
@@ -45,10 +46,10 @@ class Deadline:
 
 @dataclass(frozen=True)
 class GradingPolicy:
-    """A grading policy. By default, the last attempt counts, there are no deadlines, and all grades are released."""
+    """A grading policy. By default, the best attempt counts, there are no deadlines, and all grades are released."""
 
     zone: tzinfo = UTC
-    attempts: Literal["last", "best"] = "last"
+    attempts: Literal["last", "best"] = "best"
     drop_lowest: int = 0
     manual_release: bool = False
     """Whether grades must be released manually."""
@@ -58,16 +59,10 @@ class GradingPolicy:
     extra_credit: frozenset[str] = frozenset()
     """The exercises whose points count toward the total but not toward its maximum."""
 
-    def deadline(self, exercise: str, learner: Learner) -> Deadline:
-        """Return the deadline for *exercise*, including the learner's extension.
-
-        Raises:
-            InvalidExtensionError: If the extension cannot be parsed.
-        """
-        chapter = exercise.partition("/")[0]
+    def deadline(self, learner: Learner) -> Deadline:
+        """Return the deadline with the learner's extension. Raises InvalidExtensionError."""
         due = self.general.due
-        texts = (learner.more.get(f"{_EXTENSION} {name}".strip()) for name in (exercise, chapter, self.assignment, ""))
-        text = next(filter(None, texts), "")
+        text = extension_of(learner, self.assignment)
         return Deadline(apply_extension(due, text, self.zone) if text and due else due, self.general.late, bool(text))
 
 
@@ -75,38 +70,38 @@ class InvalidExtensionError(K8sCourseError, ValueError):
     """A deadline extension in the roster cannot be parsed."""
 
 
+def extension_of(learner: Learner, assignment: str) -> str:
+    """Return the roster's entry for an assignment, or "". The column needs no name if the course has no other one."""
+    return learner.more.get(f"{_EXTENSION} {assignment}") or learner.more.get(_EXTENSION, "")
+
+
 def apply_extension(due: datetime, text: str, zone: tzinfo) -> datetime:
-    """Extend *due* by a duration such as 3d, or to a given time. Raises InvalidExtensionError."""
+    """Extend *due* by a duration such as 3d, or to a later time. Raises InvalidExtensionError."""
     found = _DURATION.fullmatch(text.strip())
     if found:
-        return due + int(found[1]) * _UNITS[found[2].lower()]
+        return due + int(found[1]) * _UNITS[found[2][0].lower()]
     try:
-        return _parse_time(text.strip(), zone)
+        return max(due, parse_time(text, zone, is_deadline=True))
     except ValueError as error:
         raise InvalidExtensionError(
             f"{text!a} is not a valid extension; expected a value such as 3d, 12h or 2026-11-05 18:00"
         ) from error
 
 
-def check_extensions(rules: GradingPolicy, learners: Sequence[Learner]) -> None:
-    """Raise InvalidExtensionError for the first invalid extension in the roster."""
+def check_extensions(learners: Sequence[Learner], assignments: Sequence[str], roster: Path) -> None:
+    """Raise InvalidExtensionError for the first extension that is invalid, or does not name its assignment."""
+    columns = [f"{_EXTENSION} {name}" for name in assignments]
     for learner in learners:
-        for name, text in learner.more.items():
-            if name.partition(" ")[0] == _EXTENSION:
-                try:
-                    apply_extension(datetime(2000, 1, 1, tzinfo=UTC), text, rules.zone)
-                except InvalidExtensionError as error:
-                    raise InvalidExtensionError(f"roster, learner {learner.id}, column {name}: {error}") from error
-
-
-def check_extension_columns(learners: Sequence[Learner], targets: Sequence[str], roster: Path) -> None:
-    """Raise InvalidExtensionError for an extension column that names none of *targets* and would have no effect."""
-    for column in dict.fromkeys(name for learner in learners for name in learner.more):
-        word, _, target = column.partition(" ")
-        if word == _EXTENSION and target and target not in targets:
-            raise InvalidExtensionError(
-                f'{roster}:1: {column}: there is no assignment or exercise "{target}"; {suggest(target, targets)}'
-            )
+        for column, text in learner.more.items():
+            if _EXTENSION not in column:
+                continue
+            if column not in columns and not (column == _EXTENSION and len(assignments) == 1):
+                remedy = f"name the column after one assignment; {suggest(column, columns)}"
+                raise InvalidExtensionError(f"{roster}:1: {column}: {remedy}")
+            try:
+                apply_extension(datetime(2000, 1, 1, tzinfo=UTC), text, UTC)
+            except InvalidExtensionError as error:
+                raise InvalidExtensionError(f"{roster}: learner {learner.id}, column {column}: {error}") from error
 
 
 def parse_policy(file: ConfigFile) -> GradingPolicy:
@@ -118,14 +113,14 @@ def parse_policy(file: ConfigFile) -> GradingPolicy:
         raise file.error(("time_zone",), "is not a time zone; expected a name such as Europe/Berlin") from error
     is_manual = value.get("release") == "manual"
     general = parse_deadline(file, (), zone)
-    return GradingPolicy(zone, value.get("attempts", "last"), value.get("drop_lowest", 0), is_manual, general)
+    return GradingPolicy(zone, value.get("attempts", "best"), value.get("drop_lowest", 0), is_manual, general)
 
 
 def parse_deadline(file: ConfigFile, key: tuple[str, ...], zone: tzinfo) -> Deadline:
     """Return the deadline in the mapping at *key*. Raises InvalidScenarioFileError."""
     value = reduce(lambda mapping, name: mapping[name], key, file.value)
     try:
-        due = _parse_time(value["due"], zone) if "due" in value else None
+        due = parse_time(value["due"], zone, is_deadline=True) if "due" in value else None
     except ValueError as error:
         raise file.error((*key, "due"), f"{error}; expected a time such as 2026-11-01 23:59") from error
     late = value.get("late")
@@ -135,14 +130,6 @@ def parse_deadline(file: ConfigFile, key: tuple[str, ...], zone: tzinfo) -> Dead
     return Deadline(
         due, LatePenalty(late["per_day"], late.get("at_most", 100), _parse_duration(late.get("grace", "0m")), refused)
     )
-
-
-def _parse_time(text: str, zone: tzinfo) -> datetime:
-    """Parse a timestamp. A date without a time means the end of that day."""
-    moment = datetime.fromisoformat(re.sub(r" ?UTC$", "Z", re.sub(r" (?=[+-]\d\d:?\d\d$)", "", text)))
-    if len(text) == 10:
-        moment = moment.replace(hour=23, minute=59, second=59)
-    return moment if moment.tzinfo else moment.replace(tzinfo=zone)
 
 
 def _parse_duration(text: str) -> timedelta:

@@ -59,9 +59,9 @@ def _parse_learners(path: Path, header: Sequence[str], table: CsvTable) -> list[
     found: dict[str, Learner] = {}
     errors: list[str] = []
     for row in table.rows:
-        values = dict(zip(header, (cell.strip() for cell in row.cells), strict=False))
+        values = {name: cell.strip() for name, cell in zip(header, row.cells, strict=False) if cell.strip()}
         identity = unicodedata.normalize("NFC", values.get("learner", ""))
-        more = {name: value for name, value in values.items() if name not in COLUMNS and name and value}
+        more = {name: value for name, value in values.items() if name not in COLUMNS and name}
         learner = Learner(identity, values.get("name", ""), values.get("email", ""), more)
         error = _learner_error(learner, found)
         if table.guessed and not identity.isascii():

@@ -40,6 +40,7 @@ class Candidate:
     later: Mapping[str, str] | None = None
     """The final state of a lesson's task, if the learner went on after their best result."""
     log_digest: str = ""
+    log_checksum: str = ""
 
 
 def rank_candidates(task: Task, variant: Variant, files: Sequence[Candidate]) -> list[Candidate]:

@@ -281,7 +281,7 @@ class _Grading:
             return _without_answer(blank, unread, self.files.rejected_files)
         chosen = candidates[-1]
         blank = replace(blank, notebook=chosen.shown, at=chosen.arrival.at, late=chosen.arrival.late)
-        blank = replace(blank, log_digest=chosen.log_digest)
+        blank = replace(blank, log_digest=chosen.log_digest, log_checksum=chosen.log_checksum)
         grade, chosen = self._evaluate_best_state(task, variant, chosen, blank)
         self.answers[task.id] = chosen.answers[task.id]
         others = [other.id for other in self.grader.items if other is not task]

@@ -192,6 +192,7 @@ class SubmissionReader:
             recorded=reply["recorded"],
             later=next(iter(later), None),
             log_digest=digest(reply["id"] or fingerprint(path))[:16],
+            log_checksum=reply["checksum"],
         )
 
     # Plain files

@@ -130,7 +130,7 @@ def _unpack(name: str, files: tuple[tuple[str, str], ...]) -> TemporaryDirectory
 
 def _requested_task(request: WorkerRequest) -> Task:
     root = _unpack(request["exercise"], request["files"]).name if "files" in request else request["root"]
-    task = _load_task(request["exercise"], root, request["digest"], request["penalty"])
+    task = _load_task(request["exercise"], root, request["digest"], request["penalty"], request["id"])
     return _with_values(task, request["seed"], request["values"])
 
 
@@ -141,12 +141,12 @@ def _with_values(task: Task, seed: str, values_json: str) -> Task:
 
 
 @lru_cache(maxsize=256)
-def _load_task(name: str, root: str, digest: str, penalty: float | None) -> Task:
+def _load_task(name: str, root: str, digest: str, penalty: float | None, graded_id: str) -> Task:
     """Load and cache the task being graded, so that later file changes have no effect."""
     task = (load_task(Path(root, name)) if root else find_task(name)).with_penalty(penalty)
     if task.grading_digest != digest:
         raise _OutdatedRequestError
-    return task
+    return task if task.id == graded_id else replace(task, id=graded_id)
 
 
 def _error_location(error: Exception) -> str:

@@ -44,7 +44,8 @@ def _name(task: Task, seed: str) -> dict[str, Any]:
     """Identify a variant. Lesson tasks have no root, because every installation includes them."""
     root = str(task.folder.parent.parent) if task.has_notebook else ""
     return {
-        "exercise": task.id,
+        "exercise": task.source_id,
+        "id": task.id,
         "root": root,
         "digest": task.grading_digest,
         "values": json.dumps(task.variant(seed).values),

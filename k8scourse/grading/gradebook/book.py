@@ -46,6 +46,11 @@ _BATCH_SIZE = 200
 NOT_APPLIED = "an override has changed since the last grading run"
 """The `attention` of a final grade that is out of date."""
 
+MAX_DEDUCTION_LENGTH = 200
+
+Review = Callable[[Learner, LearnerGrades, FinalGrades, Mapping[str, GradeOverride]], FinalGrades]
+"""Gets a learner's raw scores, final grades and overrides, and returns the final grades to store."""
+
 
 class Gradebook:
     """A class's grades in a database."""
@@ -71,6 +76,7 @@ class Gradebook:
         author: Author,
         rules: GradingPolicy | None = None,
         *,
+        review: Review | None = None,
         dry_run: bool = False,
     ) -> list[GradebookChange]:
         """Store check results, compute final grades and return the changes.
@@ -80,7 +86,7 @@ class Gradebook:
         """
         with write_transaction(self._engine) as connection:
             decisions = overrides.load(connection, self.overrides_file)
-            changes = _store_run(connection, graded, people, exercises, rules or GradingPolicy(), decisions)
+            changes = _store_run(connection, graded, people, exercises, rules or GradingPolicy(), decisions, review)
             _record_changes(connection, changes, author)
             if dry_run and (transaction := connection.get_transaction()) is not None:
                 transaction.rollback()
@@ -95,12 +101,13 @@ class Gradebook:
         exercises: Sequence[GradedItem],
         rules: GradingPolicy,
         decisions: Overrides,
+        review: Review,
     ) -> list[FinalGrades]:
         """Return the final grades that `write` would store, given the *decisions*. The database is left unchanged."""
         previews: list[FinalGrades] = []
         with write_transaction(self._engine) as connection:
             for batch in _batches(graded):
-                _store_run(connection, batch, people, exercises, rules, decisions)
+                _store_run(connection, batch, people, exercises, rules, decisions, review)
                 marks = _group_final_grades(rows.select(connection, MARKS, [record.learner for record in batch]))
                 previews += (
                     FinalGrades(record.learner, tuple(marks[record.learner][grade.exercise] for grade in record.grades))
@@ -125,11 +132,13 @@ class Gradebook:
         comment: str | None,
         extra_credit: bool = False,
         fingerprint: str | None = None,
+        deductions: Mapping[str, float] | None = None,
     ) -> list[GradebookChange]:
         """Set the points or the comment for the learner's current answer, from the next grading run on.
 
         None keeps a value that was set for the same answer. The points may exceed the maximum if they include
         *extra_credit*. A *fingerprint* identifies the answer that the instructor has read, which must be current.
+        *deductions* are reusable comments, each of which costs the same points wherever it is used.
         """
 
         def update(connection: Connection, before: GradeOverride) -> GradeOverride:
@@ -140,6 +149,9 @@ class Gradebook:
             if earned is not None and not (0 <= earned <= maximum or (extra_credit and maximum < earned < math.inf)):
                 remedy = "; add --extra-credit to exceed the maximum" if earned > maximum else ""
                 raise GradebookError(f"points for {exercise} must be between 0 and {maximum}, got {earned:g}{remedy}")
+            known = shared_deductions(overrides.load(connection, self.overrides_file), exercise)
+            for text, points in (deductions or {}).items():
+                _check_deduction(text, points, known)
             if before.fingerprint != grade["fingerprint"]:
                 before = GradeOverride(fingerprint=grade["fingerprint"], withdrawn=before.withdrawn)
             return replace(
@@ -147,9 +159,28 @@ class Gradebook:
                 earned=before.earned if earned is None else earned,
                 extra_credit=before.extra_credit if earned is None else earned > maximum,
                 comment=before.comment if comment is None else printable(comment),
+                deductions=before.deductions if deductions is None else deductions,
             )
 
         return self._decide(learner, exercise, author, update)
+
+    def change_deduction(
+        self, exercise: str, text: str, author: Author, new_text: str, points: float
+    ) -> list[GradebookChange]:
+        """Change a reusable comment on every answer that has it. An empty *new_text* removes it."""
+        with write_transaction(self._engine) as connection:
+            decisions = overrides.load(connection, self.overrides_file)
+            self._store_edits(connection, decisions, author)
+            known = shared_deductions(decisions, exercise)
+            if known.pop(text, None) is None:
+                raise GradebookError(f'no answer to {exercise} has the comment "{text}"; {suggest(text, known)}')
+            if new_text:
+                _check_deduction(new_text, points, known)
+            for place, decision in decisions.items():
+                if place[1] == exercise and text in decision.deductions:
+                    others = {other: cost for other, cost in decision.deductions.items() if other != text}
+                    decisions[place] = replace(decision, deductions=others | ({new_text: points} if new_text else {}))
+            return self._store_decisions(connection, decisions, author)
 
     def settle(
         self, learner: str, exercises: Sequence[str], author: Author, percent: float, comment: str | None
@@ -211,10 +242,13 @@ class Gradebook:
             decision = update(connection, decisions.pop((learner, exercise), GradeOverride()))
             if decision.earned is not None or decision.comment or decision.withdrawn:
                 decisions[learner, exercise] = decision
-            changes = overrides.store(connection, self.overrides_file, decisions, rewrite=True)
-            _record_changes(connection, changes, author)
-            _mark_as_outdated(connection, changes)
-            return changes
+            return self._store_decisions(connection, decisions, author)
+
+    def _store_decisions(self, connection: Connection, decisions: Overrides, author: Author) -> list[GradebookChange]:
+        changes = overrides.store(connection, self.overrides_file, decisions, rewrite=True)
+        _record_changes(connection, changes, author)
+        _mark_as_outdated(connection, changes)
+        return changes
 
     def read_overrides_file(self, author: Author) -> None:
         """Record the edits of the overrides file, and mark the final grades that they make outdated."""
@@ -284,6 +318,7 @@ def _store_run(
     exercises: Sequence[GradedItem],
     rules: GradingPolicy,
     decisions: Overrides,
+    review: Review | None,
 ) -> list[GradebookChange]:
     """Store results and the final grades that follow from them, and return the changes."""
     stored = rows.select(connection, EXERCISES, [exercise.id for exercise in exercises])
@@ -292,8 +327,15 @@ def _store_run(
     for batch in _batches(graded):
         _store_results(connection, batch, people)
         attempts = _update_attempts(connection, batch)
-        learners = [people[record.learner] for record in batch]
-        changes += _update_final_grades(connection, learners, attempts, decisions, rules)
+        released = _released_exercises(connection)
+        finals = []
+        for record in batch:
+            learner = people[record.learner]
+            own = dict(sorted(attempts[learner.id].items()))
+            decided = {name: decisions[learner.id, name] for name in own if (learner.id, name) in decisions}
+            final = compute_final_grades(learner, own, decided, rules, released)
+            finals.append(review(learner, record, final, decided) if review else final)
+        changes += _store_final_grades(connection, finals)
     return changes
 
 
@@ -351,27 +393,19 @@ def _is_attempt(grade: Grade) -> bool:
 # Final grades
 
 
-def _update_final_grades(
-    connection: Connection,
-    learners: Sequence[Learner],
-    attempts: Mapping[str, Mapping[str, Sequence[Grade]]],
-    decisions: Overrides,
-    rules: GradingPolicy,
-) -> list[GradebookChange]:
-    """Recompute and store the final grades of *learners*, and return the changes."""
-    there = rows.select(connection, MARKS, [learner.id for learner in learners])
-    before, released = _group_final_grades(there), _released_exercises(connection)
+def _store_final_grades(connection: Connection, finals: Sequence[FinalGrades]) -> list[GradebookChange]:
+    """Store final grades, and return the changes."""
+    there = rows.select(connection, MARKS, [final.learner for final in finals])
+    before = _group_final_grades(there)
     changes: list[GradebookChange] = []
     found: list[rows.Row] = []
-    for learner in learners:
-        own = dict(sorted(attempts[learner.id].items()))
-        decided = {name: decisions[learner.id, name] for name in own if (learner.id, name) in decisions}
-        for mark in compute_final_grades(learner, own, decided, rules, released).marks:
-            was = before.get(learner.id, {}).get(mark.exercise)
-            found.append(records.final_grade_row(learner.id, mark))
+    for final in finals:
+        for mark in final.marks:
+            was = before.get(final.learner, {}).get(mark.exercise)
+            found.append(records.final_grade_row(final.learner, mark))
             texts = "" if was is None else records.format_final_grade(was), records.format_final_grade(mark)
             if texts[0] != texts[1]:
-                changes.append(GradebookChange("grade", learner.id, mark.exercise, *texts))
+                changes.append(GradebookChange("grade", final.learner, mark.exercise, *texts))
     rows.upsert(connection, MARKS, found, there)
     return changes
 
@@ -388,6 +422,24 @@ def _released_exercises(connection: Connection) -> frozenset[str]:
 
 
 # Instructor operations
+
+
+def shared_deductions(decisions: Overrides, exercise: str) -> dict[str, float]:
+    """Return the reusable comments that the answers to a question have, with their points."""
+    known: dict[str, float] = {}
+    for (_, name), decision in decisions.items():
+        if name == exercise:
+            known |= decision.deductions
+    return dict(sorted(known.items()))
+
+
+def _check_deduction(text: str, points: float, known: Mapping[str, float]) -> None:
+    if not (0 < len(text) <= MAX_DEDUCTION_LENGTH and text.isprintable() and 0 <= points < math.inf):
+        raise GradebookError(
+            f"a reusable comment is one line of at most {MAX_DEDUCTION_LENGTH} characters, and deducts 0 points or more"
+        )
+    if known.get(text, points) != points:
+        raise GradebookError(f'"{text}" already deducts {known[text]:g}; change it for all answers, or reword it')
 
 
 def _require_grade(connection: Connection, learner: str, exercise: str) -> rows.Row:

@@ -24,6 +24,12 @@ class GradebookChange:
     before: str
     after: str
 
+    @property
+    def gain(self) -> float | None:
+        """For a grade, the change in points, or None if it is new or either value is pending."""
+        before, after = self.before.partition(" ")[0], self.after.partition(" ")[0]
+        return None if {"", "pending"} & {before, after} else round(float(after) - float(before), 2)
+
 
 @dataclass(frozen=True, slots=True)
 class HistoryEntry:

@@ -59,6 +59,6 @@ def _texts(override: GradeOverride) -> dict[str, str]:
     points = "" if override.earned is None else f"{override.earned:g}"
     return {
         "points": f"{points} with extra credit" if override.extra_credit else points,
-        "comment": printable(override.comment),
+        "comment": printable(override.full_comment),
         "withdrawn": " ".join(override.withdrawn),
     }

@@ -34,6 +34,7 @@ _ENTRY = {
         "points": {"type": "number", "minimum": 0},
         "extra_credit": {"type": "boolean"},
         "comment": _TEXT,
+        "deductions": {"type": "object", "additionalProperties": {"type": "number", "minimum": 0}},
         "withdrawn": {"type": "array", "items": _TEXT},
     },
     "required": ["learner", "exercise", "answer"],
@@ -61,6 +62,7 @@ def read_overrides(path: Path) -> Overrides:
             fingerprint=entry["answer"],
             withdrawn=tuple(entry.get("withdrawn", ())),
             extra_credit=entry.get("extra_credit", False),
+            deductions=entry.get("deductions", {}),
         )
     return overrides
 
@@ -82,6 +84,8 @@ def _entry(learner: str, exercise: str, override: GradeOverride) -> dict[str, An
         entry["extra_credit"] = True
     if override.comment:
         entry["comment"] = override.comment
+    if override.deductions:
+        entry["deductions"] = dict(override.deductions)
     if override.withdrawn:
         entry["withdrawn"] = list(override.withdrawn)
     return entry
@@ -91,4 +95,6 @@ def _scalar(value: Any) -> str:
     """Quote every string, because YAML versions disagree on whether `n` or `12e345` is one."""
     if isinstance(value, str):
         return yaml.safe_dump(value, default_style='"', allow_unicode=True, width=2**31).strip()
+    if isinstance(value, dict):
+        return "".join(f"\n    {_scalar(text)}: {points:g}" for text, points in value.items())
     return json.dumps(value)

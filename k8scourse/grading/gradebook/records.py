@@ -96,13 +96,15 @@ def override_row(learner: str, exercise: str, override: GradeOverride) -> Row:
         "fingerprint": override.fingerprint,
         "withdrawn": " ".join(override.withdrawn),
         "extra_credit": override.extra_credit,
+        "deductions": json.dumps(override.deductions),
     }
 
 
 def override_from_row(row: Mapping[str, Any]) -> GradeOverride:
     """Build an override from a row."""
     withdrawn = tuple(row["withdrawn"].split())
-    return GradeOverride(row["earned"], row["comment"], row["fingerprint"], withdrawn, row["extra_credit"])
+    deductions = json.loads(row["deductions"])
+    return GradeOverride(row["earned"], row["comment"], row["fingerprint"], withdrawn, row["extra_credit"], deductions)
 
 
 def final_grade_row(learner: str, mark: FinalGrade) -> Row:
@@ -118,6 +120,7 @@ def final_grade_row(learner: str, mark: FinalGrade) -> Row:
         "released": mark.released,
         "attention": printable(mark.attention),
         "extra_credit": mark.extra_credit,
+        "submitted": mark.submitted,
     }
 
 
@@ -134,6 +137,7 @@ def final_grade_from_row(row: Mapping[str, Any]) -> FinalGrade:
         bool(row["released"]),
         row["attention"],
         row["extra_credit"],
+        row["submitted"],
     )
 
 

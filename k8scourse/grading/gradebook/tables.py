@@ -81,6 +81,7 @@ DECISIONS = Table(
     Column("fingerprint", String(64), nullable=False, server_default=""),
     Column("withdrawn", Text, nullable=False, server_default=""),
     Column("extra_credit", Boolean, nullable=False, server_default=false()),
+    Column("deductions", Text, nullable=False, server_default="{}"),
 )
 """A copy of the overrides file, from which the file is restored and its edits are detected."""
 
@@ -100,6 +101,7 @@ MARKS = Table(
     Column("released", Boolean, nullable=False),
     Column("attention", Text, nullable=False, server_default=""),
     Column("extra_credit", Boolean, nullable=False, server_default=false()),
+    Column("submitted", String(_TIME), nullable=False, server_default=""),
 )
 """Final grades after applying rules and overrides."""
 

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, tzinfo
 from pathlib import Path
+from typing import IO
 
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.csv_tables import CsvTable, UnreadableTableError, format_csv
@@ -125,11 +126,17 @@ class Worksheet:
 
 def write_feedback(path: Path, pages: Iterable[tuple[Account, str]]) -> None:
     """Write the archive for Moodle's "Upload multiple feedback files in a zip", with one folder per learner."""
-    with atomic_write_binary(path) as file, zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
-        for account, page in pages:
+    with atomic_write_binary(path) as file:
+        pack_feedback(file, ((account, FEEDBACK, page.encode()) for account, page in pages))
+
+
+def pack_feedback(file: IO[bytes], uploads: Iterable[tuple[Account, str, bytes]]) -> None:
+    """Write such an archive, given the recipient, the name and the content of each file."""
+    with zipfile.ZipFile(file, "w") as archive:
+        for account, name, content in uploads:
             folder = f"{_sanitize_name(account.name)}_{_sanitize_name(account.id)}_assignsubmission_file"
             # A fixed timestamp makes the archive reproducible.
-            archive.writestr(zipfile.ZipInfo(f"{folder}/{FEEDBACK}", _EPOCH), page, zipfile.ZIP_DEFLATED)
+            archive.writestr(zipfile.ZipInfo(f"{folder}/{name}", _EPOCH), content, zipfile.ZIP_DEFLATED)
 
 
 def _sanitize_name(name: str) -> str:

@@ -1,4 +1,4 @@
-"""Parse LMS timestamps and normalize them to UTC with one-second precision."""
+"""The one parser for deadlines, extensions and submission times. Submission times are kept in UTC, to the second."""
 
 from __future__ import annotations
 
@@ -19,16 +19,31 @@ def format_timestamp(moment: datetime) -> str:
     return moment.astimezone(UTC).isoformat(timespec="seconds").replace("+00:00", "Z")
 
 
-def normalize_timestamp(value: Any, zone: tzinfo = UTC) -> str:
-    """Normalize a timestamp to UTC, or return "" if it is invalid. *zone* is the default time zone."""
-    if isinstance(value, datetime):
-        value = value.isoformat()
-    found = _NUMBERS.fullmatch(value.strip()) if isinstance(value, str) else None
+def parse_time(text: str, zone: tzinfo, *, is_deadline: bool = False) -> datetime:
+    """Parse a deadline, an extension or a submission time.
+
+    Args:
+        text: A time such as 2026-11-02 08:30, optionally with seconds and a zone, or only a date.
+        zone: The course's time zone, which applies unless the text names one.
+        is_deadline: Whether to return the last second of the day or minute that the text names, and not the first.
+
+    Raises:
+        ValueError: If the text is not such a time.
+    """
+    found = _NUMBERS.fullmatch(text.strip())
     if found is None:
-        return ""
-    year, month, day, hour, minute, second = (int(text or 0) for text in found.groups()[:6])
+        raise ValueError(f"{text!a} is not a time")
+    defaults = (0, 0, 0, 23, 59, 59) if is_deadline else (0,) * 6
+    numbers = (int(part or default) for part, default in zip(found.groups()[:6], defaults, strict=True))
+    year, month, day, hour, minute, second = numbers
+    return datetime(year, month, day, hour, minute, second, tzinfo=_zone(found[7], zone))
+
+
+def normalize_timestamp(value: Any, zone: tzinfo = UTC) -> str:
+    """Normalize a submission time to UTC, or return "" if it is invalid. *zone* is the default time zone."""
     try:
-        return format_timestamp(datetime(year, month, day, hour, minute, second, tzinfo=_zone(found[7], zone)))
+        moment = parse_time(str(value), zone)
+        return format_timestamp(moment) if 1 < moment.year < 9999 else ""  # Other years overflow in some zones.
     except (ValueError, OverflowError):
         return ""
 
@@ -56,7 +71,4 @@ def parse_english_timestamp(text: str, zone: tzinfo) -> str:
     day, year, hour, minute = numbers[:4]
     if found[-1].upper() in ("AM", "PM"):
         hour = hour % 12 + (12 if found[-1].upper() == "PM" else 0)
-    try:
-        return format_timestamp(datetime(year, month, day, hour, minute, tzinfo=zone))
-    except (ValueError, OverflowError):
-        return ""
+    return normalize_timestamp(f"{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}", zone)

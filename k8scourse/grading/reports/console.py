@@ -15,17 +15,17 @@ from rich.text import Text
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reports.exports import CLASS_FILE, FINAL_GRADES_FILE, People
+from k8scourse.grading.reports.exports import FINAL_GRADES_FILE, People
 from k8scourse.grading.reports.item_analysis import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import UNCHANGED, LearnerGrades
 
-MAX_LEARNERS = 40
-"""The row limit of the learner table, so that rows that need a decision do not scroll out of view."""
+MAX_ROWS = 10
+"""The most learners or changes that get a table. With more, the summary would not fit on one screen."""
 
-MAX_LISTED = 20
-"""The maximum number of ATTENTION lines of one kind. The review page lists all of them."""
+MAX_LISTED = 16
+"""The number of ATTENTION lines that the kinds of problems share. Each kind gets at least one."""
 
 _WIDTH = 120
 """The table width in characters when the output is not a terminal."""
@@ -64,34 +64,28 @@ def print_class(
         ("First issue", "left"),
     ):
         learners.add_column(name, justify="right" if justify == "right" else "left", overflow="fold")
-    shown: list[tuple[LearnerGrades, FinalGrades]] = []
-    for record, final in records:
-        shown.append((record, final))
-        if len(shown) > 2 * MAX_LEARNERS:
-            shown = _most_urgent(shown)
-    for record, final in sorted(_most_urgent(shown), key=lambda pair: pair[0].learner):
-        learners.add_row(*_learner_row(record, final, people))
-    if len(people) > MAX_LEARNERS:
-        learners.title = f"Learners: the {MAX_LEARNERS} of {len(people)} to review first; see {CLASS_FILE} for all"
-    console.print(learners)
+    if len(people) <= MAX_ROWS:
+        for record, final in records:
+            learners.add_row(*_learner_row(record, final, people))
+        console.print(learners)
     console.print(_exercise_table(statistics))
 
 
-def print_attention(attention: Attention, out: TextIO, details: str = "`k8scourse course review`") -> None:
-    """Print one line for each item that needs the instructor's attention. *details* has all of them."""
+def attention_lines(attention: Attention) -> list[str]:
+    """Return one line for each item that needs the instructor's attention."""
+    return [f"ATTENTION: {_plain(f'{problem}: {item}')}" for problem, items in attention.items() for item in items]
+
+
+def print_attention(attention: Attention, out: TextIO, details: str) -> None:
+    """Print the first items of each kind. The file *details* has all of them."""
+    limit = MAX_LISTED
+    while limit > 1 and sum(min(len(items), limit) for items in attention.values()) > MAX_LISTED:
+        limit -= 1
     for problem, items in attention.items():
-        lines = [f"{problem}: {item}" for item in items[:MAX_LISTED]]
-        if len(items) > MAX_LISTED:
-            lines.append(f"{problem}: {len(items) - MAX_LISTED} more; see {details}")
-        for line in lines:
-            print(f"ATTENTION: {_plain(line)}", file=out)
-
-
-def _most_urgent(records: Sequence[tuple[LearnerGrades, FinalGrades]]) -> list[tuple[LearnerGrades, FinalGrades]]:
-    """Return the records to review first: pending grades, then rejected files, then low scores."""
-    return sorted(records, key=lambda pair: (pair[1].earned is not None, not pair[0].rejected_files, pair[0].earned))[
-        :MAX_LEARNERS
-    ]
+        lines = attention_lines({problem: items[:limit]})
+        if len(items) > limit:
+            lines[-1] += f" (and {len(items) - limit} more in {details})"
+        out.writelines(f"{line}\n" for line in lines)
 
 
 def _learner_row(record: LearnerGrades, final: FinalGrades, people: People) -> list[Text]:
@@ -128,7 +122,7 @@ def _exercise_table(statistics: Sequence[ExerciseStatistics]) -> Table:
     table.add_column("Exercise", overflow="fold")
     for name in ("Mean", "Answered", "Missing", "Pending", "Late"):
         table.add_column(name, justify="right")
-    table.add_column("Most common mistake", overflow="fold")
+    table.add_column("Most common mistake", max_width=44, no_wrap=True)
     for item in statistics:
         numbers = map(str, (item.answered, item.missing, item.pending, item.late))
         common = "".join(f"{found.count} x {found.text}" for found in item.misconceptions[:1])
@@ -141,13 +135,13 @@ def _plain(text: str) -> Text:
     return Text("".join(sign if sign.isprintable() else "\ufffd" for sign in text))
 
 
-def print_changes(changes: Sequence[GradebookChange], people: People, out: TextIO | None = None) -> None:
-    """Print the changed grades: decreases first, then increases, then other changes."""
+def print_changes(
+    changes: Sequence[GradebookChange], people: People, out: TextIO | None = None, *, is_brief: bool = False
+) -> None:
+    """Print the changed grades, decreases first. If *is_brief*, many changes are only counted."""
     stream = out or sys.stdout
     console = Console(file=stream, width=None if stream.isatty() else _WIDTH, highlight=False)
-    rows = sorted(
-        ((_points_delta(change), change) for change in changes if change.before), key=lambda row: row[0] or math.inf
-    )
+    rows = sorted(((change.gain, change) for change in changes if change.before), key=lambda row: row[0] or math.inf)
     table = Table(title="Grades that change", title_justify="left")
     for name in ("Learner", "Exercise", "Before", "After", "Difference"):
         table.add_column(name, overflow="fold", justify="right" if name == "Difference" else "left")
@@ -156,14 +150,8 @@ def print_changes(changes: Sequence[GradebookChange], people: People, out: TextI
         shown = f"{person.name} ({person.id})" if person and person.name else change.learner
         difference = "" if gain is None else f"{gain:+g}"
         table.add_row(*map(_plain, [shown, change.exercise, change.before, change.after, difference]))
-    if rows:
+    if rows and not (is_brief and max(len(rows), len(people)) > MAX_ROWS):
         console.print(table)
     lose, win = sum((gain or 0) < 0 for gain, _ in rows), sum((gain or 0) > 0 for gain, _ in rows)
     new = len(changes) - len(rows)
     console.print(f"Grades: {win} increased, {lose} decreased, {len(rows) - win - lose} otherwise changed, {new} new")
-
-
-def _points_delta(change: GradebookChange) -> float | None:
-    """Return the change in points, or None if the old or new grade is pending."""
-    before, after = change.before.partition(" ")[0], change.after.partition(" ")[0]
-    return None if "pending" in (before, after) else round(float(after) - float(before), 2)

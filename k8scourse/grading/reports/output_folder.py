@@ -14,7 +14,10 @@ from k8scourse.host.output import OutputFolder
 
 STATE = (journal.FILE, cache.FILE, f"{cache.FILE}-wal", f"{cache.FILE}-shm")
 RUN_ATTENTION = "attention.json"
-SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION)
+ALL_ATTENTION = "attention.txt"
+LOSSES = "lost-points.csv"
+HAND_INS = "hand-ins.json"
+SUMMARIES = (ANSWERS_FILE, CLASS_FILE, JSONL_FILE, FINAL_GRADES_FILE, RUN_ATTENTION, ALL_ATTENTION, LOSSES, HAND_INS)
 SHEETS = {system: f"{system}-grades.csv" for system in (canvas.SYSTEM, moodle.SYSTEM)}
 FEEDBACK = "moodle-feedback.zip"
 

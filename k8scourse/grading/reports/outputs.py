@@ -33,7 +33,7 @@ from k8scourse.grading.reports.exports import (
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.output_folder import FEEDBACK, RUN_ATTENTION, SHEETS, SUMMARIES
 from k8scourse.grading.reports.report import report
-from k8scourse.grading.reports.sanity_checks import Attention, unmatched_warnings
+from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
 from k8scourse.grading.reports.similarity import Evaluator, find_similarities
 from k8scourse.grading.sanitize import digest, file_name
 from k8scourse.grading.scores.final_grades import FinalGrades
@@ -91,7 +91,7 @@ class Outputs:
         attention = unmatched_warnings(self.entries)
         tasks = [item for item in self.exercises if isinstance(item, Task)]
         findings = find_similarities(self.raw_scores, tasks, evaluate)
-        attention["has a classmate's values, which is no proof of copying"] = list(map(str, findings))
+        attention[SIMILAR] = list(map(str, findings))
         attention[f"ignored in {self.gradebook.overrides_file.name}, because there is no such grade"] = [
             f"{learner}, {exercise}" for learner, exercise in self.gradebook.unused_overrides()
         ]

@@ -29,6 +29,7 @@ _VARIANT_ADVICE = {
 """Advice for the instructor about answers to a different variant. It is not shown to learners."""
 
 _PENDING = "pending, so not exported (correct the files, or set the points)"
+SIMILAR = "has a classmate's values, which is no proof of copying"
 _COPIES = "logs that are identical, or copied and continued (no points were deducted)"
 
 Attention = dict[str, list[str]]
@@ -113,7 +114,7 @@ def _learner_warnings(
         elif grade.own_variant is False:
             yield "created for another variant (another learner's notebook, or a different secret?)", grade.notebook
         is_timeless = grade.fingerprint and grade.status != "unread" and not grade.at and grade.late is None
-        if is_timeless and rules.deadline(grade.exercise, people[record.learner]).late:
+        if is_timeless and rules.deadline(people[record.learner]).late:
             yield (
                 "no submission time, so the deadline can't be checked (use `worksheet` or timestamp.txt)",
                 record.learner,

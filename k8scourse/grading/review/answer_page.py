@@ -12,7 +12,7 @@ from k8scourse.grading.reports.html import Html, element, prose
 from k8scourse.grading.reports.report import result_details
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, listing, task_text
 from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place
-from k8scourse.grading.review.grade_form import Fields, grade_form, saved_fields, settle_form
+from k8scourse.grading.review.grade_form import Fields, deduction_forms, grade_form, saved_fields, settle_form
 from k8scourse.grading.review.layout import Site, display_name
 from k8scourse.grading.scores.final_grades import points_text
 from k8scourse.kube.machinery.text import pluralize
@@ -60,9 +60,11 @@ def answer_page(
         rejected: The values of a form that was not saved, and the reason.
     """
     fields, error = rejected or (saved_fields(answer), "")
+    shared = review.deductions(answer.item.id)
     form = grade_form(
         answer,
         fields,
+        shared,
         site.answer_url(answer.place, in_queue=in_queue),
         label="Save and go on" if in_queue else "Save",
         can_clear=review.has_override(answer.place),
@@ -71,10 +73,13 @@ def answer_page(
     problem = element("p", f"Not saved: {error}", role="alert", class_="warning") if error else None
     unsettled = len(review.unsettled(answer.person.id))
     settle = settle_form(answer, unsettled, site.answer_url(answer.place, in_queue=in_queue)) if unsettled > 1 else None
+    changes = deduction_forms(shared, site.answer_url(answer.place, in_queue=in_queue))
     panes = (
         element("section", element("h2", "Task"), task_text(answer.item, answer.grade.variant), tabindex="0"),
         _work(site, answer),
-        element("section", element("h2", "Grade"), list(_status(review, answer)), attempts, settle, problem, form),
+        element(
+            "section", element("h2", "Grade"), list(_status(review, answer)), attempts, settle, problem, form, changes
+        ),
     )
     return site.page(
         f"{answer.person.name or answer.person.id}: {answer.item.title}",
@@ -132,8 +137,9 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
             f"This log and that of {', '.join(others)} are copies of one file. No points were deducted for this."
         )
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
-    facts = list(final.notes)
-    due = review.settings.rules.deadline(answer.item.id, answer.person).due
+    facts = [f"−{points:g}: {reason}" for reason, points in review.losses(answer.place).items()]
+    facts += final.notes
+    due = review.settings.rules.deadline(answer.person).due
     if grade.at:
         submitted = datetime.fromisoformat(grade.at)
         facts.append(f"submitted {submitted.astimezone(review.settings.rules.zone):%Y-%m-%d %H:%M}")

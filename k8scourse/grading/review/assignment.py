@@ -10,22 +10,26 @@ from pathlib import Path
 from typing import NamedTuple
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.journal import FILE as JOURNAL
 from k8scourse.grading.execution.journal import GradeJournal
 from k8scourse.grading.execution.lock import grading_lock
-from k8scourse.grading.gradebook.book import Gradebook
+from k8scourse.grading.gradebook.book import Gradebook, shared_deductions
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
+from k8scourse.grading.reconciliation import Reasons, Reconciliation
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.item_analysis import ExerciseStatistics, class_statistics
-from k8scourse.grading.reports.output_folder import RUN_ATTENTION
-from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings
+from k8scourse.grading.reports.losses import loss_warnings
+from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION
+from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, is_withdrawn
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.submissions.receipts import load_hand_ins
 
 
 class UnknownAnswerError(K8sCourseError, LookupError):
@@ -46,7 +50,12 @@ class ReviewSettings:
     overrides: Path
     items: Sequence[GradedItem]
     roster: Sequence[Learner] | None
-    rules: GradingPolicy
+    assignment: Assignment
+
+    @property
+    def rules(self) -> GradingPolicy:
+        """The assignment's policy."""
+        return self.assignment.policy
 
 
 class Place(NamedTuple):
@@ -115,6 +124,7 @@ class AssignmentReview:
         self._journal: GradeJournal | None = None
         self._overrides: Overrides = {}
         self._run_attention: Attention = {}
+        self._reconciliation = Reconciliation(settings.assignment, {})
         self._signature: object = None
 
     def close(self) -> None:
@@ -142,6 +152,7 @@ class AssignmentReview:
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
                 for record in journal.read(list(self.people)):
                     self.logs.add(record)
+                self._reconciliation = Reconciliation(settings.assignment, load_hand_ins(settings.out / HAND_INS))
                 self._compute(gradebook, list(self.people))
                 self._run_attention = _read_attention(settings.out / RUN_ATTENTION)
         self._signature = self._file_signature()
@@ -160,7 +171,8 @@ class AssignmentReview:
         self.unwritten = {place for place in self.unwritten if place.learner not in written}
         settings = self.settings
         records = map(self.record, learners)
-        for final in gradebook.preview(records, self.people, settings.items, settings.rules, self._overrides):
+        review = self._reconciliation.review
+        for final in gradebook.preview(records, self.people, settings.items, settings.rules, self._overrides, review):
             self.finals[final.learner] = final
             changed = (mark for mark in final.marks if mark not in written[final.learner])
             self.unwritten |= {Place(final.learner, mark.exercise) for mark in changed}
@@ -215,17 +227,26 @@ class AssignmentReview:
 
     def attention(self) -> Attention:
         """Return the ATTENTION items, without those that the entered points have settled."""
-        marked = ((self.record(name), final) for name, final in self.finals.items())
+        marked = [(self.record(name), final) for name, final in self.finals.items()]
         graded = {place.task for place in self.places()}
         new = [learner.id for learner in self.settings.roster or () if learner.id not in self.people]
         new += [task for task in self.items if task not in graded]
         attention = {"added since the latest run, so not graded yet": new} if new else {}
-        return attention | self._run_attention | grading_warnings(marked, self.people, self.settings.rules)
+        attention |= self._run_attention | grading_warnings(marked, self.people, self.settings.rules)
+        return attention | loss_warnings(marked, self.people, self.settings.assignment, self._reconciliation)
+
+    def losses(self, place: Place) -> Reasons:
+        """Return why a final grade has lost points."""
+        return self._reconciliation.losses.get(place, {})
+
+    def deductions(self, task: str) -> dict[str, float]:
+        """Return the reusable comments on a question, with their points."""
+        return shared_deductions(self._overrides, task)
 
     def observations(self, place: Place) -> list[str]:
         """Return what the latest run noticed when it compared an answer with those of the class."""
         prefix = f"{place.learner}, {place.task}: "
-        items = [item for items in self._run_attention.values() for item in items]
+        items = self._run_attention.get(SIMILAR, ())
         return [f"The answer {item.removeprefix(prefix)}." for item in items if item.startswith(prefix)]
 
     def statistics(self) -> list[ExerciseStatistics]:
@@ -263,8 +284,17 @@ class AssignmentReview:
                     comment=entered.comment,
                     extra_credit=entered.extra_credit,
                     fingerprint=entered.fingerprint,
+                    deductions=entered.deductions,
                 )
             self._note_entry(gradebook, place)
+
+    def change_deduction(self, task: str, author: Author, text: str, new_text: str, points: float) -> None:
+        """Change a reusable comment on all answers to a question, or remove it. Raises GradebookError."""
+        with closing(self._open_gradebook()) as gradebook:
+            changes = gradebook.change_deduction(task, text, author, new_text, points)
+            self.has_entries = True
+            self._compute(gradebook, sorted(self.people.keys() & {change.learner for change in changes}))
+            self._signature = self._file_signature()
 
     def settle(self, place: Place, author: Author, percent: float, comment: str | None) -> None:
         """Decide all unsettled grades of the learner at *place*. Raises GradebookError."""

@@ -14,6 +14,9 @@ from k8scourse.grading.scores.final_grades import GradeOverride
 
 Fields = Mapping[str, str]
 
+_DEDUCT = "deduct "
+"""The name of a reusable comment's checkbox continues with its text."""
+
 
 class InvalidPointsError(K8sCourseError, ValueError):
     """The entered points do not fit the task."""
@@ -28,17 +31,24 @@ def saved_fields(answer: Answer) -> Fields:
     if isinstance(answer.item, WrittenQuestion):
         scores, fields["comment"] = answer.item.split_comment(override.comment)
         fields |= {f"rubric-{name}": text for name, text in scores.items()}
+        fields |= {f"{_DEDUCT}{text}": "on" for text in override.deductions}
     return fields
 
 
-def parse_form(answer: Answer, fields: Fields) -> GradeOverride:
-    """Return what a submitted form says. Raises InvalidPointsError or InvalidRubricScoreError."""
+def parse_form(answer: Answer, fields: Fields, shared: Mapping[str, float]) -> GradeOverride:
+    """Return what a form says, given the reusable comments. Raises InvalidPointsError or InvalidRubricScoreError."""
     item = answer.item
     comment = fields.get("comment", "").replace("\r\n", "\n").strip()
     fingerprint = fields.get("fingerprint", "")
     if isinstance(item, WrittenQuestion):
         earned, lines = item.score([f"{one.name}={fields.get(f'rubric-{one.name}', '')}" for one in item.rubric])
-        return GradeOverride(earned, "\n".join(filter(None, (lines, comment))), fingerprint)
+        deductions = {text: points for text, points in shared.items() if fields.get(f"{_DEDUCT}{text}")}
+        text, points = parse_deduction(fields)
+        if text:
+            deductions[text] = points
+        elif points:
+            raise InvalidPointsError("Enter the reusable comment that explains the deduction.")
+        return GradeOverride(earned, "\n".join(filter(None, (lines, comment))), fingerprint, deductions=deductions)
     if not fields.get("points") and not _needs_points(answer):
         return GradeOverride(None, comment, fingerprint)
     points = parse_number(fields.get("points", ""))
@@ -46,6 +56,42 @@ def parse_form(answer: Answer, fields: Fields) -> GradeOverride:
     if points is None or not math.isfinite(points) or points < 0 or (points > item.points and not has_extra_credit):
         raise InvalidPointsError(f"Enter between 0 and {item.points} points, or allow extra credit for more.")
     return GradeOverride(round(points, 2), comment, fingerprint, extra_credit=has_extra_credit)
+
+
+def parse_deduction(fields: Fields) -> tuple[str, float]:
+    """Return the text and the points of a new or changed reusable comment. Raises InvalidPointsError."""
+    points = parse_number(fields.get("deduction_points") or "0")
+    if points is None:
+        raise InvalidPointsError("Enter the points to deduct as a number.")
+    return " ".join(fields.get("deduction_text", "").split()), round(points, 2)
+
+
+def deduction_forms(shared: Mapping[str, float], action: str) -> Html | None:
+    """Render the forms that change a reusable comment on all answers."""
+    if not shared:
+        return None
+    forms = []
+    for text, points in shared.items():
+        values = {"deduction_text": text, "deduction_points": format_number(points)}
+        original = element("input", type="hidden", name="deduction", value=text)
+        button = element("button", "Change for all", aria_label=f"Change for all: {text}")
+        inputs = _deduction_inputs("Comment", values)
+        forms.append(element("form", original, inputs, button, method="post", action=action))
+    note = element("p", "An empty comment is removed from all answers.", class_="facts")
+    return element("details", element("summary", "Change a reusable comment"), forms, note, id="deductions")
+
+
+def _deduction_inputs(label: str, fields: Fields) -> Html:
+    text = element("input", name="deduction_text", value=fields.get("deduction_text", ""))
+    value = fields.get("deduction_points", "")
+    points = element("input", type="number", name="deduction_points", min="0", step="any", value=value)
+    return element("div", element("label", label, text), element("label", "Deduct", points), class_="deduction")
+
+
+def _deduction_box(text: str, points: float, fields: Fields) -> Html:
+    name = f"{_DEDUCT}{text}"
+    box = element("input", type="checkbox", name=name, **({"checked": ""} if fields.get(name) else {}))
+    return element("label", box, " ", element("b", f"−{points:g} ") if points else None, text)
 
 
 def parse_percent(answer: Answer, fields: Fields) -> float:
@@ -73,8 +119,10 @@ def _needs_points(answer: Answer) -> bool:
     return answer.final.earned is None or answer.override.earned is not None
 
 
-def grade_form(answer: Answer, fields: Fields, action: str, *, label: str, can_clear: bool) -> Html:
-    """Render the form with the values *fields*, and *label* on its main button."""
+def grade_form(
+    answer: Answer, fields: Fields, shared: Mapping[str, float], action: str, *, label: str, can_clear: bool
+) -> Html:
+    """Render the form with the values *fields*, the reusable comments *shared*, and *label* on its main button."""
     item = answer.item
     if isinstance(item, WrittenQuestion):
         inputs = [
@@ -83,6 +131,8 @@ def grade_form(answer: Answer, fields: Fields, action: str, *, label: str, can_c
             )
             for one in item.rubric
         ]
+        inputs += [_deduction_box(text, points, fields) for text, points in shared.items()]
+        inputs.append(_deduction_inputs("New reusable comment", fields))
         if answer.grade.status != "written":
             inputs.append(element("p", "No late penalty is deducted from these points.", class_="facts"))
     else:

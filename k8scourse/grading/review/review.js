@@ -76,7 +76,7 @@ function setUpTable(table) {
 // Grade
 
 function setUpForm(form) {
-  const points = [...form.querySelectorAll("input[type=number]")];
+  const points = [...form.querySelectorAll("input[data-full]")];
   const focus = (field) => {
     field.focus();
     field.select();

@@ -29,7 +29,7 @@ from k8scourse.grading.reports.html import element, prose
 from k8scourse.grading.reports.report import report, style
 from k8scourse.grading.review.answer_page import answer_page, neighbors, replay_step
 from k8scourse.grading.review.assignment import AssignmentReview, Place, UnknownAnswerError
-from k8scourse.grading.review.grade_form import parse_form, parse_percent
+from k8scourse.grading.review.grade_form import parse_deduction, parse_form, parse_percent
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
 from k8scourse.grading.review.statistics import statistics_page
@@ -218,7 +218,7 @@ class _Answer(_Page):
             self.set_status(400)
             await self.show(partial(self.render_answer, rejected=(fields, error)))
         else:
-            stays = not fields.keys().isdisjoint(("clear", "withdraw"))
+            stays = not fields.keys().isdisjoint(("clear", "withdraw", "deduction"))
             self.redirect(await self.server.with_state(partial(self.destination, stays)), status=303)
 
     def save(self, fields: dict[str, str]) -> str:
@@ -228,10 +228,13 @@ class _Answer(_Page):
         try:
             if "withdraw" in fields:
                 self.review.withdraw(self.place, author, fields["withdraw"] or None)
+            elif "deduction" in fields:
+                self.review.change_deduction(self.place.task, author, fields["deduction"], *parse_deduction(fields))
             elif "percent" in fields:
                 self.review.settle(self.place, author, parse_percent(answer, fields), fields.get("note") or None)
             else:
-                self.review.save(self.place, author, None if "clear" in fields else parse_form(answer, fields))
+                shared = self.review.deductions(self.place.task)
+                self.review.save(self.place, author, None if "clear" in fields else parse_form(answer, fields, shared))
         except K8sCourseError as error:
             return str(error)
         return ""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from fractions import Fraction
 
@@ -30,6 +30,14 @@ class GradeOverride:
     """The IDs of the attempts that do not count."""
     extra_credit: bool = False
     """Whether the points may exceed the maximum."""
+    deductions: Mapping[str, float] = field(default_factory=dict)
+    """The reusable comments on a written answer, with the points that each takes from `earned`."""
+
+    @property
+    def full_comment(self) -> str:
+        """The comment, followed by the reusable ones."""
+        lines = [f"−{points:g}: {text}" if points else text for text, points in self.deductions.items()]
+        return "\n".join(filter(None, [self.comment, *lines]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +58,8 @@ class FinalGrade:
     """What the instructor should know or decide about this grade, apart from the status of its answer."""
     extra_credit: bool = False
     """Whether the exercise's points are left out of the maximum total."""
+    submitted: str = ""
+    """The time in UTC on which the late penalty is based, or "" if there is none or it is unknown."""
 
     @property
     def is_late(self) -> bool:
@@ -114,7 +124,7 @@ def compute_final_grades(
     InvalidExtensionError.
     """
     marks = [
-        _final_grade(attempts[name], decisions.get(name, GradeOverride()), rules.deadline(name, learner), rules)
+        _final_grade(attempts[name], decisions.get(name, GradeOverride()), rules.deadline(learner), rules)
         for name in attempts
     ]
     marks = [_as_extra_credit(mark) if mark.exercise in rules.extra_credit else mark for mark in marks]
@@ -146,15 +156,16 @@ def _final_grade(
         return _pending(
             mark, "the manual grade is invalid", f"the override exceeds the maximum of {mark.points} points"
         )
+    earned = round(max(0, decision.earned - sum(decision.deductions.values())), 2)
     if attempts[-1].status == "written":  # These points are the raw score, so lateness still counts.
         scored = _with_late_penalty(
-            replace(mark, earned=decision.earned, notes=(), attention=""),
+            replace(mark, earned=earned, notes=(), attention=""),
             _with_earliest_time(attempts[-1], attempts, decision.withdrawn),
             deadline,
         )
-        return replace(scored, comment=decision.comment)
+        return replace(scored, comment=decision.full_comment)
     notes = (f"set manually; previously {points_text(mark)}",)
-    return replace(mark, earned=decision.earned, notes=notes, comment=decision.comment, attention="")
+    return replace(mark, earned=earned, notes=notes, comment=decision.full_comment, attention="", submitted="")
 
 
 def _counted_attempt(
@@ -175,6 +186,10 @@ def _counted_attempt(
         if all(own.earned != mark.earned for own in collected):
             reason = "the attempt that counts is no longer in the submissions"
             return replace(mark, attention=f"{reason}; if it was misfiled, run `k8scourse gradebook withdraw`")
+        is_outdated = any(not grade.is_collected and grade.version != current.version for grade in counted)
+        if is_outdated and rules.attempts == "best" and mark.earned not in (None, mark.points):
+            reason = "an earlier attempt was graded before the task changed, and is no longer in the submissions"
+            return replace(mark, attention=f"{reason}; restore its file to grade it again")
     if current.status != "missing" and is_withdrawn(current, withdrawn):
         attention = "the submitted answer is withdrawn; remove its file, or run `k8scourse gradebook withdraw --clear`"
         return replace(mark, notes=(*mark.notes, "the latest attempt was withdrawn"), attention=attention)
@@ -225,7 +240,7 @@ def _with_late_penalty(mark: FinalGrade, grade: Grade, deadline: Deadline) -> Fi
     if not note or not mark.earned:
         return mark
     left = max(Fraction(0), Fraction(str(mark.earned)) - Fraction(str(percent)) * mark.points / 100)
-    return replace(mark, earned=float(round(left, 2)), notes=(note,))
+    return replace(mark, earned=float(round(left, 2)), notes=(note,), submitted=grade.at)
 
 
 def _penalty(grade: Grade, deadline: Deadline) -> tuple[float, str]:

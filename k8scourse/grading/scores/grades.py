@@ -61,6 +61,8 @@ class Grade:
     """A short digest of the submitted answers and of the unread files that may hold one; "" if there are none."""
     log_digest: str = ""
     """Identifies the graded log, so that a copy of it is recognized; "" for other answers."""
+    log_checksum: str = ""
+    """Identifies the exact content of that log."""
     other_id: str = ""
     """The ID with which the assignment was opened, if that is not the learner's."""
     has_unrelated_logs: bool = False

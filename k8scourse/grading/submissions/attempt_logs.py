@@ -14,6 +14,7 @@ from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, file_answers
 from k8scourse.course.learner.project_files import project_files, valid_files
 from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.receipt import log_checksum
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
@@ -35,7 +36,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
     Returns:
         `answers`, the text of each part for the states that can count, which is empty if the learner did nothing;
         the `version` of the task; the `recorded` score; the digests of the answer `cells` that the log includes;
-        its random `id`; and the number of `damaged` lines.
+        its random `id`; the `checksum` of the file; and the number of `damaged` lines.
 
     Raises:
         UnreadableNotebookError: If nothing in the file is readable, or the log exceeds a limit.
@@ -57,6 +58,7 @@ def read_attempt(content: bytes, task: Task, variant: Variant) -> dict[str, Any]
         "recorded": recorded if isinstance(recorded, int) and 0 <= recorded <= task.points else 0,
         "cells": [cell for cell in cells[-100:] if isinstance(cell, str)] if isinstance(cells, list) else [],
         "id": str(settings.get("id", ""))[:100],
+        "checksum": log_checksum(content),
         "damaged": journal.damaged,
     }
 

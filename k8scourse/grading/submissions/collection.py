@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, tzinfo
 from pathlib import Path
 
 from k8scourse.grading.lms.detection import detect_layout
@@ -10,7 +11,9 @@ from k8scourse.grading.submissions.archives import ExtractionResult, UnreadableA
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
 
 
-def collect(source: Path, scratch: Path, system: str = "", *, leave_out: Path | None = None) -> list[Submission]:
+def collect(
+    source: Path, scratch: Path, system: str = "", *, leave_out: Path | None = None, zone: tzinfo = UTC
+) -> list[Submission]:
     """Find the submissions in a folder or zip archive.
 
     Args:
@@ -18,6 +21,7 @@ def collect(source: Path, scratch: Path, system: str = "", *, leave_out: Path | 
         scratch: An empty folder for extracted files. The caller removes it after grading.
         system: The LMS that exported the files. By default it is detected.
         leave_out: A folder in `source` that is not a submission.
+        zone: The time zone of a timestamp file that names none.
 
     Returns:
         The submissions, sorted by learner.
@@ -39,4 +43,6 @@ def collect(source: Path, scratch: Path, system: str = "", *, leave_out: Path | 
             )
     layout = WithPlainEntries(detect_layout(folder.resolve(), system))
     own = extract_dir / "learners"
-    return find_submissions(layout.folder, leave_out=leave_out, layout=layout, extract_dir=own, unpacked=unpacked)
+    return find_submissions(
+        layout.folder, leave_out=leave_out, layout=layout, extract_dir=own, unpacked=unpacked, zone=zone
+    )

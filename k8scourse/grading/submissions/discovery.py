@@ -11,6 +11,7 @@ import os
 import stat
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from datetime import UTC, tzinfo
 from pathlib import Path
 
 from k8scourse.grading.classroom.accounts import Account
@@ -90,11 +91,13 @@ def find_submissions(
     layout: Layout | None = None,
     extract_dir: Path | None = None,
     unpacked: ExtractionResult | None = None,
+    zone: tzinfo = UTC,
 ) -> list[Submission]:
     """Return the submissions in *root*, sorted by learner. Raises OSError.
 
     Hidden files and *leave_out* (the output folder) are skipped. *layout* maps files and folders to learners, by
     default by name. Learners' archives are extracted into *extract_dir*, or rejected if it is None.
+    *zone* applies to a timestamp file that names none.
     """
     top = root.resolve(strict=True)
     arranged = layout or PlainLayout(top)
@@ -109,7 +112,7 @@ def find_submissions(
             if identity not in builders:
                 # The members of a group share their archives, so each learner needs a folder to extract them into.
                 folder = extract_dir / str(len(builders)) if extract_dir else None
-                builders[identity] = _SubmissionBuilder(account, top, folder, extracted)
+                builders[identity] = _SubmissionBuilder(account, top, folder, extracted, zone)
             builders[identity].add(top / name, arrival)
     return sorted((builder.submission() for builder in builders.values()), key=lambda item: item.learner)
 
@@ -117,7 +120,10 @@ def find_submissions(
 class _SubmissionBuilder:
     """A collector for one learner's files."""
 
-    def __init__(self, account: Account, root: Path, extract_dir: Path | None, unpacked: ExtractionResult) -> None:
+    def __init__(
+        self, account: Account, root: Path, extract_dir: Path | None, unpacked: ExtractionResult, zone: tzinfo
+    ) -> None:
+        self.zone = zone
         self.account = account
         self.root = root
         self.extract_dir = extract_dir
@@ -151,10 +157,11 @@ class _SubmissionBuilder:
             if self.entries > MAX_ENTRIES:
                 self._reject(folder, f"contains more than {MAX_ENTRIES} files; the rest were skipped")
                 return
-            if path.name == TIMESTAMP and has_timestamps and not _parse_timestamp(path):
+            if path.name == TIMESTAMP and has_timestamps and not _parse_timestamp(path, self.zone):
                 self._reject(path, "does not contain a time such as 2030-03-02 09:30:00 UTC")
             elif not _is_by_product(path.name):
-                self._add_file(path, (_read_timestamp(path, folder) if has_timestamps else None) or arrival, depth)
+                stamped = _read_timestamp(path, folder, self.zone) if has_timestamps else None
+                self._add_file(path, stamped or arrival, depth)
 
     def _entries(self, folder: Path) -> Iterator[Path]:
         """Yield the files and links below *folder*, skipping hidden folders."""
@@ -239,13 +246,13 @@ def _is_by_product(name: str) -> bool:
     return is_hidden or name in METADATA_FILES or name in _SYSTEM_FILES
 
 
-def _parse_timestamp(path: Path) -> str:
-    return normalize_timestamp((read_metadata(path, 100) or b"").decode("utf-8-sig", "replace"))
+def _parse_timestamp(path: Path, zone: tzinfo) -> str:
+    return normalize_timestamp((read_metadata(path, 100) or b"").decode("utf-8-sig", "replace"), zone)
 
 
-def _read_timestamp(path: Path, top: Path) -> SubmissionTime | None:
+def _read_timestamp(path: Path, top: Path, zone: tzinfo) -> SubmissionTime | None:
     """Return the latest timestamp in the folders from `top` down to a file, so that adding one cannot backdate it."""
-    at = max(_parse_timestamp(top / parent / TIMESTAMP) for parent in path.relative_to(top).parents)
+    at = max(_parse_timestamp(top / parent / TIMESTAMP, zone) for parent in path.relative_to(top).parents)
     return SubmissionTime(at) if at else None
 
 

@@ -1,0 +1,232 @@
+"""Accounts for every lost point before a grade is final.
+
+This compares what was issued, what the learner received, what their own Check showed, and what was graded. It
+deliberately repeats a little arithmetic instead of calling the code that scores, and it knows no causes: a point whose
+loss has none of the reasons below makes the grade pending, whatever went wrong. It never raises a grade.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from k8scourse.course.tasks.handout import variant_id
+from k8scourse.course.tasks.receipt import Check, Claim, Receipt
+from k8scourse.grading.classroom.course import Assignment
+from k8scourse.grading.classroom.policy import apply_extension, extension_of
+from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.lms.layout import SubmissionTime
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
+
+FAILED_GOAL = "a goal that Check also failed"
+HIDDEN_GOAL = "a hidden goal"
+RULE = "a broken rule"
+LATE = "lateness"
+NOT_STARTED = "not started"
+DECISION = "your decision"
+NOT_SUBMITTED = "nothing submitted"
+NOT_COMPARED = "no Check to compare with"
+"""The reasons. The last two rest on the grader alone, so the instructor is told about them."""
+
+_ROUNDING = 0.011
+_REVIEW = "read the answer in `k8scourse course review`, and set its points"
+
+Reasons = dict[str, float]
+"""Points by reason."""
+
+
+class HandedIn(NamedTuple):
+    """The list in a hand-in, and when that arrived."""
+
+    receipt: Receipt
+    arrival: SubmissionTime
+
+
+class _UnexplainedError(Exception):
+    """The lists disagree. The message says how, and what to do."""
+
+
+class Reconciliation:
+    """Holds back the grades of an assignment whose lost points have no reason.
+
+    Args:
+        assignment: What was issued, and the course's rules.
+        hand_ins: For each learner who has submitted anything, the lists in their files, oldest first.
+
+    Attributes:
+        losses: The reasons for the lost points of each final grade, by learner and task.
+        earlier_scores: The higher score that Check had shown before the learner changed an answer, likewise.
+    """
+
+    def __init__(self, assignment: Assignment, hand_ins: Mapping[str, Sequence[HandedIn]]) -> None:
+        self._assignment = assignment
+        self._hand_ins = hand_ins
+        self._values = {
+            (task.id, entry.learner): entry.values for task in assignment.exercises for entry in task.assigned.values()
+        }
+        self.losses: dict[tuple[str, str], Reasons] = {}
+        self.earlier_scores: dict[tuple[str, str], int] = {}
+
+    def review(
+        self, learner: Learner, record: LearnerGrades, final: FinalGrades, decisions: Mapping[str, GradeOverride]
+    ) -> FinalGrades:
+        """Return a learner's final grades, with those made pending that cannot be explained."""
+        grades = {grade.exercise: grade for grade in record.grades}
+        ungraded = self._ungraded(learner, final)
+        marks = []
+        for mark in final.marks:
+            place = learner.id, mark.exercise
+            self.losses.pop(place, None)
+            self.earlier_scores.pop(place, None)
+            try:
+                if mark.earned is not None:
+                    decision = decisions.get(mark.exercise, GradeOverride())
+                    self._account(learner, grades[mark.exercise], mark, decision, ungraded)
+                marks.append(mark)
+            except _UnexplainedError as error:
+                note = "your instructor has to confirm this result"
+                marks.append(replace(mark, earned=None, counts=True, notes=(note,), attention=str(error)))
+        return replace(final, marks=tuple(marks))
+
+    def _ungraded(self, learner: Learner, final: FinalGrades) -> list[str]:
+        """Return what was issued, or what the learner has worked on, but has no grade."""
+        expected = set(self._assignment.graded_ids)
+        for receipt, _ in self._hand_ins.get(learner.id, ()):
+            expected.update(name for name in receipt.items if receipt.claims.get(name, Claim(True)).is_started)
+        return sorted(expected - self._assignment.dropped - {mark.exercise for mark in final.marks})
+
+    def _account(
+        self, learner: Learner, grade: Grade, mark: FinalGrade, decision: GradeOverride, ungraded: Sequence[str]
+    ) -> None:
+        lost = mark.points - (mark.earned or 0)
+        if decision.earned is not None and decision.fingerprint == grade.fingerprint:
+            reasons = {DECISION: grade.points - decision.earned + sum(decision.deductions.values())}
+            if grade.status == "written":
+                reasons[LATE] = self._late_cost(learner, grade, SubmissionTime(grade.at, grade.late))
+        elif ungraded:
+            remedy = "assign it again, or list it under `drop`"
+            raise _UnexplainedError(f"{', '.join(ungraded[:3])} was handed out but is not graded; {remedy}")
+        elif mark.points != grade.points:
+            raise _UnexplainedError(f"the attempt that counts has a maximum of {mark.points} points; {_REVIEW}")
+        elif lost <= 0:
+            return
+        elif decision.withdrawn and (grade.attempt_id in decision.withdrawn or grade.fingerprint in decision.withdrawn):
+            reasons = {DECISION: lost}
+        else:
+            reasons = self._reasons(learner, grade, mark, compares_all=not decision.withdrawn)
+        if (unexplained := lost - sum(reasons.values())) > _ROUNDING:
+            raise _UnexplainedError(
+                f"it would earn {mark.earned:g} of {mark.points}, and {unexplained:g} of the lost points are explained "
+                f"neither by the learner's own Check nor by lateness; {_REVIEW}"
+            )
+        self.losses[learner.id, mark.exercise] = _allotted(lost, reasons)
+
+    def _reasons(self, learner: Learner, grade: Grade, mark: FinalGrade, *, compares_all: bool) -> Reasons:
+        """Return the most that each reason can have cost."""
+        name = grade.exercise
+        if name not in self._assignment.graded_ids:
+            raise _UnexplainedError("it is graded but was not handed out; assign it, or list it under `drop`")
+        if learner.id not in self._hand_ins:
+            return {NOT_SUBMITTED: grade.points}
+        hand_ins = self._hand_ins[learner.id]
+        if hand_ins and not any(name in receipt.items for receipt, _ in hand_ins):
+            raise _UnexplainedError("the learner never received it; send them the present file, or set the points")
+        self._compare_variants(learner, grade, [receipt for receipt, _ in hand_ins if name in receipt.items])
+        claims = [(receipt.claims[name], arrival) for receipt, arrival in hand_ins if name in receipt.claims]
+        late = {LATE: self._late_cost(learner, grade, SubmissionTime(grade.at, grade.late))}
+        if claims and name in self._assignment.regrade and _is_for_other_version(claims[-1][0], grade):
+            return {DECISION: grade.points - (grade.earned or 0), **late}
+        if compares_all:
+            self._compare_scores(learner, grade, mark, claims)
+        if grade.status == "missing" and claims:
+            if any(claim.is_started for claim, _ in claims):
+                raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
+            return {NOT_STARTED: grade.points}
+        graded = [claim for claim, _ in claims if grade.log_checksum in ("", claim.log)]
+        if not graded and hand_ins and all(receipt.claims for receipt, _ in hand_ins):
+            raise _UnexplainedError(f"the graded log is not the one that was handed in; {_REVIEW}")
+        if not graded or graded[-1].check is None:
+            return {NOT_COMPARED: grade.points - (grade.earned or 0), **late}
+        return _goals_and_rules(grade, graded[-1].check) | late
+
+    def _compare_variants(self, learner: Learner, grade: Grade, receipts: Sequence[Receipt]) -> None:
+        if grade.result is None:
+            return
+        received = {receipt.items[grade.exercise].variant for receipt in receipts} - {""}
+        issued = self._values.get((grade.exercise, learner.id))
+        is_received = not received or variant_id(grade.result["variant"]) in received
+        is_issued = not issued or all(grade.result["values"].get(key, value) == value for key, value in issued.items())
+        if not (is_received and is_issued and grade.result["exercise"] == grade.exercise):
+            raise _UnexplainedError(f"it was graded as another task or variant than the learner had; {_REVIEW}")
+
+    def _compare_scores(
+        self, learner: Learner, grade: Grade, mark: FinalGrade, claims: Sequence[tuple[Claim, SubmissionTime]]
+    ) -> None:
+        """Require at least the score that Check showed, less the late penalty, for each hand-in that can count."""
+        is_exercise = any(task.id == grade.exercise and task.has_notebook for task in self._assignment.exercises)
+        for claim, arrival in claims:
+            if self._assignment.policy.attempts == "last" and arrival.at != claims[-1][1].at:
+                continue
+            # For an exercise, the last state counts. For a lesson's task, the best one does.
+            shown = max(claim.check.earned if claim.check else 0, 0 if is_exercise else claim.best)
+            late_cost = self._late_cost(learner, grade, arrival)
+            if shown - late_cost > (mark.earned or 0) + _ROUNDING:
+                raise _UnexplainedError(
+                    f"it would earn {mark.earned:g} of {mark.points}, but the learner's own Check showed {shown}, "
+                    f"and lateness explains {late_cost:g}; {_REVIEW}"
+                )
+            if claim.check and claim.best > shown and claim.best - late_cost > (mark.earned or 0):
+                self.earlier_scores[learner.id, grade.exercise] = claim.best
+
+    def _late_cost(self, learner: Learner, grade: Grade, arrival: SubmissionTime) -> float:
+        """Return the penalty by the latest of the deadlines: the course's, the extended one, and the learner's copy."""
+        policy = self._assignment.policy
+        late, due = policy.general.late, policy.general.due
+        extension = extension_of(learner, self._assignment.name)
+        if late is None:
+            return 0
+        if not (due and arrival.at):
+            return min(late.per_day, late.at_most) * grade.points / 100 if arrival.late and not extension else 0
+        deadlines = [due, apply_extension(due, extension, policy.zone) if extension else due]
+        for receipt, _ in self._hand_ins.get(learner.id, ()):
+            if (item := receipt.items.get(grade.exercise)) and item.due:
+                deadlines.append(datetime.fromisoformat(item.due))
+        delay = datetime.fromisoformat(arrival.at) - max(deadlines)
+        if delay <= late.grace:
+            return 0
+        if late.refused_after is not None and delay > late.refused_after:
+            return grade.points
+        return min(late.per_day * math.ceil(delay / timedelta(days=1)), late.at_most) * grade.points / 100
+
+
+def _is_for_other_version(claim: Claim, grade: Grade) -> bool:
+    return claim.check is not None and claim.check.version != grade.version
+
+
+def _goals_and_rules(grade: Grade, check: Check) -> Reasons:
+    """Return the points that the grader withheld for goals and rules, as far as the learner's Check agrees."""
+    reasons: Counter[str] = Counter()
+    if grade.result is None or len(grade.result["goals"]) != len(check.goals):
+        return {}
+    for goal, shown in zip(grade.result["goals"], check.goals, strict=True):
+        if shown is None:
+            reasons[HIDDEN_GOAL] += goal["points"] - goal["earned"]
+        else:
+            reasons[FAILED_GOAL] += goal["points"] - shown
+    reasons[RULE] = grade.result["penalty"] if check.breaks_rule else 0
+    return dict(reasons)
+
+
+def _allotted(lost: float, reasons: Reasons) -> Reasons:
+    """Give each lost point one reason. An earlier attempt or a floor of 0 can leave fewer than the reasons allow."""
+    allotted = {}
+    for reason, most in reasons.items():
+        if (points := round(min(lost, most), 2)) > 0:
+            allotted[reason] = points
+            lost -= points
+    return allotted

@@ -1,0 +1,109 @@
+"""Tells the instructor why points were lost, and which losses to look at although they have a reason."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from pathlib import Path
+
+from k8scourse.grading.classroom.course import Assignment
+from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.gradebook.history import GradebookChange
+from k8scourse.grading.lms.grade_entry import format_number
+from k8scourse.grading.reconciliation import NOT_COMPARED, NOT_SUBMITTED, Reconciliation
+from k8scourse.grading.reports.exports import People, write_csv
+from k8scourse.grading.reports.output_folder import LOSSES
+from k8scourse.grading.reports.sanity_checks import Attention
+from k8scourse.grading.scores.final_grades import FinalGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
+
+_ALMOST_EVERYONE = 0.8
+_MIN_LEARNERS = 3
+
+
+def write_losses(path: Path, reconciliation: Reconciliation) -> None:
+    """Write one row for each final grade and reason. Raises OSError."""
+    rows = []
+    for (learner, task), reasons in sorted(reconciliation.losses.items()):
+        rows += [[learner, task, format_number(points), reason] for reason, points in reasons.items()]
+    write_csv(path, ["learner", "exercise", "points", "reason"], rows)
+
+
+def summarize_losses(reconciliation: Reconciliation) -> str:
+    """Return the lost points of the class by reason, as one line."""
+    totals: defaultdict[str, float] = defaultdict(float)
+    for reasons in reconciliation.losses.values():
+        for reason, points in reasons.items():
+            totals[reason] += points
+    parts = [f"{reason} {format_number(points)}" for reason, points in sorted(totals.items(), key=lambda one: -one[1])]
+    return f"Lost points ({LOSSES}): {', '.join(parts) or 'none'}"
+
+
+def loss_warnings(
+    marked: Iterable[tuple[LearnerGrades, FinalGrades]],
+    people: People,
+    assignment: Assignment,
+    reconciliation: Reconciliation,
+) -> Attention:
+    """Return the late penalties, the tasks that almost everyone failed, and the losses that Check does not confirm."""
+    late: list[str] = []
+    failures: Counter[tuple[str, str]] = Counter()
+    absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
+    submitters = 0
+    for record, final in marked:
+        late += _late_penalties(final, people, assignment.policy)
+        if any(grade.status != "missing" for grade in record.grades):
+            submitters += 1
+            failures.update((grade.exercise, what) for grade in record.grades for what in _failures(grade))
+    common: dict[str, str] = {}
+    for (task, what), count in failures.most_common():
+        if count >= max(_MIN_LEARNERS, _ALMOST_EVERYONE * submitters):
+            common.setdefault(task, f"{task}: {count} of {submitters} {what}")
+    attention = {
+        "course.yaml differs from what was handed out (run `k8scourse course assign`, or use `drop`)": [
+            *(f"{name} is not graded" for name in assignment.unissued),
+            *(f"{name} is still graded" for name in assignment.unlisted),
+        ],
+        "almost everyone lost these points (is the task right?)": list(common.values()),
+        "late penalty": late,
+        "the learner had a higher score before changing the answer": [
+            f"{learner}, {task}: Check once showed {score}"
+            for (learner, task), score in sorted(reconciliation.earlier_scores.items())
+        ],
+        "points were lost, and there is no result of the learner's Check to compare with": [
+            ", ".join(place) for place, reasons in sorted(reconciliation.losses.items()) if NOT_COMPARED in reasons
+        ],
+        "0 points, because nothing was submitted": sorted(set(absent)),
+    }
+    return {problem: items for problem, items in attention.items() if items}
+
+
+def fallen_grades(changes: Sequence[GradebookChange]) -> Attention:
+    """Return the grades that a run has lowered."""
+    fallen = [change for change in changes if (change.gain or 0) < 0]
+    items = [f"{change.learner}, {change.exercise}: from {change.before} to {change.after}" for change in fallen]
+    return {"lower than in the previous run": items} if items else {}
+
+
+def _failures(grade: Grade) -> Iterator[str]:
+    if grade.status == "missing":
+        yield "have no answer"
+    elif grade.result is not None:
+        yield from (f'failed "{goal["id"]}"' for goal in grade.result["goals"] if goal["earned"] < goal["points"])
+        if grade.result["penalty"]:
+            yield "broke a rule"
+
+
+def _late_penalties(final: FinalGrades, people: People, policy: GradingPolicy) -> list[str]:
+    """Return one line for each of a learner's hand-ins that has a penalty."""
+    due = policy.deadline(people[final.learner]).due
+    tasks_by_time = Counter((mark.submitted, mark.notes[0]) for mark in final.marks if mark.is_late)
+    lines = []
+    for (submitted, note), count in sorted(tasks_by_time.items()):
+        times = "flagged by the LMS"
+        if submitted and due:
+            arrived = datetime.fromisoformat(submitted).astimezone(policy.zone)
+            times = f"handed in {arrived:%Y-%m-%d %H:%M}, due {due.astimezone(policy.zone):%Y-%m-%d %H:%M %Z}"
+        lines.append(f"{final.learner}: {times}; {note} ({count} of {len(final.marks)} tasks)")
+    return lines
