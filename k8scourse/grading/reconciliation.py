@@ -29,9 +29,10 @@ RULE = "a broken rule"
 LATE = "lateness"
 NOT_STARTED = "not started"
 DECISION = "your decision"
+UNSEEN_RULE = "a rule that Check does not test"
 NOT_SUBMITTED = "nothing submitted"
 NOT_COMPARED = "no Check to compare with"
-"""The reasons. The last two rest on the grader alone, so the instructor is told about them."""
+"""The reasons. The last three rest on the grader alone, so the instructor is told about them."""
 
 _ROUNDING = 0.011
 _REVIEW = "read the answer in `k8scourse course review`, and set its points"
@@ -104,6 +105,7 @@ class Reconciliation:
         self, learner: Learner, grade: Grade, mark: FinalGrade, decision: GradeOverride, ungraded: Sequence[str]
     ) -> None:
         lost = mark.points - (mark.earned or 0)
+        grade = replace(grade, at=grade.at or mark.submitted)  # The gradebook remembers a time that the files lack.
         if decision.earned is not None and decision.fingerprint == grade.fingerprint:
             reasons = {DECISION: grade.points - decision.earned + sum(decision.deductions.values())}
             if grade.status == "written":
@@ -143,9 +145,10 @@ class Reconciliation:
             return {DECISION: grade.points - (grade.earned or 0), **late}
         if compares_all:
             self._compare_scores(learner, grade, mark, claims)
-        if grade.status == "missing" and claims:
-            if any(claim.is_started for claim, _ in claims):
-                raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
+        is_started = any(claim.is_started for claim, _ in claims)
+        if is_started and grade.status == "missing":
+            raise _UnexplainedError("the hand-in lists work on it, but none was found; ask for the file again")
+        if claims and not is_started and grade.earned == 0:
             return {NOT_STARTED: grade.points}
         graded = [claim for claim, _ in claims if grade.log_checksum in ("", claim.log)]
         if not graded and hand_ins and all(receipt.claims for receipt, _ in hand_ins):
@@ -175,7 +178,7 @@ class Reconciliation:
             # For an exercise, the last state counts. For a lesson's task, the best one does.
             shown = max(claim.check.earned if claim.check else 0, 0 if is_exercise else claim.best)
             late_cost = self._late_cost(learner, grade, arrival)
-            if shown - late_cost > (mark.earned or 0) + _ROUNDING:
+            if shown - late_cost - _unseen_penalty(grade, claim.check) > (mark.earned or 0) + _ROUNDING:
                 raise _UnexplainedError(
                     f"it would earn {mark.earned:g} of {mark.points}, but the learner's own Check showed {shown}, "
                     f"and lateness explains {late_cost:g}; {_REVIEW}"
@@ -190,13 +193,13 @@ class Reconciliation:
         extension = extension_of(learner, self._assignment.name)
         if late is None:
             return 0
-        if not (due and arrival.at):
+        if not (due and (arrival.at or grade.at)):
             return min(late.per_day, late.at_most) * grade.points / 100 if arrival.late and not extension else 0
         deadlines = [due, apply_extension(due, extension, policy.zone) if extension else due]
         for receipt, _ in self._hand_ins.get(learner.id, ()):
             if (item := receipt.items.get(grade.exercise)) and item.due:
                 deadlines.append(datetime.fromisoformat(item.due))
-        delay = datetime.fromisoformat(arrival.at) - max(deadlines)
+        delay = datetime.fromisoformat(arrival.at or grade.at) - max(deadlines)
         if delay <= late.grace:
             return 0
         if late.refused_after is not None and delay > late.refused_after:
@@ -219,7 +222,14 @@ def _goals_and_rules(grade: Grade, check: Check) -> Reasons:
         else:
             reasons[FAILED_GOAL] += goal["points"] - shown
     reasons[RULE] = grade.result["penalty"] if check.breaks_rule else 0
+    reasons[UNSEEN_RULE] = _unseen_penalty(grade, check)
     return dict(reasons)
+
+
+def _unseen_penalty(grade: Grade, check: Check | None) -> int:
+    """Return the penalty for a rule that needs the solution, which a handout with hidden goals does not have."""
+    has_hidden_rules = check is not None and None in check.goals and not check.breaks_rule
+    return grade.result["penalty"] if has_hidden_rules and grade.result else 0
 
 
 def _allotted(lost: float, reasons: Reasons) -> Reasons:

@@ -79,7 +79,7 @@ def test_init_and_copy_overwrite_nothing(course, capsys) -> None:
         ("time_zone: UTC", "time_zone: Mars/Olympus", "time_zone: is not a time zone"),
         ("2030-03-01", "2030-13-01", "assignments.homework.due: month must be"),
         ("[deployments/scale-out]", "[deployments/scale-up]", r"assignments.homework.exercises\[0\]: .*scale-out"),
-        ("[exams/midterm]", f"[{OWN}]", "assignments.midterm.exercises: .*already part of homework"),
+        ("exercises: [exams/midterm]", "tasks: [concepts/typo]", r"assignments.midterm.tasks\[0\]: there is no"),
         ("chapters: [concepts]", "chapters: [own.md]", r"assignments.practice.chapters\[0\]: .*does not exist"),
         ("chapters: [concepts]", "chapters: [own.ipynb]", r"assignments.practice.chapters\[0\]: .*Markdown"),
         ("roster: roster.csv", "roster: class.csv", "roster: .*does not exist"),
@@ -102,7 +102,7 @@ def test_a_missing_worksheet_matters_only_for_grading(capsys) -> None:
 def test_a_misspelled_extension_column_is_an_error(capsys) -> None:
     Path("roster.csv").write_text("learner,extension homwork\nada,3d\n")
     assert main(["course", "assign", "homework"]) == 2
-    assert re.search("roster.csv:1: .*did you mean homework", capsys.readouterr().err)
+    assert re.search("roster.csv:1: .*did you mean extension homework", capsys.readouterr().err)
 
 
 @pytest.mark.parametrize(
@@ -171,7 +171,6 @@ def test_a_hidden_question_is_asked_but_not_marked() -> None:
 
 
 def test_terminal_and_export_agree_on_late_work(capsys) -> None:
-    edit("roster.csv", "extension", "extension homework")
     edit("roster.csv", "grace@example.org,", "grace@example.org,3d\nbob,,,")
     assert main(["course", "assign", "homework"]) == 0
     assert "2030-03-04T23:59" in (opened("grace", "work") / "assignment.json").read_text()
@@ -182,7 +181,9 @@ def test_terminal_and_export_agree_on_late_work(capsys) -> None:
     capsys.readouterr()
     assert main(["course", "grade", "homework"]) == 0
     printed = capsys.readouterr().out
-    assert "ATTENTION" not in printed
+    assert re.findall("ATTENTION: late penalty: (.*?);", printed) == [
+        "ada: handed in 2030-03-02 09:00, due 2030-03-01 23:59 UTC"
+    ]
     marks = csv.DictReader(Path("grades/homework/final-grades.csv").read_text().splitlines())
     assert {row["learner"]: row["earned"] for row in marks} == {"ada": "9", "bob": "0", "grace": "10"}
     assert re.search(r"6.3 of 10\W+2\W+1\W+0\W+1\W", printed)

@@ -154,7 +154,7 @@ class Course:
     def hand_out(self) -> None:
         """Write the handouts without validating the exercises, which have no solutions."""
         self.write_settings()
-        course = load_course(Path())
+        course = load_course(Path(), "homework")
         hand_out(course, course.assignments["homework"])
 
     def run(self, *words: str, code: int = 0) -> str:
@@ -178,5 +178,6 @@ class Course:
 
     @property
     def attention(self) -> str:
-        """The ATTENTION lines of the last command."""
-        return "\n".join(line for line in self.printed.splitlines() if line.startswith("ATTENTION"))
+        """The ATTENTION lines of the last command, except those about learners who have submitted nothing."""
+        lines = [line for line in self.printed.splitlines() if line.startswith("ATTENTION")]
+        return "\n".join(line for line in lines if "0 points, because nothing was submitted" not in line)

@@ -156,6 +156,7 @@ def test_an_empty_written_answer_is_listed_and_one_under_another_name_is_pending
 def test_in_the_term_plan_the_last_milestone_earns_less_than_the_first_three(term: Course) -> None:
     milestones = load_course(Path("example")).assignments["project"].graded_ids
     term.assignment = {"tasks": milestones}
+    term.hand_out()
     for name in milestones[:3]:
         solve_in_lesson(name, "ada")
     solve_in_lesson(milestones[-1], "bob")
@@ -175,6 +176,7 @@ def test_only_an_answer_that_changed_after_the_deadline_is_late(term: Course) ->
 
 def test_a_copied_log_that_was_continued_is_listed_and_keeps_its_points(term: Course) -> None:
     term.assignment = {"tasks": ["taints/drain-a-node"]}
+    term.hand_out()
     for learner in ("ada", "cyd"):
         solve_in_lesson("taints/drain-a-node", learner)
     shutil.copytree("work/ada", "work/bob")

@@ -6,6 +6,7 @@ import shutil
 import tempfile
 from contextlib import ExitStack, chdir
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from functools import cache, partial
 from pathlib import Path
 
@@ -20,9 +21,14 @@ from k8scourse.course.learner import archive
 from k8scourse.course.learner.attempt import Attempt
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks import model
+from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.classroom.scaffold import create_course
 from k8scourse.grading.execution import request_handlers
+from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.execution.journal import GradeJournal
+from k8scourse.grading.reconciliation import Reconciliation
+from k8scourse.grading.scores.final_grades import compute_final_grades
 from tests.effort import examples
 from tests.grading.conftest import HereWorkers
 from tests.grading.downloads import Course, open_attempt, opened
@@ -59,6 +65,9 @@ class Learner:
     graded: Answers = field(default_factory=dict)
     first_seen: dict[object, int] = field(default_factory=dict)
     """How late each answer was when a grading run first saw it."""
+    upload: int = 0
+    attempts: dict[str, dict[int, float]] = field(default_factory=dict)
+    """For each item, the points of each upload when a run last graded it."""
     decided: Answers = field(default_factory=dict)
     """The answers for which the instructor has entered 2 points."""
 
@@ -146,6 +155,7 @@ class Term(RuleBasedStateMachine):
         learner = self.learners[name]
         learner.submitted = dict(learner.work)
         learner.days_late = self.days_late
+        learner.upload = self.uploads
         folder = Path("submissions/homework", name)
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "upload.zip").write_bytes(archive.hand_in(learner.folder, "homework").archive)
@@ -226,19 +236,20 @@ class Term(RuleBasedStateMachine):
         if not steps:
             return 0
         days_late = learner.first_seen.setdefault((item, steps), learner.days_late)
-        if item == WRITTEN or item in learner.decided:
-            if learner.decided.get(item) != steps:
-                return None
-            if item == EXERCISE:
-                return 2
-            score = 2
-        elif steps[-1] == "wrong":
+        late_cost = POINTS[item] * days_late / 10
+        if item == WRITTEN:
+            return max(0, 2 - late_cost) if learner.decided.get(item) == steps else None
+        if steps[-1] == "wrong":
             score = 0
         elif "extra" in steps and "allow the extra" not in self.edits:
             score = 8 if self.is_updated else 5
         else:
             score = POINTS[item]
-        return max(0, score - POINTS[item] * days_late / 10)
+        attempts = learner.attempts.setdefault(item, {})
+        attempts[learner.upload] = max(0, score - late_cost)
+        if item in learner.decided:
+            return 2 if learner.decided[item] == steps else None
+        return max(attempts.values())
 
 
 def compare(cell: str, expected: float | None) -> None:
@@ -282,3 +293,70 @@ def test_the_model_notices_a_fault_in_grading(fault: str, monkeypatch: pytest.Mo
     monkeypatch.setattr(f"k8scourse.{target}", replacement)
     with pytest.raises(WrongGradeError):
         run_terms(100, derandomize=True, phases=[Phase.generate], report_multiple_bugs=False)
+
+
+# Reconciliation must catch what scoring gets wrong, without knowing how.
+
+EVALUATE = Grader.evaluate
+DEADLINE = GradingPolicy.deadline
+
+
+def with_another_task(grader, task, variant, answers, call):
+    other = grader.exercises[0] if task.id == EXERCISE else task
+    return EVALUATE(grader, other, other.variant(variant.seed), answers, call)
+
+
+def with_another_variant(grader, task, variant, answers, call):
+    others = (variant_for(task, name, grader.secret) for name in "abcdefgh")
+    other = next((one for one in others if one.values.get("replicas") != variant.values.get("replicas")), variant)
+    return EVALUATE(grader, task, other, answers, call)
+
+
+def with_earlier_deadline(policy, learner):
+    deadline = DEADLINE(policy, learner)
+    return replace(deadline, due=deadline.due - timedelta(days=1))
+
+
+def with_swapped_scores(*arguments):
+    final = compute_final_grades(*arguments)
+    first, *others, last = final.marks
+    return replace(final, marks=(replace(first, earned=last.earned), *others, replace(last, earned=first.earned)))
+
+
+SCORING_FAULTS = {
+    "a task is dropped": ("cli.grade.Grader", lambda tasks, *rest, **more: Grader(tasks[:-1], *rest, **more)),
+    "an answer is checked as another task": ("grading.execution.grader.Grader.evaluate", with_another_task),
+    "two scores are swapped": ("grading.gradebook.book.compute_final_grades", with_swapped_scores),
+    "the deadline is shifted": ("grading.classroom.policy.GradingPolicy.deadline", with_earlier_deadline),
+    "the journal is stale": ("grading.execution.journal.GradeJournal.has", lambda *_: True),
+    "the cache is stale": (
+        "grading.execution.grader.Grader.evaluate",
+        lambda grader, task, variant, _, call: EVALUATE(grader, task, variant, {"": "kubectl get pods"}, call),
+    ),
+    "a classmate's variant is used": ("grading.execution.grader.Grader.evaluate", with_another_variant),
+    "a log is overlooked": ("grading.execution.reader.saved_attempt", lambda _: None),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", SCORING_FAULTS)
+def test_reconciliation_holds_back_a_grade_that_a_fault_in_scoring_has_lowered(fault: str) -> None:
+    term = Term()
+    try:
+        term.course.assignment["tasks"] = [MILESTONE]
+        term.assign(set(NUMBERS))
+        term.hand_in("bob", [], is_next_day=False, is_graded=False)
+        term.hand_in("ada", ["wrong"], is_next_day=False, is_graded=fault == "the journal is stale")
+        term.hand_in("ada", ["right"], is_next_day=False, is_graded=False)
+        target, replacement = SCORING_FAULTS[fault]
+        term.patch.setattr(f"k8scourse.{target}", replacement)
+        assert term.course.grade()["ada"] == ""
+        assert term.course.column("canvas-grades.csv", "ID", "Homework (9)")["201"] == ""
+        assert "ada, " in term.course.attention
+        # Nothing else would have noticed.
+        term.patch.setattr(Reconciliation, "review", lambda _self, _learner, _record, final, _decisions: final)
+        unreconciled = term.course.grade()["ada"]
+        assert unreconciled != "10" or fault == "two scores are swapped"
+        assert unreconciled != "" or fault == "a log is overlooked"
+    finally:
+        term.teardown()

@@ -22,7 +22,6 @@ GUIDES = (
     "workbench",
     "first-exercise",
     "architecture",
-    "very-large-classes",
 )
 DOCUMENTS = ["README.md", "CONTRIBUTING.md", *(f"docs/{name}.md" for name in GUIDES)]
 

@@ -289,7 +289,9 @@ class _Grading:
         answer = "" if grade.reason == UNCHANGED or any(map(is_empty, texts)) else "\n".join(texts)
         unread = [file for file in self.files.unread if file.may_answer(task.id, others, answer)]
         conflicts = describe_conflicts(task, candidates)
-        if grade.earned is not None and grade.earned < chosen.recorded:
+        # With hidden goals, the workbench cannot test every rule.
+        unseen_penalty = grade.result["penalty"] if grade.result and task.has_hidden_goals else 0
+        if grade.earned is not None and grade.earned + unseen_penalty < chosen.recorded:
             conflicts.append(f"the workbench recorded {chosen.recorded}")
         for other in candidates[:-1]:
             self.files.keep_excerpt(other.shown, "\n".join(other.answers[task.id].values()))

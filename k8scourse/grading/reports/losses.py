@@ -11,7 +11,7 @@ from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reconciliation import NOT_COMPARED, NOT_SUBMITTED, Reconciliation
+from k8scourse.grading.reconciliation import NOT_COMPARED, NOT_SUBMITTED, UNSEEN_RULE, Reconciliation
 from k8scourse.grading.reports.exports import People, write_csv
 from k8scourse.grading.reports.output_folder import LOSSES
 from k8scourse.grading.reports.sanity_checks import Attention
@@ -71,9 +71,8 @@ def loss_warnings(
             f"{learner}, {task}: Check once showed {score}"
             for (learner, task), score in sorted(reconciliation.earlier_scores.items())
         ],
-        "points were lost, and there is no result of the learner's Check to compare with": [
-            ", ".join(place) for place, reasons in sorted(reconciliation.losses.items()) if NOT_COMPARED in reasons
-        ],
+        "penalty for a rule that the learner's Check does not test": _places(reconciliation, UNSEEN_RULE),
+        "lost points, with no Check to compare with": _places(reconciliation, NOT_COMPARED),
         "0 points, because nothing was submitted": sorted(set(absent)),
     }
     return {problem: items for problem, items in attention.items() if items}
@@ -84,6 +83,10 @@ def fallen_grades(changes: Sequence[GradebookChange]) -> Attention:
     fallen = [change for change in changes if (change.gain or 0) < 0]
     items = [f"{change.learner}, {change.exercise}: from {change.before} to {change.after}" for change in fallen]
     return {"lower than in the previous run": items} if items else {}
+
+
+def _places(reconciliation: Reconciliation, reason: str) -> list[str]:
+    return [", ".join(place) for place, reasons in sorted(reconciliation.losses.items()) if reason in reasons]
 
 
 def _failures(grade: Grade) -> Iterator[str]:

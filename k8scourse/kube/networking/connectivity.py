@@ -70,6 +70,8 @@ def find_endpoint(objects: Objects, network: ClusterNetwork, text: str) -> Endpo
     if is_address(text):
         return network.at(text)
     home, _, name = text.rpartition("/")
+    if "/" in home:
+        raise bad_request(f'{text!r} is not a valid Pod reference; use "NAMESPACE/NAME"')
     found = network.find(text if home else f"default/{name}")
     if found is None and not home and is_public(text):
         return external_endpoint(PUBLIC_ADDRESS)

@@ -123,7 +123,7 @@ def test_the_best_attempt_counts_across_grading_runs(group) -> None:
     for earned, answer in ((1, "first"), (3, "second"), (2, "third")):
         group.grade(graded("ada", earned, answer), rules=GradingPolicy(attempts="best"))
     assert group.mark("ada") == 3
-    group.grade(graded("ada", 2, "third"))
+    group.grade(graded("ada", 2, "third"), rules=GradingPolicy(attempts="last"))
     assert group.mark("ada") == 2
 
 

@@ -25,7 +25,7 @@ def shown(root, *grades: Grade, rejected_files: tuple[RejectedFile, ...] = ()) -
     out = io.StringIO()
     pairs = with_final_grades(records)
     print_class(pairs, people, class_statistics(pairs, people, [find_task(PLACE_ID, root)]), out)
-    print_attention(grading_warnings(pairs, people, GradingPolicy()), out)
+    print_attention(grading_warnings(pairs, people, GradingPolicy()), out, "attention.txt")
     return out.getvalue()
 
 
@@ -60,7 +60,7 @@ def test_names_are_neither_markup_nor_commands_of_the_terminal(root) -> None:
 def test_unread_files_are_listed_up_to_a_limit(root) -> None:
     broken = tuple(RejectedFile(f"l0/{number}.ipynb", "is not valid JSON") for number in range(MAX_LISTED + 2))
     lines = [line for line in shown(root, grade(3), rejected_files=broken).splitlines() if "ATTENTION" in line]
-    assert len(lines) == MAX_LISTED + 1
+    assert len(lines) == MAX_LISTED
     assert lines[0].endswith("l0/0.ipynb is not valid JSON")
     assert "2 more" in lines[-1]
 
@@ -76,8 +76,7 @@ def test_answers_to_another_variant_are_listed_with_what_to_do(root) -> None:
     assert "ATTENTION" not in shown(root, grade(3))
 
 
-def test_a_large_class_shows_the_learners_who_need_review(root) -> None:
+def test_a_large_class_shows_only_the_learners_who_need_review(root) -> None:
     text = shown(root, grade(0), *[grade(3)] * 98, grade(None, "not graded"))
-    assert "the 40 of 100 to review first; see class.csv" in text
-    assert ["(l0)" in text, "(l98)" in text, "(l99)" in text] == [True, False, True]
+    assert ["l98" in text, "l99" in text] == [False, True]
     assert row(text, PLACE_ID)[2] == "100"

@@ -74,16 +74,26 @@ def test_where_only_the_system_calls_it_late_it_costs_one_day(rules) -> None:
     assert mark(grade(8, "2026-10-01T12:00:00Z", late=True), rules).earned == 8, "our deadline decides"
 
 
-def test_extensions_stand_in_the_roster_for_everything_a_chapter_or_an_exercise(rules) -> None:
-    late = "2026-11-03T12:00:00Z"
-    assert mark(grade(8, late), rules).earned == 6
-    assert mark(grade(8, late), rules, extension="3d").earned == 8
-    assert mark(grade(8, late), rules, **{"extension rbac": "3d"}).earned == 6
-    assert mark(grade(8, late), rules, **{"extension taints": "2026-11-03 18:00", "extension": "1h"}).earned == 8
-    with pytest.raises(
-        InvalidExtensionError, match="roster, learner ada, column extension: 'soon' is not a valid extension"
-    ):
-        check_extensions(rules, [Learner("ada", more={"extension": "soon"})])
+@pytest.mark.parametrize(
+    ("column", "text", "earned"),
+    [
+        ("extension lab", "3 days", 8),
+        ("extension lab", "2026-11-03 13:00", 8),
+        ("extension lab", "2026-10-01", 6),
+        ("extension exam", "3d", 6),
+    ],
+)
+def test_an_extension_applies_to_its_assignment_and_never_shortens_it(rules, column, text, earned) -> None:
+    assert mark(grade(8, "2026-11-03T12:00:30Z"), rules, **{column: text}).earned == earned
+
+
+@pytest.mark.parametrize(
+    ("column", "text"),
+    [("extension", "3d"), ("extension_lab", "3d"), ("extension lab", "soon"), ("extension lab", "2 months")],
+)
+def test_an_extension_that_could_be_misread_is_refused(column: str, text: str) -> None:
+    with pytest.raises(InvalidExtensionError, match=f"roster.csv.*{column}"):
+        check_extensions([Learner("ada", more={column: text})], ["lab", "exam"], Path("roster.csv"))
 
 
 def test_an_open_try_keeps_the_question_open_unless_nothing_could_be_better() -> None:

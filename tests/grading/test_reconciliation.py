@@ -1,0 +1,224 @@
+"""Through the command line: what was issued, received, checked and graded is compared before a grade is final."""
+
+import csv
+import io
+import json
+import zipfile
+from pathlib import Path
+
+import pytest
+
+from k8scourse.course.learner.archive import hand_in, pack_work
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.grading import reconciliation
+from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.handouts import hand_out
+from tests.grading.classes import PLACE_ID, PREDICT_ID, pod, write
+from tests.grading.downloads import Course, open_attempt, opened, zipped
+
+pytestmark = pytest.mark.slow
+
+SOURCE = Path("exercises", PLACE_ID, "exercise.yaml")
+LATE = {"due": "2030-03-01 23:59", "late": {"per_day": 10}}
+
+
+def answer(course: Course, learner: str, points: int) -> Attempt:
+    opened(learner, learner)
+    attempt = open_attempt(Path(learner), PLACE_ID)
+    attempt.adopt({"": course.manifest(learner, points)})
+    attempt.check()
+    return attempt
+
+
+def submit(course: Course, *learners: str, at: str = "2030-03-01 10:00") -> dict[str, str]:
+    files = {}
+    for learner in learners:
+        files[f"{learner}/work.zip"] = hand_in(Path(learner), "homework").archive
+        files[f"{learner}/timestamp.txt"] = at.encode()
+    course.submit(files)
+    return course.grade()
+
+
+def edit(old: str, new: str) -> None:
+    assert old in SOURCE.read_text()
+    SOURCE.write_text(SOURCE.read_text().replace(old, new))
+
+
+def losses() -> set[tuple[str, ...]]:
+    with Path("grades/homework/lost-points.csv").open(encoding="utf-8") as file:
+        return {tuple(row) for row in list(csv.reader(file))[1:]}
+
+
+def test_each_lost_point_has_one_reason(course: Course) -> None:
+    course.assignment |= LATE
+    edit("  points: 2\n", "  points: 2\n  hidden: true\n")
+    course.hand_out()
+    answer(course, "ada", 0)
+    answer(course, "bob", 3).run("kubectl delete node n1")
+    opened("cyd", "cyd")
+    assert submit(course, "ada", "bob", "cyd", at="2030-03-02 10:00") == {
+        "ada": "0",
+        "bob": "0.7",
+        "cyd": "0",
+        "eve": "0",
+    }
+    assert losses() == {
+        ("ada", PLACE_ID, "1", reconciliation.FAILED_GOAL),
+        ("ada", PLACE_ID, "2", reconciliation.HIDDEN_GOAL),
+        ("bob", PLACE_ID, "2", reconciliation.RULE),
+        ("bob", PLACE_ID, "0.3", reconciliation.LATE),
+        ("cyd", PLACE_ID, "3", reconciliation.NOT_STARTED),
+        ("eve", PLACE_ID, "3", reconciliation.NOT_SUBMITTED),
+    }
+    assert "nothing was submitted: eve" in course.printed
+
+
+@pytest.mark.parametrize(
+    ("claim", "total"),
+    [([True, 3, "", ["v", [1, 2], 3, False]], ""), ([False, -1, 7, None], "1"), ({"a": []}, "1")],
+)
+def test_a_forged_claim_never_raises_a_grade(course: Course, claim: object, total: str) -> None:
+    course.hand_out()
+    answer(course, "ada", 1)
+    with zipfile.ZipFile(io.BytesIO(hand_in(Path("ada"), "homework").archive)) as archive:
+        files = {name: archive.read(name) for name in archive.namelist()}
+    manifest = next(name for name in files if name.endswith("assignment.json"))
+    files[manifest] = json.dumps(json.loads(files[manifest]) | {"claims": {PLACE_ID: claim}}).encode()
+    course.submit({"ada/work.zip": zipped(files)})
+    assert course.grade()["ada"] == total
+    assert "ada" in course.attention
+
+
+def test_a_task_that_the_learner_never_received_is_pending_until_the_instructor_decides(course: Course) -> None:
+    course.hand_out()
+    answer(course, "ada", 3)
+    course.assignment["tasks"] = ["concepts/first-pod"]
+    assert submit(course, "ada")["ada"] == "3"
+    assert "concepts/first-pod is not graded" in course.attention
+    course.hand_out()
+    assert course.grade()["ada"] == ""
+    course.run("gradebook", "settle", "ada", "homework", "0", "--reason", "announced in class")
+    assert course.grade()["ada"] == "3"
+
+
+def test_a_task_that_was_handed_out_counts_until_it_is_dropped(course: Course) -> None:
+    course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
+    course.hand_out()
+    answer(course, "ada", 3)
+    course.assignment["exercises"] = [PREDICT_ID]
+    assert submit(course, "ada")["ada"] == "3"
+    course.hand_out()
+    assert course.grade()["ada"] == ""
+    course.assignment["drop"] = [PLACE_ID]
+    assert course.grade()["ada"] == "0"
+
+
+@pytest.mark.parametrize("command", ["", "kubectl get pods"])
+def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(course: Course, command: str) -> None:
+    course.hand_out()
+    before = answer(course, "ada", 3).journal.settings
+    edit("disk: fast", "disk: quick")
+    course.hand_out()
+    opened("ada", "ada")
+    attempt = open_attempt(Path("ada"), PLACE_ID)
+    if command:
+        attempt.run(command)
+    assert attempt.check().earned < 3
+    assert [attempt.journal.settings[name] for name in ("version", "earned")] == [before["version"], 3]
+    assert not open_attempt(Path("ada"), PLACE_ID).notices
+    assert submit(course, "ada")["ada"] == ""
+
+
+def test_a_deadline_earlier_than_the_learner_was_told_is_pending(course: Course) -> None:
+    course.assignment |= LATE
+    course.hand_out()
+    answer(course, "ada", 3)
+    assert submit(course, "ada")["ada"] == "3"
+    course.assignment["due"] = "2030-02-27 23:59"
+    assert course.grade()["ada"] == ""
+
+
+def test_times_are_read_and_listed_in_the_time_zone_of_the_course(course: Course) -> None:
+    course.settings["time_zone"] = "Europe/Berlin"
+    course.assignment |= LATE
+    course.hand_out()
+    answer(course, "ada", 3)
+    assert submit(course, "ada", at="2030-03-01 23:59:30")["ada"] == "3"
+    answer(course, "bob", 3)
+    assert submit(course, "bob", at="2030-03-01 23:30 UTC")["bob"] == "2.7"
+    assert "bob: handed in 2030-03-02 00:30, due 2030-03-01 23:59 CET" in course.attention
+
+
+@pytest.mark.parametrize(("attempts", "total"), [({}, "3"), ({"attempts": "last"}, "1.5")])
+def test_a_late_look_at_solved_work_costs_nothing_or_is_listed(course: Course, attempts: dict, total: str) -> None:
+    course.settings |= attempts
+    course.assignment |= LATE
+    course.hand_out()
+    attempt = answer(course, "ada", 3)
+    submit(course, "ada")
+    attempt.run("kubectl get pods")
+    assert submit(course, "ada", at="2030-03-06 10:00")["ada"] == total
+    assert ("from 3 of 3 to 1.5 of 3" in course.attention) == bool(attempts)
+
+
+def test_starting_over_after_a_solution_is_shown_to_the_learner_and_the_instructor(course: Course) -> None:
+    course.hand_out()
+    attempt = answer(course, "ada", 3)
+    attempt.start_over()
+    attempt.run("kubectl get pods")
+    attempt.check()
+    assert hand_in(Path("ada"), "homework").items[0].state == "started"
+    assert submit(course, "ada")["ada"] == "0"
+    assert "Check once showed 3" in course.attention
+
+
+def test_a_download_of_all_work_is_reconciled_too(course: Course) -> None:
+    course.hand_out()
+    answer(course, "ada", 1)
+    course.submit({"ada/work.zip": pack_work(Path("ada"))[0], "bob/a.ipynb": course.notebook("bob", 1)})
+    course.grade()
+    assert {
+        ("ada", PLACE_ID, "2", reconciliation.FAILED_GOAL),
+        ("bob", PLACE_ID, "2", reconciliation.NOT_COMPARED),
+    } < losses()
+    assert "bob" in course.attention and "ada" not in course.attention
+
+
+def test_a_retake_has_its_own_log_and_grade(course: Course) -> None:
+    course.other_assignments["retake"] = {"exercises": [PLACE_ID]}
+    course.hand_out()
+    answer(course, "ada", 3)
+    assert submit(course, "ada")["ada"] == "3"
+    loaded = load_course(Path(), "retake")
+    hand_out(loaded, loaded.assignments["retake"])
+    opened("ada", "ada", "retake")
+    attempt = open_attempt(Path("ada"), f"{PLACE_ID}-retake", "retake")
+    assert attempt.check().earned == 0
+    attempt.adopt({"": pod(attempt.task.raw["task"].split("`")[1], selector="")})
+    write(Path("submissions/retake/ada/work.zip"), hand_in(Path("ada"), "retake").archive)
+    course.run("course", "grade", "retake", "--jobs", "1")
+    course.run("course", "total")
+    assert "ada@example.org,100,33.33," in Path("grades/course-total.csv").read_text("utf-8")
+
+
+def test_a_class_of_100_gets_a_summary_that_fits_on_one_screen(course: Course) -> None:
+    learners = [f"s{number:03}" for number in range(100)]
+    Path("roster.csv").write_text("\n".join(["learner", *learners]))
+    course.settings["secret_file"] = False
+    course.assignment |= LATE
+    course.hand_out()
+    app = course.exercise.variant("self-study").values["app"]
+    archives = []
+    for text in (pod("other"), pod(app, selector="")):
+        opened("anyone", "work")
+        open_attempt(Path("work"), PLACE_ID).adopt({"": text})
+        archives.append(hand_in(Path("work"), "homework").archive)
+    files = {}
+    for number, learner in enumerate(learners[:90]):
+        files[f"{learner}/work.zip"] = archives[number % 10 > 0]
+        files[f"{learner}/timestamp.txt"] = f"2030-03-0{1 + number % 2} 10:00".encode()
+    course.submit(files)
+    assert "" not in course.grade().values()
+    assert sum(1 + len(line) // 121 for line in course.printed.splitlines()) <= 40
+    assert f'{PLACE_ID}: 90 of 90 failed "place"' in course.attention
+    assert Path("grades/homework/attention.txt").read_text("utf-8").count("late penalty") == 45
