@@ -42,7 +42,6 @@ nav:
   - Task reference: tasks.md
   - Private exams: private-exams.md
   - LMS integration: learning-systems.md
-  - Large classes: very-large-classes.md
   - Hosting: hosting.md
   - Security: security.md
 - Using the simulator:

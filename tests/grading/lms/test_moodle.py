@@ -8,11 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from k8scourse.course.tasks.assignment_file import read_assignment_file
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.lms.moodle import write_feedback
 from k8scourse.grading.submissions.collection import collect
 from tests.grading.classes import archive, notebook, place, solved, write
+from tests.grading.downloads import MOODLE_HEADER
 from tests.grading.workshop import OUT
 
 HEADER = (
@@ -99,3 +101,15 @@ def test_a_worksheet_in_another_language_says_what_to_do(tmp_path) -> None:
         InvalidSheetError, match="has no column Grade; download the worksheet again, with Moodle in English"
     ):
         GradeSheet(path)
+
+
+def test_each_learner_gets_their_own_file_through_the_feedback_upload(course) -> None:
+    course.assignment["separate_files"] = True
+    rows = "Participant 201,Ada Lovelace,ada@example.org,,,3,,\nParticipant 202,Bob Kahn,bob@example.org,,,3,,\n"
+    course.use_worksheet(MOODLE_HEADER + rows)
+    course.hand_out()
+    with zipfile.ZipFile("handouts/homework/moodle-upload.zip") as upload:
+        files = {name.partition("/")[0]: upload.read(name) for name in upload.namelist()}
+    assert files.keys() == {"Ada Lovelace_201_assignsubmission_file", "Bob Kahn_202_assignsubmission_file"}
+    assert read_assignment_file(files["Bob Kahn_202_assignsubmission_file"], "bob").learner == "bob"
+    assert "cyd@example.org,homework-cyd.assignment,no" in Path("handouts/homework/recipients.csv").read_text("utf-8")

@@ -57,6 +57,26 @@ def test_the_queue_leads_through_every_pending_answer_and_stopping_writes_the_ex
     assert "Wrong name.\nSee me." in Path("grades/homework/reports/bob.html").read_text()
 
 
+def test_a_reusable_comment_is_offered_for_other_answers_and_changed_for_all(course) -> None:
+    course.assignment["written"] = {"why": QUESTION}
+    course.submit({f"{learner}/why.md": b"Because." for learner in ("ada", "bob", "cyd")})
+    course.grade()
+    text = 'No "node": <b>'
+    with reviewing(course) as client:
+        urls = [client.site.answer_url(Place(learner, WHY)) for learner in ("ada", "bob", "cyd")]
+        entries = ({"deduction_text": text, "deduction_points": "1"}, {f"deduct {text}": "on"}, {})
+        for url, entry in zip(urls, entries, strict=True):
+            assert client.request(url, form_for(client, url, rubric_cause="2", rubric_fix="1") | entry).status == 303
+        conflict = form_for(client, urls[2], rubric_cause="2", rubric_fix="1") | entries[0] | {"deduction_points": "2"}
+        assert client.request(urls[2], conflict).status == 400
+        client.request(urls[2], {"deduction": text, "deduction_text": f"{text}!", "deduction_points": "0.5"})
+    Path("overrides.yaml").unlink()
+    for _ in range(2):  # From the gradebook, and then from the restored file.
+        assert course.grade() == {"ada": "2.5", "bob": "2.5", "cyd": "3", "eve": "0"}
+    course.run("gradebook", "deduction", WHY, f"{text}!", "0", "--text", "", "--reason", "unfair")
+    assert course.grade()["bob"] == "3"
+
+
 def test_points_can_be_cleared_and_the_files_updated_from_the_page(graded) -> None:
     with reviewing(graded) as client:
         url, table = client.site.answer_url(Place("ada", PLACE_ID)), client.site.url("file", name="final-grades.csv")
