@@ -61,7 +61,6 @@ class Reconciliation:
 
     Attributes:
         losses: The reasons for the lost points of each final grade, by learner and task.
-        earlier_scores: The higher score that Check had shown before the learner changed an answer, likewise.
     """
 
     def __init__(self, assignment: Assignment, hand_ins: Mapping[str, Sequence[HandedIn]]) -> None:
@@ -71,7 +70,10 @@ class Reconciliation:
             (task.id, entry.learner): entry.values for task in assignment.exercises for entry in task.assigned.values()
         }
         self.losses: dict[tuple[str, str], Reasons] = {}
-        self.earlier_scores: dict[tuple[str, str], int] = {}
+
+    def claims(self, learner: str, task: str) -> list[Claim]:
+        """Return what each of a learner's hand-ins says about a task, oldest first."""
+        return [receipt.claims[task] for receipt, _ in self._hand_ins.get(learner, ()) if task in receipt.claims]
 
     def review(
         self, learner: Learner, record: LearnerGrades, final: FinalGrades, decisions: Mapping[str, GradeOverride]
@@ -81,9 +83,7 @@ class Reconciliation:
         ungraded = self._ungraded(learner, final)
         marks = []
         for mark in final.marks:
-            place = learner.id, mark.exercise
-            self.losses.pop(place, None)
-            self.earlier_scores.pop(place, None)
+            self.losses.pop((learner.id, mark.exercise), None)
             try:
                 if mark.earned is not None:
                     decision = decisions.get(mark.exercise, GradeOverride())
@@ -183,8 +183,6 @@ class Reconciliation:
                     f"it would earn {mark.earned:g} of {mark.points}, but the learner's own Check showed {shown}, "
                     f"and lateness explains {late_cost:g}; {_REVIEW}"
                 )
-            if claim.check and claim.best > shown and claim.best - late_cost > (mark.earned or 0):
-                self.earlier_scores[learner.id, grade.exercise] = claim.best
 
     def _late_cost(self, learner: Learner, grade: Grade, arrival: SubmissionTime) -> float:
         """Return the penalty by the latest of the deadlines: the course's, the extended one, and the learner's copy."""

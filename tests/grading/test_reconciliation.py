@@ -75,7 +75,7 @@ def test_each_lost_point_has_one_reason(course: Course) -> None:
 
 @pytest.mark.parametrize(
     ("claim", "total"),
-    [([True, 3, "", ["v", [1, 2], 3, False]], ""), ([False, -1, 7, None], "1"), ({"a": []}, "1")],
+    [([True, 3, "", ["v", [1, 2], 3, False], ""], ""), ([False, -1, 7, None, ""], "1"), ({"a": []}, "1")],
 )
 def test_a_forged_claim_never_raises_a_grade(course: Course, claim: object, total: str) -> None:
     course.hand_out()
@@ -170,6 +170,37 @@ def test_starting_over_after_a_solution_is_shown_to_the_learner_and_the_instruct
     assert hand_in(Path("ada"), "homework").items[0].state == "started"
     assert submit(course, "ada")["ada"] == "0"
     assert "Check once showed 3" in course.attention
+
+
+def test_work_whose_log_is_lost_is_not_a_silent_zero(course: Course) -> None:
+    course.hand_out()
+    answer(course, "ada", 3).journal.path.unlink()
+    submit(course, "ada")
+    assert "Check once showed 3" in course.attention
+
+
+@pytest.mark.parametrize("change", ["reworded", "build"])
+def test_a_lost_hidden_goal_is_listed_if_the_learner_had_another_text_or_build(course: Course, change: str) -> None:
+    edit("  points: 2\n", "  points: 2\n  hidden: true\n")
+    course.hand_out()
+    attempt = answer(course, "ada", 1)
+    assert (submit(course, "ada")["ada"], course.attention) == ("1", "")
+    if change == "build":
+        attempt.remember("build", "older")
+    else:
+        edit("on n2.", "on the node n2.")
+    assert submit(course, "ada")["ada"] == "1"
+    assert change in course.attention
+
+
+def test_points_that_were_set_are_listed_when_the_answer_scores_more(course: Course) -> None:
+    course.hand_out()
+    answer(course, "ada", 3)
+    submit(course, "ada")
+    course.run("gradebook", "points", "ada", PLACE_ID, "1", "--reason", "a guess")
+    for _ in range(2):
+        assert course.grade()["ada"] == "1"
+        assert "it scores 3" in course.attention
 
 
 def test_a_download_of_all_work_is_reconciled_too(course: Course) -> None:

@@ -178,7 +178,7 @@ def hand_in(folder: Path, name: str) -> HandIn:
     files[_PROGRESS] = json.dumps(
         {key: entry for key, entry in Progress(folder).read().items() if key in keys}
     ).encode()
-    claims = _add_receipt(files, assignment, checks=True)
+    claims = _add_receipt(folder, files, assignment, checks=True)
     statuses = [item_status(assignment, item, claims[item.id], files.get) for item in assignment.items]
     return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
 
@@ -200,12 +200,17 @@ def pack_work(folder: Path, written: Iterable[str] | None = None) -> tuple[bytes
     files, notes = _collect(folder, paths)
     for name in list(files):
         if _kind(name) == "assignment":  # Some learners submit this file.
-            _add_receipt(files, parse_assignment(json.loads(files[name])), checks=False)
+            _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
     return _zip(files), notes
 
 
-def _add_receipt(files: dict[str, bytes], assignment: LearnerAssignment, *, checks: bool) -> dict[str, Claim]:
-    claims = {item.id: item_claim(assignment, item, files.get, checks=checks) for item in assignment.items}
+def _add_receipt(
+    folder: Path, files: dict[str, bytes], assignment: LearnerAssignment, *, checks: bool
+) -> dict[str, Claim]:
+    progress = Progress(folder).read()
+    claims = {}
+    for item in assignment.items:
+        claims[item.id] = item_claim(assignment, item, files.get, progress.get(attempt_key(item), {}), checks=checks)
     files[f"{assignment.folder}/{MANIFEST}"] = write_receipt(assignment, claims)
     return claims
 

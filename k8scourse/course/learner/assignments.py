@@ -17,7 +17,7 @@ from k8scourse.course.learner.answer_text import answers_digest
 from k8scourse.course.learner.attempt import Attempt, attempt_path, check_of, work_digest
 from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
-from k8scourse.course.learner.progress import progress_key
+from k8scourse.course.learner.progress import Entry, progress_key
 from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.assignment_file import (
@@ -169,13 +169,14 @@ def typed_cells(content: bytes | None, item: Item) -> set[str]:
     return {source for source in sources if not is_log(source.partition("\n")[2])}
 
 
-def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, *, checks: bool) -> Claim:
+def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, progress: Entry, *, checks: bool) -> Claim:
     """Return what the files hold for a task or a question.
 
     Args:
         assignment: The assignment.
         item: One of its items.
         read: Reads the files that are handed in.
+        progress: What the Course menu has for the item.
         checks: Whether to check a log that has changed since its last result. No file is changed.
     """
     content = read(assignment.path(item)) or b""
@@ -183,16 +184,17 @@ def item_claim(assignment: LearnerAssignment, item: Item, read: Reader, *, check
         return Claim(bool(content.strip()))
     log = read(log_name(item)) or b""
     journal = Journal.from_bytes(log)
-    best = journal.settings.get("best")
-    best = best if isinstance(best, int) else 0
+    recorded = journal.settings.get("best")
+    # The summary shows work whose log is lost or was left out.
+    best = max(recorded if isinstance(recorded, int) else 0, progress.get("best", 0))
+    claim = Claim(True, best, log_checksum(log), build=str(journal.settings.get("build", "")))
     if item.kind == "exercise" and _has_unchecked_answer(content, item, journal):
-        return Claim(True, best, log_checksum(log))
-    if not (has_work(journal.actions) or journal.earlier or best):
-        return Claim(False, 0, log_checksum(log))
-    check = Check.from_json(journal.settings.get("check"))
-    if journal.settings.get("checked work") != work_digest(journal.actions):
-        check = _check_again(item, log) if checks else None
-    return Claim(True, best, log_checksum(log), check)
+        return claim
+    if not (has_work(journal.actions) or journal.earlier):
+        return claim._replace(is_started=bool(best or progress.get("answered")))
+    if journal.settings.get("checked work") == work_digest(journal.actions):
+        return claim._replace(check=Check.from_json(journal.settings.get("check")))
+    return claim._replace(check=_check_again(item, log) if checks else None)
 
 
 def _check_again(item: Item, log: bytes) -> Check | None:

@@ -48,6 +48,8 @@ class Claim(NamedTuple):
     """The `log_checksum` of the log that was handed in."""
     check: Check | None = None
     """The result for that log, or None if it is not known."""
+    build: str = ""
+    """The build of k8scourse with which the learner last worked on it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,8 +87,8 @@ def read_receipt(content: bytes) -> Receipt | None:
     claims = {}
     for name in items if isinstance(data.get(_KEY), dict) else ():
         match data[_KEY].get(name):
-            case [bool(is_started), best, str(log), check] if _is_points(best):
-                claims[name] = Claim(is_started, best, log, Check.from_json(check))
+            case [bool(is_started), best, str(log), check, str(build)] if _is_points(best):
+                claims[name] = Claim(is_started, best, log, Check.from_json(check), build)
     return Receipt(assignment.name, items, claims)
 
 

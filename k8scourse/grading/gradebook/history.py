@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import getpass
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -27,8 +28,20 @@ class GradebookChange:
     @property
     def gain(self) -> float | None:
         """For a grade, the change in points, or None if it is new or either value is pending."""
-        before, after = self.before.partition(" ")[0], self.after.partition(" ")[0]
-        return None if {"", "pending"} & {before, after} else round(float(after) - float(before), 2)
+        before, after = _score(self.before), _score(self.after)
+        return round(after[0] - before[0], 2) if before and after else None
+
+    @property
+    def is_lower(self) -> bool:
+        """For a grade, whether it has fewer points, or a smaller share of the maximum."""
+        before, after = _score(self.before), _score(self.after)
+        return bool(before and after and (after[0] < before[0] or after[0] * before[1] < before[0] * after[1]))
+
+
+def _score(text: str) -> tuple[float, float] | None:
+    """Return the points and the maximum of a grade as the history stores it."""
+    found = re.match(r"([\d.]+) of (\d+)", text)
+    return (float(found[1]), float(found[2])) if found else None
 
 
 @dataclass(frozen=True, slots=True)

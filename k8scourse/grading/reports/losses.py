@@ -7,16 +7,27 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from pathlib import Path
 
+from k8scourse.course.tasks.model import Task
+from k8scourse.grading.classroom.assigned import received, statement
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.lms.grade_entry import format_number
-from k8scourse.grading.reconciliation import NOT_COMPARED, NOT_SUBMITTED, UNSEEN_RULE, Reconciliation
+from k8scourse.grading.reconciliation import (
+    DECISION,
+    HIDDEN_GOAL,
+    LATE,
+    NOT_COMPARED,
+    NOT_SUBMITTED,
+    UNSEEN_RULE,
+    Reconciliation,
+)
 from k8scourse.grading.reports.exports import People, write_csv
 from k8scourse.grading.reports.output_folder import LOSSES
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.host.build import build_id
 
 _ALMOST_EVERYONE = 0.8
 _MIN_LEARNERS = 3
@@ -48,11 +59,14 @@ def loss_warnings(
 ) -> Attention:
     """Return the late penalties, the tasks that almost everyone failed, and the losses that Check does not confirm."""
     late: list[str] = []
+    doubts: defaultdict[str, list[str]] = defaultdict(list)
     failures: Counter[tuple[str, str]] = Counter()
     absent = [learner for (learner, _), reasons in reconciliation.losses.items() if NOT_SUBMITTED in reasons]
     submitters = 0
     for record, final in marked:
         late += _late_penalties(final, people, assignment.policy)
+        for problem, item in _doubts(record, final, assignment, reconciliation):
+            doubts[problem].append(item)
         if any(grade.status != "missing" for grade in record.grades):
             submitters += 1
             failures.update((grade.exercise, what) for grade in record.grades for what in _failures(grade))
@@ -67,12 +81,7 @@ def loss_warnings(
         ],
         "almost everyone lost these points (is the task right?)": list(common.values()),
         "late penalty": late,
-        "the learner had a higher score before changing the answer": [
-            f"{learner}, {task}: Check once showed {score}"
-            for (learner, task), score in sorted(reconciliation.earlier_scores.items())
-        ],
-        "penalty for a rule that the learner's Check does not test": _places(reconciliation, UNSEEN_RULE),
-        "lost points, with no Check to compare with": _places(reconciliation, NOT_COMPARED),
+        **doubts,
         "0 points, because nothing was submitted": sorted(set(absent)),
     }
     return {problem: items for problem, items in attention.items() if items}
@@ -80,13 +89,42 @@ def loss_warnings(
 
 def fallen_grades(changes: Sequence[GradebookChange]) -> Attention:
     """Return the grades that a run has lowered."""
-    fallen = [change for change in changes if (change.gain or 0) < 0]
+    fallen = [change for change in changes if change.is_lower]
     items = [f"{change.learner}, {change.exercise}: from {change.before} to {change.after}" for change in fallen]
     return {"lower than in the previous run": items} if items else {}
 
 
-def _places(reconciliation: Reconciliation, reason: str) -> list[str]:
-    return [", ".join(place) for place, reasons in sorted(reconciliation.losses.items()) if reason in reasons]
+def _doubts(
+    record: LearnerGrades, final: FinalGrades, assignment: Assignment, reconciliation: Reconciliation
+) -> Iterator[tuple[str, str]]:
+    """Yield the problem and the place of each loss that has a reason, but may still be unfair."""
+    earned = {mark.exercise: mark.earned or 0 for mark in final.marks}
+    tasks = {task.id: task for task in assignment.exercises}
+    for grade in record.grades:
+        reasons = reconciliation.losses.get((record.learner, grade.exercise))
+        if not reasons:
+            continue
+        place = f"{record.learner}, {grade.exercise}"
+        claims = reconciliation.claims(record.learner, grade.exercise)
+        best = max((claim.best for claim in claims), default=0)
+        if DECISION in reasons:
+            if grade.earned is not None and grade.earned > earned[grade.exercise] + reasons.get(LATE, 0) + 0.01:
+                yield "your decision gives less than the answer scores now", f"{place}: it scores {grade.earned}"
+        elif best > max(grade.earned or 0, earned[grade.exercise]) and UNSEEN_RULE not in reasons:
+            yield "the learner had a higher score before", f"{place}: Check once showed {best}"
+        if UNSEEN_RULE in reasons:
+            yield "penalty for a rule that the learner's Check does not test", place
+        if NOT_COMPARED in reasons:
+            yield "lost points, with no Check to compare with", place
+        if HIDDEN_GOAL in reasons and any(claim.build not in ("", build_id()) for claim in claims):
+            yield "lost a hidden goal, and worked with another build of k8scourse", place
+        if HIDDEN_GOAL in reasons and _is_reworded(tasks[grade.exercise], grade.variant):
+            yield "lost a hidden goal of a task that was reworded after it was handed out", place
+
+
+def _is_reworded(task: Task, seed: str) -> bool:
+    present = statement(task, task.variant(seed))
+    return any(entry.text != present for entry in received(task, seed))
 
 
 def _failures(grade: Grade) -> Iterator[str]:

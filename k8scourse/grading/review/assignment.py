@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
+from k8scourse.course.tasks.receipt import Check
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
@@ -238,6 +239,11 @@ class AssignmentReview:
     def losses(self, place: Place) -> Reasons:
         """Return why a final grade has lost points."""
         return self._reconciliation.losses.get(place, {})
+
+    def own_check(self, place: Place) -> Check | None:
+        """Return what the learner's Check showed according to their latest hand-in."""
+        claims = self._reconciliation.claims(*place)
+        return claims[-1].check if claims else None
 
     def deductions(self, task: str) -> dict[str, float]:
         """Return the reusable comments on a question, with their points."""

@@ -47,6 +47,6 @@ def _parse(entries: Iterable[list]) -> Iterable[HandedIn]:
     for receipt, arrival in entries:
         items = {name: Item(**item) for name, item in receipt["items"].items()}
         claims = {}
-        for name, (is_started, best, log, check) in receipt["claims"].items():
-            claims[name] = Claim(is_started, best, log, Check.from_json(check))
+        for name, (is_started, best, log, check, build) in receipt["claims"].items():
+            claims[name] = Claim(is_started, best, log, Check.from_json(check), build)
         yield HandedIn(Receipt(receipt["assignment"], items, claims), SubmissionTime(*arrival))
