@@ -107,6 +107,7 @@ def find_similarities(
         for record in (read() if traceable else ())
         for grade in record.grades
         if grade.exercise in traceable and grade.result and grade.earned != grade.points
+        if not grade.other_id  # That is listed itself, and a mistyped ID also selects a classmate's values.
         if (finding := _find_match(by_id[grade.exercise], record, seeds[grade.exercise], evaluate))
     ]
 
