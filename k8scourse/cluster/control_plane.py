@@ -546,7 +546,8 @@ class ControlPlane:
         # Clients provoke other errors on purpose, for example to learn whether an object exists.
         is_write = request.method != "GET" and "dryRun" not in request.query
         is_refused_eviction = request.path.endswith("/eviction") and response.code != HTTPStatus.NOT_FOUND
-        if is_write and (is_refused_eviction or get_path(response.body, "reason") in _REJECTIONS):
+        has_failed = response.code >= HTTPStatus.INTERNAL_SERVER_ERROR  # For example, etcd is full or has no quorum.
+        if is_write and (is_refused_eviction or has_failed or get_path(response.body, "reason") in _REJECTIONS):
             self.engine.note("", refusal(request.info, response.body))
 
     def record_client_action(self, code: Code, name: str, **facts: object) -> None:

@@ -43,5 +43,8 @@ def denial_reason(check: AccessCheck) -> Reason:
         if grant.namespace and is_allowed(namespace=grant.namespace):
             return reason_for(grant.binding, Code.NAMESPACE_NOT_COVERED, namespace=grant.namespace)
         if grant.role is None:
-            return reason_for(grant.binding, Code.ROLE_MISSING)
+            role = grant.binding["roleRef"]
+            searched = grant.namespace if role["kind"] == "Role" else ""
+            facts = {"role_kind": role["kind"], "role": role["name"], "searched": searched}
+            return reason_for(grant.binding, Code.ROLE_MISSING, **facts)
     return reason(Code.NO_RULE_MATCHES if grants else Code.NO_BINDING)

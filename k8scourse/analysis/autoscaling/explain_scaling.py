@@ -155,9 +155,7 @@ def explain_scaled_object(
     notes = _schedule_notes(cluster, ref, name)
     # With a nonzero minimum, KEDA never scales to zero, so activation has no effect.
     has_minimum = min_replicas(obj["spec"]) and obj["spec"].get("idleReplicaCount") is None
-    if is_paused(obj):
-        headline, tone = f"{subject} is paused: neither KEDA nor the HPA scales the target.", PLAIN
-    elif findings:
+    if findings:
         headline, tone = describe(findings), BAD if findings[0].severity is Severity.ERROR else PLAIN
     elif not polls:
         headline, tone = f"{subject} has not been polled. Check that the KEDA operator is running.", BAD

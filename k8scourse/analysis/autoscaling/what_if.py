@@ -23,7 +23,7 @@ class ScalingAlternative(NamedTuple):
     replicas: int
 
     def __str__(self) -> str:
-        return f"With {self.edit}, the replica count would be {self.replicas}"
+        return f"With {self.edit}, the next replica count would be {self.replicas}"
 
 
 def what_if(

@@ -26,8 +26,7 @@ finalizers_remain:
   symptom: The **API server** keeps {subject} for now.
   cause: It is removed only when no finalizer is left, and it still has {finalizers:values}.
   remedy: >-
-    If the controller for a finalizer no longer runs, remove it manually, which skips the cleanup:
-    `kubectl patch {reference} --type=merge -p '{{"metadata":{{"finalizers":null}}}}'`
+    If the controller for a finalizer no longer runs, remove only that one with `kubectl edit {reference}`, which skips its cleanup.
   severity: error
 request_rejected: &rejected
   symptom: The **API server** rejected the request `{request}`.
@@ -61,7 +60,7 @@ group_not_covered: {cause: "The rule for `{resource}` lacks the API group `{grou
 verb_not_covered: {cause: "The rules allow {verbs:values}, but not `{verb}`."}
 subresource_not_covered: {cause: "A rule for `{resource}` does not include its subresources."}
 namespace_not_covered: {cause: "{subject} applies only inside the namespace {namespace}."}
-role_missing: {cause: "{subject} refers to a role that does not exist, and no other rule allows this."}
+role_missing: {cause: ["{subject} refers to the {role_kind} **{role}**, and finds none of that name.", "It looks only in its own namespace, {searched}.", "No other rule allows this."]}
 name_not_covered: {cause: "The rule covers only the name {names:alternatives}."}
 request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` request has no name that could match."}
 no_rule_matches: {cause: "No role that is bound here has a rule for this request on `{resource}`."}
@@ -756,6 +755,12 @@ cooling_down:
   symptom: "**KEDA** waits before it scales **{target}** down."
   cause: [*reading, "The `{period}` of {cooldown} s has not elapsed."]
   severity: waiting
+  flags: [reveals]
+scaling_paused:
+  symptom: "{subject} is paused, so its triggers do not count."
+  cause: ["The ScaledObject has the annotation `{annotation}`.", "KEDA holds the replica count at {replicas}."]
+  remedy: Remove the annotation to continue scaling.
+  severity: warning
   flags: [reveals]
 direction_paused:
   symptom: "**KEDA** does not scale **{target}** {direction}."

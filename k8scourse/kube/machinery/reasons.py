@@ -296,6 +296,7 @@ class Code(StrEnum):
     NOTHING_TO_SCALE = auto()
     BELOW_ACTIVATION = auto()
     COOLING_DOWN = auto()
+    SCALING_PAUSED = auto()
     DIRECTION_PAUSED = auto()
     JOBS_FOR_QUEUE = auto()
     ENOUGH_JOBS = auto()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
+from k8scourse.kube.machinery.reasons import Code
 
 DEPLOYMENT = """
 apiVersion: apps/v1
@@ -53,7 +54,7 @@ def test_the_question_why_not_another_number_is_answered_by_trying(cluster: Clus
     cluster.run("15s")
     revision, text = cluster.revision, str(cluster.explain("hpa/web"))
     assert "the highest recommendation in the 300 s stabilization window is used: 17" in text
-    assert "Note: With behavior.scaleDown.stabilizationWindowSeconds: 0, the replica count would be 4." in text
+    assert "Note: With behavior.scaleDown.stabilizationWindowSeconds: 0, the next replica count would be 4." in text
     assert cluster.revision == revision
 
 
@@ -116,3 +117,16 @@ def test_a_scaled_job_reports_its_polls() -> None:
     text = explained(SCALED.replace("Object", "Job").replace("scaleTargetRef: {name: web}", job), "ScaledJob")
     assert "created 7 Jobs" in text
     assert "queue length: 70, desired Jobs: 7, unfinished: 0" in text
+
+
+def test_the_target_of_a_paused_scaler_is_explained_by_the_annotation_until_that_is_removed() -> None:
+    cluster = Cluster(addons=["keda"])
+    cluster.kubectl("create deployment worker --image=nginx")
+    trigger = {"type": "cron", "metadata": {"timezone": "UTC", "start": "0 8 * * *", "end": "0 9 * * *"}}
+    trigger["metadata"]["desiredReplicas"] = "2"
+    metadata = {"name": "worker", "annotations": {"autoscaling.keda.sh/paused-replicas": "0"}}
+    spec = {"scaleTargetRef": {"name": "worker"}, "triggers": [trigger]}
+    cluster.apply({"apiVersion": "keda.sh/v1alpha1", "kind": "ScaledObject", "metadata": metadata, "spec": spec})
+    assert any(finding.has(Code.SCALING_PAUSED) for finding in cluster.explain("deployment/worker").findings)
+    cluster.kubectl("annotate scaledobject worker autoscaling.keda.sh/paused-replicas-")
+    assert not any(finding.has(Code.SCALING_PAUSED) for finding in cluster.explain("deployment/worker").findings)

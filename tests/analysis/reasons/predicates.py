@@ -743,6 +743,7 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     Code.COOLING_DOWN: lambda m: (
         seconds_since(m, m["poll"].last_active or m.field("metadata.creationTimestamp")) <= m["cooldown"] + 1
     ),
+    Code.SCALING_PAUSED: lambda m: m["annotation"] in m.field("metadata.annotations"),
     Code.DIRECTION_PAUSED: lambda m: any(
         f"paused-scale-{m['direction']}" in key for key in m.field("metadata.annotations")
     ),

@@ -336,11 +336,13 @@ class ScaledObjectController(ScalingController):
             replicas = rules.paused_replicas(obj)
         except ScalerError as error:
             raise CheckFailedError("failed to scale target to paused replica count", str(error)) from error
+        annotation = rules.PAUSED if replicas is None else rules.PAUSED_REPLICAS
+        reason = reason_for(obj, Code.SCALING_PAUSED, annotation=annotation, replicas=replicas)
+        self.wait(reason)
         if replicas is not None:
             try:
-                place = self._target(obj)[1]
-                if self._scale(place)["spec"].get("replicas", 0) != replicas:
-                    self._write_scale(place, replicas)
+                if self.replicas_of(obj) != replicas:
+                    self.scale_to(obj, replicas, reason)
             except ApiError as error:
                 text = f"failed to get scale for target resource: {error.message}"
                 raise CheckFailedError("failed to scale target to paused replica count", text) from error

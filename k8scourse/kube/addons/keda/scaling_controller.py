@@ -163,7 +163,7 @@ class ScalingController(Controller):
             raise internal_error(str(error)) from error
         # The reason from the latest poll still applies.
         for reason in self.engine.journal.open_reasons(subject_of(obj), self.engine.now, component=self.name):
-            if reason.code not in (Code.SCALER_REJECTED, Code.SYNC_FAILED):
+            if reason.code not in (Code.SCALER_REJECTED, Code.SYNC_FAILED, Code.SCALING_PAUSED):
                 self.wait(reason)
 
     def sync_failed(self, key: Key, error: ApiError) -> None:
