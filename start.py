@@ -117,7 +117,12 @@ def main(arguments: list[str] | None = None) -> int:
         return 130
     if options.install:
         return 0
-    lab = subprocess.Popen([scripts(venv) / "python", "-m", "k8scourse", "lab", *lab_options], cwd=ROOT)
+    command = [scripts(venv) / "python", "-m", "k8scourse", "lab", *lab_options]
+    if os.name == "posix":  # Replacing this process means that ending it also ends the server.
+        sys.stdout.flush()
+        os.chdir(ROOT)
+        os.execv(command[0], command)
+    lab = subprocess.Popen(command, cwd=ROOT)
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # JupyterLab handles Ctrl-C and asks for confirmation.
     return lab.wait()
 

@@ -1,7 +1,7 @@
 """The magics that open a workbench: %task, %exercise, %handout and %workbench.
 
-Our JupyterLab extension shows workbenches beside the notebook, and sets `k8scourse_docks` on the shell. A cell then
-shows only a card that opens one. In other applications, the cell shows the workbench itself.
+Our JupyterLab extension shows workbenches beside the notebook, and sets `k8scourse_docks` on the shell to its client
+ID. A cell that it runs shows only a card that opens one. In other applications, the cell shows the workbench itself.
 """
 
 from __future__ import annotations
@@ -87,10 +87,17 @@ class WorkbenchMagics(Magics):
         self._docked[name] = workbench
         display(workbench)
 
+    def _client_has_docks(self) -> bool:
+        """Return whether the extension has sent this cell. Another application may use the same kernel."""
+        client_with_docks = getattr(self._ipython, "k8scourse_docks", None)
+        # The static site's kernel has no request headers, and only one client.
+        header = getattr(self._ipython, "parent_header", {}).get("header", {})
+        return bool(client_with_docks) and header.get("session", client_with_docks) == client_with_docks
+
     def _show(self, name: str, *, has_text: bool) -> None:
         task, variant = self._course.task(name)
         card = TaskCard(name, task, variant, has_text)
-        if getattr(self._ipython, "k8scourse_docks", False):
+        if self._client_has_docks():
             display(card)
             return
         from k8scourse.widgets.task_workbench import TaskWorkbench

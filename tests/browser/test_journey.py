@@ -206,7 +206,7 @@ def solve_the_exercise_in_the_editor(learner: Learner) -> None:
     learner.look("06-exercise")
     (session,) = learner.sessions()
     learner.api("DELETE", f"api/kernels/{session['kernel']['id']}")
-    reconnect = learner.dock.locator(".k8s-dock-notice").get_by_role("button", name="Reconnect")
+    reconnect = learner.page.get_by_role("button", name="Reconnect")
     expect(reconnect).to_be_visible()
     learner.look("07-kernel-lost")
     reconnect.click()
@@ -287,7 +287,8 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         learner.expect_terminal("Active")
         learner.look("12-restarted")
 
-        learner.show_panel().get_by_role("button", name=EXERCISE.title).click()
+        learner.show_panel().locator("summary:visible", has_text="Optional").click()
+        learner.panel.get_by_role("button", name=EXERCISE.title).click()
         learner.expect_notebook(EXERCISE.title)
         learner.expect_terminal("kubectl")
         learner.notebook.locator(".jp-CodeCell", has_text="%%answer").locator(".cm-content").press("ControlOrMeta+End")
@@ -411,20 +412,26 @@ def predict_and_run(learner: Learner) -> None:
     expect(creation.locator(".jp-OutputArea-output")).to_have_count(0)
 
 
-def finish_a_task_beside_another_lesson(learner: Learner) -> None:
+def return_to_a_task_from_another_lesson(learner: Learner) -> None:
     learner.notebook.locator("[data-k8s-task]").first.click()
     learner.page.keyboard.type("kubectl create deployment gallery --image=httpd:2.4\n")
     learner.expect_terminal("gallery created")
     expect(learner.notebook.locator(".k8s-task-card").first.get_by_role("list")).to_have_accessible_name("Goals")
     learner.scroll_to(learner.notebook.get_by_role("heading", level=1))
     expect(learner.goals).to_be_in_viewport(ratio=0.99)
-    learner.show_panel().get_by_role("button", name=re.compile("^Namespaces")).click()
-    learner.notebook.get_by_role("heading", name="Namespaces", level=1).click()
     assert axe_findings(learner.page, learner.notebook.get_by_role("region", name="Open task")) == []
-    learner.page.keyboard.type("kubectl scale deployment gallery --replicas=3\n")
+    learner.show_panel().get_by_role("button", name=re.compile("^Namespaces")).click()
+    learner.expect_notebook("Namespaces")
+    learner.expect_cluster("Lesson")
+    expect(learner.goals).to_have_count(0)
     learner.look("30-consulting")
+    way_back = learner.bar.get_by_role("button", name=find_task("concepts/start-a-deployment").title)
+    way_back.click()
+    learner.expect_terminal("gallery created")
+    expect(way_back).to_have_count(0)
+    learner.page.keyboard.type("kubectl scale deployment gallery --replicas=3\n")
     learner.next.click()
-    learner.expect_notebook("Your first application")
+    expect(learner.notebook.locator(".k8s-task-card").first.get_by_role("button")).to_have_text("Show my solution")
 
 
 def reset_the_lesson(learner: Learner) -> None:
@@ -481,7 +488,7 @@ def test_a_reader_predicts_consults_another_lesson_resets_and_follows_a_path(pag
         learner = open_the_first_lesson(page, lab)
         look_up_a_term(learner)
         predict_and_run(learner)
-        finish_a_task_beside_another_lesson(learner)
+        return_to_a_task_from_another_lesson(learner)
         reset_the_lesson(learner)
         follow_the_chosen_path(learner)
 

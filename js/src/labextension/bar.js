@@ -1,6 +1,6 @@
 import { Widget } from "@lumino/widgets";
 import { handInButton, scoreText } from "./assignment-views.js";
-import { commandButton, h, redraw } from "./elements.js";
+import { commandButton, h, progressBar, progressText, redraw } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
 /** The line at the top of the window: the Course menu, the learner's place and progress, and the way to JupyterLab. */
@@ -9,6 +9,7 @@ export class CourseBar extends Widget {
   #navigator;
   #commands;
   #place = h("div", { class: "k8s-bar-place" });
+  #tabs = h("div", { class: "k8s-bar-tabs", role: "group", "aria-label": "Show" });
   #saved = h("span", { class: "k8s-bar-saved", role: "status" });
   #viewButton;
 
@@ -26,15 +27,18 @@ export class CourseBar extends Widget {
     this.node.append(
       h("button", { type: "button", class: "k8s-bar-menu", popovertarget: PANEL_ID }, "Course"),
       this.#place,
+      this.#tabs,
       this.#saved,
       commandButton(commands, COMMANDS.download),
       this.#viewButton,
     );
     course.changed.connect(() => this.update());
+    navigator.rearranged.connect(() => this.update());
   }
 
   onUpdateRequest() {
     const lesson = this.#navigator.currentLesson;
+    this.#drawTabs(lesson);
     const hasFailed = this.#navigator.lessons.some(({ isSaved }) => !isSaved);
     const saved = hasFailed ? "Not saved" : "Saved";
     if (this.#saved.textContent !== saved) this.#saved.textContent = saved;
@@ -51,41 +55,33 @@ export class CourseBar extends Widget {
     }
     const step = this.#course.stepAt(lesson?.path);
     const chapter = this.#course.chapterOf(step);
-    const chapterTitle = chapter && step !== chapter.pages[0] && `${chapter.title} › `;
+    const chapterTitle = chapter && step !== chapter.pages[0] && h("span", {}, `${chapter.title} › `);
+    const score = this.#course.score(this.#course.path);
     redraw(this.#place, [
       h("span", { class: "k8s-bar-title" }, chapterTitle, h("b", {}, lesson?.title)),
-      chapter && this.#progress(chapter, step),
+      chapter && !this.#course.isOnPath(step) && h("span", { class: "k8s-bar-position" }, "Optional"),
+      step && h("span", { class: "k8s-bar-position" }, progressBar(score), progressText(score)),
       this.#backButton() ?? (!chapter && this.#continueButton()),
     ]);
   }
 
-  /** One segment for each step of the chapter that is on the learner's path, filled as its tasks are solved. */
-  #progress(chapter, current) {
-    const isExercise = chapter.exercises.includes(current);
-    const steps = isExercise ? chapter.exercises : this.#course.lessonsOf(chapter);
-    if (steps.length === 0) return undefined;
-    const segments = steps.map((step) => {
-      const { solved, total } = this.#course.score([step]);
-      const style = `--k8s-solved: ${(100 * solved) / total}%`;
-      return h("i", { style, title: step.title, "data-current": step === current });
-    });
-    const { solved, total } = this.#course.score(steps);
-    const score = `${solved} of ${total} solved`;
-    const number = steps.indexOf(current) + 1;
-    let position = this.#course.isOnPath(current) ? score : "Optional";
-    if (number > 0) position = `${isExercise ? "Exercise" : "Lesson"} ${number} of ${steps.length}`;
-    return [
-      h("span", { class: "k8s-bar-segments", role: "img", "aria-label": `This chapter: ${score}` }, segments),
-      h("span", { class: "k8s-bar-position" }, position),
-    ];
+  /** The tabs that a narrow window has in place of two columns. */
+  #drawTabs(lesson) {
+    const dock = this.#navigator.hasTabs ? lesson?.docks.selected : undefined;
+    const tab = (label, { isVisible }, onclick) =>
+      h("button", { type: "button", "aria-pressed": String(isVisible), "data-key": label, onclick }, label);
+    const showPage = () => this.#navigator.reveal(this.#navigator.currentLesson.panel);
+    const showDock = () => this.#navigator.reveal(this.#navigator.currentLesson.docks.selected);
+    const dockLabel = dock === lesson?.docks.task ? "Task" : "Cluster";
+    redraw(this.#tabs, dock ? [tab("Text", lesson.panel, showPage), tab(dockLabel, dock, showDock)] : []);
   }
 
   #backButton() {
-    const lesson = this.#navigator.waitingLesson;
-    if (!lesson) return undefined;
-    const onclick = () => this.#navigator.goBack();
-    const label = lesson.docks.unfinished ? "Back to your task" : `Back to ${lesson.title}`;
-    return h("button", { type: "button", class: "k8s-bar-action", "data-key": "back", onclick }, label);
+    const way = this.#navigator.wayBack;
+    if (!way) return undefined;
+    const onclick = () => this.#navigator.moveOn(way.path, way.task);
+    const label = way.task ? `Back to the task: ${way.title}` : `Back to ${way.title}`;
+    return h("button", { type: "button", class: "k8s-bar-link", "data-key": "back", title: label, onclick }, label);
   }
 
   #continueButton() {

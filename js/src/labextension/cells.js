@@ -6,7 +6,7 @@ import { Parser } from "@lezer/common";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { changedLines } from "./changed-lines.js";
-import { manifestPath } from "./sources.js";
+import { manifestPath, usesCourse } from "./sources.js";
 import { wrapping } from "./wrapping.js";
 
 /** Turns the magic line into a comment, which keeps all positions unchanged. */
@@ -36,8 +36,10 @@ const theme = EditorView.theme({
 /** Returns the language of a cell, or null for Python. */
 function cellLanguage(source, model) {
   const [, magic, argument] = /^%%(manifest|shell|answer)(?=\s|$) *(\S*)/.exec(source) ?? [];
+  const { notebook } = model.sharedModel;
+  if (!magic || !notebook || !usesCourse(notebook)) return null;
   if (magic === "manifest") return languageOf(argument);
-  if (magic !== "answer") return magic ?? null;
+  if (magic !== "answer") return magic;
   if (/^# Workbench log\./m.test(source)) return "text";
   const declared = model.getMetadata("k8scourse")?.language;
   if (Object.hasOwn(CELL_LANGUAGES, declared)) return declared;

@@ -12,6 +12,7 @@ export class KernelConnection {
   /** The name of the last kernel, or undefined if there has been none. */
   #kernelName;
   #isReconnecting = false;
+  #isReleased = false;
 
   /**
    * @param {import("@jupyterlab/apputils").ISessionContext} session
@@ -23,7 +24,7 @@ export class KernelConnection {
   constructor(session, listener) {
     this.#session = session;
     this.#listener = listener;
-    session.kernelPreference = { ...session.kernelPreference, shutdownOnDispose: true };
+    this.#setReleased(false);
     for (const signal of [session.kernelChanged, session.statusChanged, session.connectionStatusChanged]) {
       signal.connect(() => this.follow());
     }
@@ -36,7 +37,7 @@ export class KernelConnection {
 
   /** Tells the listener what has become of the kernel. */
   follow() {
-    if (this.#session.isDisposed || this.#isReconnecting) return;
+    if (this.#session.isDisposed || this.#isReconnecting || this.#isReleased) return;
     const kernel = this.#session.session?.kernel;
     if (kernel?.status.endsWith("restarting")) {
       this.#wait(true);
@@ -51,16 +52,29 @@ export class KernelConnection {
   /** Takes the session's kernel into use now, even if it is busy. */
   prepare() {
     const kernel = this.#session.session?.kernel;
-    if (!kernel || kernel === this.kernel) return;
+    if (!kernel || kernel === this.kernel || this.#isReleased) return;
     this.kernel = kernel;
     this.#kernelName = kernel.name;
     this.#listener.ready(kernel);
+  }
+
+  /** Leaves the kernel to another browser tab until `reconnect`, and does not shut it down with the notebook. */
+  release() {
+    this.#setReleased(true);
+    this.kernel = null;
+    this.#listener.lost();
+  }
+
+  #setReleased(isReleased) {
+    this.#isReleased = isReleased;
+    this.#session.kernelPreference = { ...this.#session.kernelPreference, shutdownOnDispose: !isReleased };
   }
 
   /** Connects again, to a new kernel if the notebook has lost its own. */
   async reconnect() {
     const session = this.#session;
     if (this.#isReconnecting) return;
+    this.#setReleased(false);
     this.#isReconnecting = true;
     this.#wait(false);
     try {

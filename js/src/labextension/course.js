@@ -148,11 +148,6 @@ export class Course {
     return [...chapter.pages, ...chapter.exercises].filter(this.isOnPath);
   }
 
-  /** The chapter's pages on the path that have tasks. */
-  lessonsOf(chapter) {
-    return chapter.pages.filter((page) => this.isOnPath(page) && page.tasks.length > 0);
-  }
-
   chapterOf(step) {
     return this.outline?.chapters.find(({ pages, exercises }) => pages.includes(step) || exercises.includes(step));
   }
@@ -198,6 +193,14 @@ export class Course {
     const latest = times.indexOf(Math.max(...times));
     const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : step.path !== currentPath);
     return steps.slice(latest).find(isOpen) ?? steps.find((step) => step.tasks.length && isOpen(step));
+  }
+
+  /** Whether the server responds. A proxy in front of it responds with an error of its own. */
+  isServerReachable() {
+    return this.#contents.get("", { content: false }).then(
+      () => true,
+      (error) => error.response?.status < 500,
+    );
   }
 
   /** Lists the folders first, because a request for a missing file is logged as an error. */

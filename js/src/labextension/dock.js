@@ -14,9 +14,11 @@ export class Dock extends Panel {
   target = "";
   /** Emitted when the learner selects the dock's tab. */
   chosen = new Signal(this);
-  /** Emitted when the workbench has started or gone, or has shown or hidden its editor. */
+  /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
   changed = new Signal(this);
   hasEditor = false;
+  /** @type {"slow" | "stopped" | undefined} Why the workbench does not respond. */
+  interruption;
   /** The command lines that the learner has entered in the present workbench. */
   typed = new Set();
   #rendermime;
@@ -64,8 +66,11 @@ export class Dock extends Panel {
     });
     listen("k8scourse:command", ({ detail }) => {
       this.typed.add(detail.trim());
+      this.#revealTerminal();
       if (this.#offered) this.#drawOffer(detail);
     });
+    listen("k8scourse:slow", ({ detail }) => this.#setInterruption(detail ? "slow" : undefined));
+    listen("k8scourse:stopped", () => this.showStopped());
     listen("k8scourse:rewound", () => this.typed.clear());
     this.showWaiting();
   }
@@ -125,7 +130,14 @@ export class Dock extends Panel {
     );
   }
 
+  /** In a small window, the dock scrolls, and the terminal may be out of view. */
+  #revealTerminal() {
+    if (this.node.scrollHeight <= this.node.clientHeight) return;
+    this.node.querySelector(".k8s-wb-terminal")?.scrollIntoView({ block: "nearest" });
+  }
+
   #noteKey(event) {
+    if (event.target.closest(".k8s-wb-terminal")) this.#revealTerminal();
     this.#lastKeyTime = event.key === "Enter" ? 0 : Date.now();
     // Ctrl+C must reach the terminal too, which may restore an unfinished line.
     const isInterrupt = event.ctrlKey && event.key === "c" && event.target.selectionStart === event.target.selectionEnd;
@@ -169,16 +181,21 @@ export class Dock extends Panel {
     this.#show(h("span", { class: "k8s-dock-spinner" }), h("p", {}, "Starting the cluster…"));
   }
 
-  showStopped(reconnect) {
-    this.#show(
-      h("h2", {}, "The simulator has stopped"),
-      h("p", {}, "This happens after a long pause, or when the server stops. Your files and tasks are saved."),
-      h("button", { type: "button", onclick: reconnect }, "Reconnect"),
-    );
+  /** Empties the dock. The notice above it gives the reason and the remedy. */
+  showStopped() {
+    this.#show(h("p", {}, "The workbench is disconnected."));
+    this.#setInterruption("stopped");
+  }
+
+  #setInterruption(interruption) {
+    if (interruption === this.interruption) return;
+    this.interruption = interruption;
+    this.changed.emit(undefined);
   }
 
   #show(...content) {
     this.#workbench = null;
+    this.interruption = undefined;
     this.typed.clear();
     this.#typeAhead.hidden = false;
     if (this.hasFocus) this.focus();

@@ -15,8 +15,6 @@ export class Docks {
   #connection;
   #host;
   #goals;
-  /** The notebook beside which the docks are shown: this one, or one that is being consulted. */
-  #besidePanel;
   /** Whether to scroll to the task's card when its goals have arrived. */
   #revealsGoals = false;
   /** @type {{cluster?: Dock, task?: Dock}} */
@@ -31,12 +29,12 @@ export class Docks {
    * @param {import("./connection.js").KernelConnection} connection
    * @param {object} host
    * @param {() => void} host.showDocks Called when the docks or the selected one change.
-   * @param {() => void} host.claimDocks Called when the learner turns from reading this lesson to working in it.
+   * @param {(widget: object) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
+   * @param {() => void} host.reconnect Called when a dock is opened after the kernel has gone.
    * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
    */
   constructor(page, course, connection, host) {
     this.#page = page;
-    this.#besidePanel = page.panel;
     this.#course = course;
     this.#connection = connection;
     this.#host = host;
@@ -47,7 +45,7 @@ export class Docks {
     this.reader = new Reader(
       page.panel.content,
       (hasMoved) => this.#followReader(hasMoved),
-      () => this.#placeGoals(),
+      () => this.placeGoals(),
     );
     page.panel.disposed.connect(() => {
       this.#goals.hide();
@@ -76,6 +74,12 @@ export class Docks {
     return this.task?.hasUnfinishedWork ? this.task : undefined;
   }
 
+  /** The open task and its title, if the learner has begun it and has not solved it. */
+  get unfinishedTask() {
+    const target = this.unfinished?.target;
+    return target && { target, title: this.#titleOf(target) };
+  }
+
   /** The element of the notebook that describes the open task. */
   get #card() {
     return this.task && this.#page.cardOf(this.task.target);
@@ -89,18 +93,13 @@ export class Docks {
     if (!this.#page.exercise) this.#card?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Shows the goals of the task, if its dock is in front, in the notebook `panel`. */
-  showGoalsIn(panel) {
-    this.#besidePanel = panel;
-    this.#placeGoals();
-  }
-
-  #placeGoals() {
+  /** Shows the goals of the task, if its dock is in front: in the lesson or, if that is hidden, in the dock. */
+  placeGoals() {
     const dock = this.task;
-    const panel = this.#besidePanel;
+    const { panel } = this.#page;
     if (!dock?.isVisible || !dock.isReady) this.#goals.hide();
-    else if (!panel?.isVisible) this.#goals.show(dock, undefined, dock.node);
-    else this.#goals.show(dock, panel === this.#page.panel ? this.#card : undefined, panel.node);
+    else if (panel.isVisible) this.#goals.show(dock, this.#card, panel.node);
+    else this.#goals.show(dock, undefined, dock.node);
   }
 
   openCluster() {
@@ -121,10 +120,15 @@ export class Docks {
   startTask(target, text = "") {
     if (!isTaskTarget(target)) return;
     this.reader.hold();
-    this.#host.claimDocks();
     this.openTask(target);
     this.#revealsGoals = true;
     this.#host.showDocks();
+    this.focus(text);
+  }
+
+  /** Brings the selected dock to the front, and types `text` in its terminal. */
+  focus(text = "") {
+    this.#host.reveal(this.selected);
     this.selected.focus(text);
   }
 
@@ -140,17 +144,16 @@ export class Docks {
   type(text) {
     this.reader.look();
     this.#host.showDocks();
-    if (this.selected) this.selected.focus(text);
+    if (this.selected) this.focus(text);
     else this.startTask(this.reader.tasksInView[0] ?? this.#page.exercise, text);
   }
 
   /** Brings the lesson's cluster forward for a cell that uses it. */
   followCell() {
-    this.#host.claimDocks();
     this.reader.hold();
     this.#declined = [];
     const isBehind = this.cluster && this.cluster !== this.selected;
-    if (isBehind && this.selected.isVisible && !this.selected.isTyping) this.openCluster();
+    if (isBehind && !this.selected.isTyping) this.openCluster();
   }
 
   #titleOf(target) {
@@ -188,7 +191,7 @@ export class Docks {
     dock.chosen.connect(() => {
       this.#selected = dock;
       respectChoice();
-      this.#host.claimDocks();
+      this.#host.showDocks();
     });
     dock.disposed.connect(() => {
       if (page.panel.isDisposed) return;
@@ -214,7 +217,7 @@ export class Docks {
     this.#host.showDocks();
     const { kernel, isInterrupted } = this.#connection;
     if (kernel && !isCurrent) dock.connect(kernel);
-    else if (isInterrupted) void this.#connection.reconnect();
+    else if (isInterrupted) this.#host.reconnect();
     if (hadFocus && !dock.hasFocus) dock.focus();
     dock.offer(null);
     this.reader.lookSoon();

@@ -31,6 +31,9 @@ export function commandButton(commands, id, className = "", content = commands.l
 export const progressBar = ({ solved, total }) =>
   h("span", { class: "k8s-course-bar" }, h("span", { style: `width: ${total ? (100 * solved) / total : 0}%` }));
 
+/** The course's one count of progress. */
+export const progressText = ({ solved, total }) => `${solved} of ${total} tasks solved`;
+
 const icon = (name, path) =>
   new LabIcon({
     name: `k8scourse:${name}`,

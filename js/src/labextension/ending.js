@@ -1,4 +1,4 @@
-import { h, progressBar } from "./elements.js";
+import { h, progressBar, progressText } from "./elements.js";
 
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
@@ -40,14 +40,14 @@ export function ending(course, step, navigator) {
     rows = step.tasks.map((task) => row(task.title, course.isSolved(task), () => open(task)));
     complete = chapter?.exercises.includes(step) ? "Exercise complete" : "Lesson complete";
   }
-  const incomplete = `${solved} of ${total} solved ${endsChapter ? "in this chapter" : "on this page"}`;
+  const incomplete = `Your tasks ${endsChapter ? "in this chapter" : "on this page"}`;
   const onclick = () => navigator.moveOn(next.path);
   const button = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-key": "next", onclick };
   return [
     total > 0 && h("h2", { "data-done": solved === total }, solved === total ? complete : incomplete),
     total > 0 && h("ul", {}, rows),
     progressBar(overall),
-    h("p", {}, `${course.pathName}: ${overall.solved} of ${overall.total} tasks solved`),
+    h("p", {}, `${course.pathName}: ${progressText(overall)}`),
     next ? h("button", button, `Next: ${next.title}`) : h("p", {}, "This is the last page of your path."),
   ];
 }

@@ -1,8 +1,10 @@
 import { CodeCellModel } from "@jupyterlab/cells";
 import { EditorExtensionRegistry, IEditorExtensionRegistry } from "@jupyterlab/codemirror";
+import { PageConfig } from "@jupyterlab/coreutils";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { magicCell } from "./cells.js";
 import { askKernel } from "./kernel.js";
+import { connectionLostPlugin } from "./notice.js";
 import { shellPlugin } from "./shell.js";
 import { manifestPath, sourceOf } from "./sources.js";
 import { widgetsPlugin } from "./widgets.js";
@@ -48,4 +50,7 @@ const cellsPlugin = {
   },
 };
 
-export default [cellsPlugin, shellPlugin, widgetsPlugin];
+// JupyterHub's own dialog can start a stopped server again, which ours cannot.
+const serverPlugins = PageConfig.getOption("hubPrefix") ? [] : [connectionLostPlugin];
+
+export default [cellsPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];

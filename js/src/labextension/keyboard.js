@@ -34,7 +34,7 @@ export function redirectTyping(navigator) {
     if (!isText && !entersLockedCell) return;
     event.preventDefault();
     event.stopPropagation();
-    if (isText) navigator.type(lesson, key);
+    if (isText) lesson.docks.type(key);
     else if (taskOf(sourceOf(cell))) lesson.docks.startTask(taskOf(sourceOf(cell)));
   };
   addEventListener("keydown", onKeyDown, { capture: true });

@@ -1,13 +1,20 @@
 import { MessageLoop } from "@lumino/messaging";
+import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
+import { arrangementFor } from "./arrangement.js";
 
-/** Places docks beside the current notebook, in JupyterLab's main area. */
+const INSERT_MODES = { columns: "split-right", rows: "split-bottom", tabs: "tab-after" };
+
+/** Places docks beside, below or behind the current notebook, in JupyterLab's main area. */
 export class DockLayout {
+  /** Emitted when the window needs another arrangement, which the next `show` applies. */
+  changed = new Signal(this);
+  arrangement = arrangementFor(innerWidth, innerHeight);
   #shell;
   #shown = [];
   #notebook = null;
-  /** The notebook's share of the width beside each kind of workbench. Dragging the border changes it. */
-  #shares = { withoutEditor: 0.41, withEditor: 0.31 };
+  /** The notebook's share of the room beside or above each kind of workbench. Dragging the border changes it. */
+  #shares = { withoutEditor: 0.41, withEditor: 0.31, rows: 0.38 };
   #kind = "withoutEditor";
 
   /** @param {import("@jupyterlab/application").ILabShell} shell */
@@ -22,27 +29,51 @@ export class DockLayout {
         addEventListener("pointerup", keepShare, { capture: true, once: true });
     };
     addEventListener("pointerdown", onPointerDown, { capture: true });
+    addEventListener("resize", () => this.#followWindow());
   }
 
-  /** Shows exactly `docks` beside the notebook `panel`, with `selected` in front. */
+  #followWindow() {
+    // A tablet's keyboard makes the window lower, which must not take away the terminal that it was opened for.
+    const height = this.arrangement === "rows" ? Number.POSITIVE_INFINITY : innerHeight;
+    const arrangement = arrangementFor(innerWidth, height);
+    if (arrangement === this.arrangement) return;
+    this.arrangement = arrangement;
+    const focused = this.#shown.find((dock) => dock.hasFocus);
+    this.#remove(this.#shown);
+    this.changed.emit(undefined);
+    if (focused) this.#shell.activateById(focused.id);
+  }
+
+  /** Shows exactly `docks` with the notebook `panel`, and puts `selected` in front of the other docks. */
   show(panel, docks, selected = docks.at(-1)) {
-    this.#keepOutOfDocks(panel);
+    if (this.arrangement !== "tabs") this.#keepOutOfDocks(panel);
     this.#notebook = panel;
-    for (const dock of this.#shown) if (!docks.includes(dock) && !dock.isDisposed) dock.parent = null;
+    const wasDockInFront = this.#shown.some((dock) => dock.isVisible && docks.includes(dock));
+    this.#remove(this.#shown.filter((dock) => !docks.includes(dock)));
     this.#shown = docks;
     const isNewSplit = !docks.some(({ parent }) => parent);
     for (const dock of docks.filter(({ parent }) => !parent)) {
       const sibling = docks.find(({ parent }) => parent);
-      const mode = sibling ? "tab-after" : "split-right";
+      const mode = sibling ? "tab-after" : INSERT_MODES[this.arrangement];
       this.#shell.add(dock, "main", { ref: (sibling ?? panel).id, mode, activate: false });
     }
     // In the simple interface, only one widget is visible, and that must remain the notebook.
     if (!selected || this.#shell.mode !== "multiple-document") return;
-    if (!this.#isAmongDocks(panel)) selected.parent.selectWidget(selected);
-    const kind = selected.hasEditor ? "withEditor" : "withoutEditor";
+    if (wasDockInFront || !this.#isAmongDocks(panel)) selected.parent.selectWidget(selected);
+    let kind = selected.hasEditor ? "withEditor" : "withoutEditor";
+    if (this.arrangement === "rows") kind = "rows";
     if (kind === this.#kind && !isNewSplit) return;
     this.#kind = kind;
     this.#resize();
+  }
+
+  /** Brings a notebook or a dock in front of those with which it shares its place. */
+  reveal(widget) {
+    if (widget.parent && !widget.isVisible) widget.parent.selectWidget(widget);
+  }
+
+  #remove(docks) {
+    for (const dock of docks) if (!dock.isDisposed) dock.parent = null;
   }
 
   /** JupyterLab opens a notebook next to the tab that has the focus. Next to a dock, that would make three columns. */
@@ -57,11 +88,11 @@ export class DockLayout {
     return this.#shown.some((dock) => tabs?.titles.includes(dock.title));
   }
 
-  /** Describes the main area if it consists of the notebook on the left and the docks on the right. */
+  /** Describes the main area if it consists of the notebook and then the docks, in the present arrangement. */
   #split() {
     const container = this.#shown.find(({ parent }) => parent)?.parent;
     const { orientation, children, sizes } = container?.saveLayout().main ?? {};
-    if (orientation !== "horizontal" || children.length !== 2) return undefined;
+    if (orientation !== (this.arrangement === "rows" ? "vertical" : "horizontal") || children.length !== 2) return;
     if (!children[1].widgets?.some((widget) => this.#shown.includes(widget))) return undefined;
     return { container, share: sizes[0] };
   }
@@ -71,9 +102,11 @@ export class DockLayout {
     const container = this.#split()?.container;
     if (!container) return;
     MessageLoop.sendMessage(container, Widget.Msg.FitRequest);
-    const handle = [...container.handles()].find((node) => node.offsetHeight > node.offsetWidth);
+    const handle = [...container.handles()].find((node) => !node.classList.contains("lm-mod-hidden"));
     if (!handle) return;
-    container.layout.moveHandle(handle, Math.round(this.#shares[this.#kind] * container.node.clientWidth), 0);
+    const share = this.#shares[this.#kind];
+    const { clientWidth, clientHeight } = container.node;
+    container.layout.moveHandle(handle, Math.round(share * clientWidth), Math.round(share * clientHeight));
     MessageLoop.sendMessage(container, Widget.Msg.UpdateRequest);
   }
 }

@@ -6,6 +6,7 @@ import { taskIcon } from "./elements.js";
 import { runMagic } from "./kernel.js";
 import { preventLateFocus } from "./keyboard.js";
 import { recall, remember } from "./memory.js";
+import { OtherTabs } from "./other-tabs.js";
 import { Page } from "./page.js";
 import { Presenter } from "./presenter.js";
 import { protectByDefault, setProtected } from "./protection.js";
@@ -27,6 +28,10 @@ export class Lesson {
   #runner;
   #saver;
   #connection;
+  #otherTabs;
+  #host;
+  /** @type {"elsewhere" | "stopped" | undefined} */
+  #interruption;
   #taskTimer;
   /** The answered predictions that wait for a kernel. */
   #predictions = [];
@@ -34,22 +39,29 @@ export class Lesson {
   /**
    * @param {NotebookPanel} panel
    * @param {import("./course.js").Course} course
-   * @param {ConstructorParameters<typeof Docks>[3] & {ending: (step: object) => unknown[]}} host
+   * @param {Omit<ConstructorParameters<typeof Docks>[3], "reconnect"> & {ending: (step: object) => unknown[]}} host
    */
   constructor(panel, course, host) {
     this.panel = panel;
     this.#course = course;
+    this.#host = host;
     this.#page = new Page(panel);
     this.#runner = new Runner(this.#page);
-    this.#saver = new Saver(panel.context, () => course.changed.emit(undefined));
+    this.#otherTabs = new OtherTabs(panel, () => this.#yieldToOtherTab());
+    const canSave = async () => this.#interruption !== "elsewhere" && (await course.isServerReachable());
+    this.#saver = new Saver(panel.context, () => course.changed.emit(undefined), canSave);
     this.#connection = new KernelConnection(panel.sessionContext, {
       ready: (kernel) => this.#useKernel(kernel),
       waiting: (isRestart) => {
         if (isRestart) this.#runner.forget();
+        this.#interruption = undefined;
         for (const dock of this.docks.all) dock.showWaiting();
+        host.showDocks();
       },
       lost: () => {
-        for (const dock of this.docks.all) dock.showStopped(() => this.reconnect());
+        this.#interruption ??= "stopped";
+        for (const dock of this.docks.all) dock.showStopped();
+        host.showDocks();
       },
     });
     this.#presenter = new Presenter(this.#page, course, {
@@ -61,11 +73,12 @@ export class Lesson {
     });
     this.#protect();
     preventLateFocus(panel.content);
-    this.docks = new Docks(this.#page, course, this.#connection, host);
+    this.docks = new Docks(this.#page, course, this.#connection, { ...host, reconnect: () => this.reconnect() });
   }
 
   /** Opens the docks that belong to the notebook, and prepares its kernel. */
   start() {
+    this.#otherTabs.claim();
     const { hasCluster, exercise, codeCells } = this.#page;
     const task = exercise ?? recall(`task ${this.path}`);
     if (hasCluster && this.path !== this.#course.outline?.start?.path) this.docks.openCluster();
@@ -86,7 +99,7 @@ export class Lesson {
       onClick: () => {
         if (hasCluster) this.docks.openCluster();
         else this.docks.openTask(this.#page.exercise);
-        this.docks.selected.activate();
+        this.docks.focus();
       },
     });
     button.addClass("k8s-dock-button");
@@ -122,6 +135,11 @@ export class Lesson {
     return this.#saver.isSaved;
   }
 
+  /** Why the lesson cannot go on until `reconnect`, or undefined. */
+  get interruption() {
+    return this.#interruption ?? this.docks.selected?.interruption;
+  }
+
   /** The kernel, if it is ready for the course's commands. */
   get kernel() {
     return this.#connection.kernel;
@@ -136,6 +154,7 @@ export class Lesson {
   revealTask(target) {
     const cell = this.#page.taskCell(target);
     this.docks.startTask(cell ? taskOf(sourceOf(cell)) : target);
+    this.#host.reveal(this.panel);
     if (this.isExercise) this.docks.reader.goTo(this.#page.cells[0]);
     else if (cell) this.docks.reader.goTo(cell);
   }
@@ -154,6 +173,7 @@ export class Lesson {
     );
     if (this.isExercise || index < 0 || following < 0) return false;
     this.docks.leaveTask();
+    this.#host.reveal(this.panel);
     const { content } = this.panel;
     content.mode = "command"; // In edit mode, selecting a Markdown cell shows its source.
     content.activeCellIndex = following;
@@ -164,17 +184,41 @@ export class Lesson {
   }
 
   /** Creates the workbenches again, in a new kernel if the notebook has lost its own. */
-  reconnect() {
-    return this.#connection.reconnect();
+  async reconnect() {
+    if (this.#interruption === "elsewhere") await this.#takeBack();
+    await this.#connection.reconnect();
+  }
+
+  #yieldToOtherTab() {
+    this.#interruption = "elsewhere";
+    this.panel.content.node.inert = true;
+    this.#connection.release();
+  }
+
+  async #takeBack() {
+    this.#interruption = undefined;
+    this.panel.content.node.inert = false;
+    this.#otherTabs.claim();
+    if (this.panel.model.dirty) return; // JupyterLab asks which version to keep.
+    const { place } = this.docks.reader;
+    await this.#revert();
+    if (place) this.docks.reader.returnTo(place);
   }
 
   #useKernel(kernel) {
+    this.#interruption = undefined;
+    void this.#runner.hasMissedRestart(kernel).then((hasMissed) => {
+      if (!hasMissed || kernel !== this.kernel) return;
+      this.#runner.forget();
+      this.#useKernel(kernel);
+    });
     const isFirstUse = this.#runner.setUp(kernel);
     if (isFirstUse) this.#presenter.clearStaleWidgets();
     this.#presenter.showCards(kernel);
     for (const dock of this.docks.all.toReversed()) dock.connect(kernel);
     this.#sendPredictions();
     this.#runner.runWaiting();
+    this.#host.showDocks();
   }
 
   #sendPredictions() {
@@ -210,21 +254,27 @@ export class Lesson {
 
   /** Shows the notebook as it is on disk. */
   async reload() {
-    await this.panel.context.revert();
-    this.#protect();
-    this.#presenter.hideSetup();
+    await this.#revert();
     if (this.isExercise) this.docks.openTask(this.#page.exercise); // A corrected ID changes the variant.
   }
 
+  async #revert() {
+    await this.panel.context.revert();
+    this.#protect();
+    this.#presenter.hideSetup();
+    this.#presenter.showProgress();
+  }
+
   /** Replaces all cells, and starts again with a new cluster. */
-  reset(cells) {
+  async reset(cells) {
+    if (this.#interruption === "elsewhere") await this.#takeBack();
     this.docks.task?.close();
     this.#presenter.replaceCells(cells);
     setProtected(this.panel, true);
     if (this.docks.all.length === 0 && this.#page.hasCluster) this.docks.openCluster();
     this.panel.content.activeCellIndex = 0;
     void this.panel.content.scrollToItem(0);
-    return this.#connection.restart();
+    await this.#connection.restart();
   }
 
   writeAnswers(answers) {

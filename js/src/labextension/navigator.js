@@ -1,10 +1,12 @@
 import { PathExt } from "@jupyterlab/coreutils";
+import { Signal } from "@lumino/signaling";
 import { assignmentEnding } from "./assignment-views.js";
 import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
+import { recall, remember } from "./memory.js";
 import { PANEL_ID } from "./panel.js";
-import { sourceOf, usesCourse } from "./sources.js";
+import { isLesson, taskId } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -12,8 +14,17 @@ import { SpareKernel } from "./spare-kernel.js";
 /** @import {Course} from "./course.js" */
 /** @import {DockLayout} from "./layout.js" */
 
+const LEFT_TASK = "unfinished task";
+
+/** @param {Lesson} lesson */
+function unfinishedTask({ path, title, docks: { unfinishedTask: task } }) {
+  return task ? { path, task: task.target, title: task.title ?? title } : undefined;
+}
+
 /** Keeps track of the open lessons, and moves between them in one tab. */
 export class Navigator {
+  /** Emitted when the docks, or what they show, may have changed. */
+  rearranged = new Signal(this);
   /** @type {Map<object, Lesson>} */
   #lessons = new Map();
   #app;
@@ -22,10 +33,8 @@ export class Navigator {
   #layout;
   #spareKernel;
   #opening = Promise.resolve();
-  /** The lesson that stays open behind the current one, because the learner is only looking something up. */
+  /** The lesson that stays open behind a reference page, because the learner is only looking something up. */
   #waiting;
-  /** The dock of its unfinished task, for as long as that stays in front. */
-  #keptDock;
 
   /**
    * @param {JupyterFrontEnd} app
@@ -45,6 +54,7 @@ export class Navigator {
     this.#notebooks.forEach((panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
+    this.#layout.changed.connect(() => this.#showDocks());
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.rememberPlace();
     });
@@ -69,8 +79,9 @@ export class Navigator {
     return this.#lessons.get(this.#notebooks.currentWidget);
   }
 
-  /** The lesson to which the learner can go back. After a reload, this is any other open one. */
-  get waitingLesson() {
+  /** The lesson behind the current reference page. After a reload, this is any other open one. */
+  get #waitingLesson() {
+    if (!this.#course.isReference(this.currentPath)) return undefined;
     const others = this.lessons.filter((lesson) => lesson !== this.currentLesson);
     if (this.#waiting !== undefined) return others.find((lesson) => lesson === this.#waiting);
     return others.find(({ path }) => this.#course.stepAt(path));
@@ -92,15 +103,10 @@ export class Navigator {
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
     const { path } = panel.context;
-    const isListed = this.#course.pageAt(path);
-    const hasMagics = panel.content.widgets.some((cell) => usesCourse(sourceOf(cell)));
-    if (!isListed && !hasMagics && !panel.model.getMetadata("k8scourse")) return undefined;
+    if (!this.#course.pageAt(path) && !isLesson(panel.model.sharedModel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
-      claimDocks: () => {
-        this.#keptDock = lesson === this.currentLesson ? undefined : lesson.docks.task;
-        this.#showDocks();
-      },
+      reveal: (widget) => this.reveal(widget),
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {
         const assignment = this.#course.assignmentAt(path);
@@ -150,25 +156,28 @@ export class Navigator {
   #showDocks() {
     const panel = this.#notebooks.currentWidget;
     const lesson = this.#lessons.get(panel);
-    const kept = panel && !this.#keptDock?.isDisposed ? this.#keptDock : undefined;
-    const docks = new Set(lesson?.docks.all);
-    if (kept) docks.add(kept);
     const rearrange = () => {
-      this.#layout.show(panel, [...docks], kept ?? lesson?.docks.selected);
-      for (const open of this.lessons) open.docks.showGoalsIn(panel);
+      this.#layout.show(panel, lesson?.docks.all ?? [], lesson?.docks.selected);
+      for (const open of this.lessons) open.docks.placeGoals();
     };
     if (lesson && !panel.isDisposed) lesson.docks.keepPlace(rearrange);
     else rearrange();
+    this.rearranged.emit(undefined);
   }
 
-  /** Types `text` in the terminal that is beside `lesson`. */
-  type(lesson, text) {
-    if (this.#keptDock?.isVisible) this.#keptDock.focus(text);
-    else lesson.docks.type(text);
+  /** Whether a lesson and its dock share one place, so that only one of them is visible. */
+  get hasTabs() {
+    return this.#layout.arrangement === "tabs";
+  }
+
+  /** Brings the current notebook or one of its docks to the front. */
+  reveal(widget) {
+    this.#layout.reveal(widget);
+    this.#showDocks();
   }
 
   /**
-   * Opens a notebook in place of the current one, which stays open if its task is unfinished or `path` is a reference.
+   * Opens a notebook in place of the current one, which stays open if `path` is a reference page.
    * @param {{task?: string, fragment?: string, movesOn?: boolean}} place
    */
   open(path, place = {}) {
@@ -176,23 +185,28 @@ export class Navigator {
     return this.#opening;
   }
 
-  /** Opens a notebook and closes the current one, even if its task is unfinished. */
+  /** Opens a notebook and closes the current one. */
   moveOn(path, task = undefined) {
     return this.open(path, { task, movesOn: true });
   }
 
-  goBack() {
-    const lesson = this.waitingLesson;
-    return this.moveOn(lesson.path, lesson.docks.unfinished?.target);
+  /**
+   * Where the learner can go back to: the lesson behind a reference page, or else the task that they left unfinished.
+   * @returns {{path: string, title: string, task?: string} | undefined}
+   */
+  get wayBack() {
+    const lesson = this.#waitingLesson;
+    if (lesson) return unfinishedTask(lesson) ?? { path: lesson.path, title: lesson.title };
+    const left = recall(LEFT_TASK);
+    if (!left || left.path === this.currentPath || !this.#course.pageAt(left.path)) return undefined;
+    return this.#course.isSolved({ id: taskId(left.task) }) ? undefined : left;
   }
 
   /** Returns the lesson that stays open while the learner consults `path`, or null. */
   #lessonToKeep(path) {
-    if (this.#course.stepAt(path)?.id) return null; // An exercise needs the workbench for its own task.
-    const open = [this.currentLesson, this.waitingLesson].filter((lesson) => lesson && lesson.path !== path);
-    const unfinished = open.find((lesson) => lesson.docks.unfinished);
-    if (unfinished || !this.#course.isReference(path)) return unfinished ?? null;
-    return open.find((lesson) => !this.#course.isReference(lesson.path)) ?? null;
+    if (!this.#course.isReference(path)) return null;
+    const open = [this.currentLesson, this.#waitingLesson];
+    return open.find((lesson) => lesson && !this.#course.isReference(lesson.path)) ?? null;
   }
 
   async #open(path, { task = undefined, fragment = undefined, movesOn = false }) {
@@ -201,7 +215,6 @@ export class Navigator {
     const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);
     const replaced = this.lessons.filter((open) => open === previous || open === this.#waiting || isUnreachable(open));
     this.#waiting = movesOn ? null : this.#lessonToKeep(path);
-    this.#keptDock = this.#waiting?.docks.unfinished;
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
     if (!panel) return;
@@ -226,6 +239,8 @@ export class Navigator {
   }
 
   async #leave(lesson) {
+    const task = unfinishedTask(lesson);
+    if (task) remember(LEFT_TASK, task);
     if (await lesson.save()) lesson.panel.dispose();
     else lesson.panel.close(); // This asks about the unsaved changes.
   }
@@ -240,8 +255,7 @@ export class Navigator {
   }
 
   /** Leaves a solved task for what follows it. */
-  async next(lesson, task) {
-    if (lesson !== this.currentLesson) await this.moveOn(lesson.path);
+  next(lesson, task) {
     if (lesson.continueAfter(task)) return;
     const step = this.#course.stepAfter(lesson.path);
     if (step) void this.moveOn(step.path);

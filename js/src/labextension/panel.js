@@ -1,7 +1,7 @@
 import { Widget } from "@lumino/widgets";
 import { menuEntry } from "./assignment-views.js";
 import { PATH_NAMES } from "./course.js";
-import { commandButton, h, progressBar, redraw } from "./elements.js";
+import { commandButton, h, progressBar, progressText, redraw } from "./elements.js";
 
 /** @import {CommandRegistry} from "@lumino/commands" */
 /** @import {Course} from "./course.js" */
@@ -26,7 +26,7 @@ export class CoursePanel extends Widget {
   #course;
   #navigator;
   #commands;
-  /** The numbers of the expanded chapters, and the folders of the expanded assignments. */
+  /** The keys of the expanded chapters, assignments and folded lists. */
   #expanded = new Set();
   #shownStep;
 
@@ -76,10 +76,15 @@ export class CoursePanel extends Widget {
     if (hasMoved) {
       const chapter = this.#course.chapterOf(step) ?? outline.chapters[0];
       this.#expanded = new Set([chapter?.number, this.#mainAssignment?.folder]);
+      if (step && !this.#course.isOnPath(step)) this.#expanded.add(`more ${chapter?.number}`);
+      if (this.#course.isReference(this.#navigator.currentPath)) this.#expanded.add("reference");
     }
     const scrollTop = this.node.querySelector(".k8s-course-list")?.scrollTop ?? 0;
     const review = outline.reference.find((page) => page.path.endsWith(REVIEW_PAGE));
     const sandbox = outline.reference.find((page) => page.path.endsWith(SANDBOX_PAGE));
+    const reference = outline.reference
+      .filter((page) => page !== review && page !== sandbox)
+      .map((page) => this.#page(page));
     const due = this.#course.dueCount;
     const list = h(
       "div",
@@ -89,12 +94,7 @@ export class CoursePanel extends Widget {
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       sandbox && h("ul", {}, this.#page(sandbox)),
       outline.chapters.map((chapter) => this.#chapter(chapter)),
-      outline.reference.length > 0 && h("h2", {}, "Reference"),
-      h(
-        "ul",
-        {},
-        outline.reference.map((page) => page !== review && page !== sandbox && this.#page(page)),
-      ),
+      reference.length > 0 && this.#folded("reference", "Reference", h("ul", {}, reference)),
     );
     redraw(this.node, [this.#header(next), list, this.#footer()]);
     list.scrollTop = scrollTop;
@@ -113,7 +113,7 @@ export class CoursePanel extends Widget {
         this.#pathOption(PATH_NAMES.complete, true),
       ),
       progressBar(score),
-      h("p", {}, `${score.solved} of ${score.total} tasks solved`),
+      h("p", {}, progressText(score)),
       next
         ? commandButton(this.#commands, COMMANDS.resume, "k8s-course-continue", label)
         : h("p", {}, "You have solved every task on this path."),
@@ -127,7 +127,14 @@ export class CoursePanel extends Widget {
   }
 
   #footer() {
-    const ids = [COMMANDS.assignment, COMMANDS.download, COMMANDS.restore, COMMANDS.reset, COMMANDS.theme];
+    const ids = [
+      COMMANDS.assignment,
+      COMMANDS.download,
+      COMMANDS.restore,
+      COMMANDS.reset,
+      COMMANDS.theme,
+      COMMANDS.view,
+    ];
     const buttons = ids.map((id) => commandButton(this.#commands, id));
     return h("div", { class: "k8s-course-footer" }, buttons);
   }
@@ -149,35 +156,42 @@ export class CoursePanel extends Widget {
     return current ?? assignments.findLast(({ due }) => Date.parse(due) > Date.now()) ?? assignments[0];
   }
 
-  #assignment(assignment) {
-    const { folder } = assignment;
-    const ontoggle = () => this.#expanded[details.open ? "add" : "delete"](folder);
-    const attributes = { class: "k8s-assignment", open: this.#expanded.has(folder) && "", ontoggle };
-    const details = h("details", attributes, menuEntry(this.#commands, assignment, this.#navigator.currentPath));
+  /** Returns a section that remembers under `key` whether it is expanded. */
+  #details(key, className, ...content) {
+    const ontoggle = () => this.#expanded[details.open ? "add" : "delete"](key);
+    const details = h("details", { class: className, open: this.#expanded.has(key) && "", ontoggle }, ...content);
     return details;
   }
 
+  #folded(key, label, ...content) {
+    return this.#details(key, "k8s-course-folded", h("summary", { "data-key": key }, label), ...content);
+  }
+
+  #assignment(assignment) {
+    const content = menuEntry(this.#commands, assignment, this.#navigator.currentPath);
+    return this.#details(assignment.folder, "k8s-assignment", content);
+  }
+
+  /** Lists the chapter's steps that are on the learner's path, and folds the others away. */
   #chapter(chapter) {
     const { number, pages, exercises, prerequisites } = chapter;
-    const { solved, total } = this.#course.score(this.#course.pathThrough(chapter));
+    const onPath = this.#course.pathThrough(chapter);
+    const steps = [...pages, ...exercises];
+    // A core lesson that a lab has covered keeps its place.
+    const listed = steps.filter((step) => step.core || onPath.includes(step));
+    const others = steps.filter((step) => !listed.includes(step));
+    const { solved, total } = this.#course.score(onPath);
+    const isDone = solved > 0 && solved === total;
     const needs = prerequisites.length > 3 ? "the earlier chapters" : `chapter ${prerequisites.join(" and ")}`;
-    const lessons = pages.map((page, index) => [
-      page.part && page.part !== pages[index - 1]?.part && h("li", {}, h("h2", {}, page.part)),
-      this.#page(page, index > 0 ? page.title : pages.length > 1 ? "Overview" : "Lessons"),
-    ]);
-    const details = h(
-      "details",
-      {
-        open: this.#expanded.has(number) && "",
-        ontoggle: () => this.#expanded[details.open ? "add" : "delete"](number),
-      },
+    return this.#details(
+      number,
+      "k8s-course-chapter",
       h(
         "summary",
         { "data-key": `chapter ${number}` },
-        h("span", { class: "k8s-course-number", "data-done": solved > 0 && solved === total }, String(number)),
+        h("span", { class: "k8s-course-number", "data-done": isDone }, String(number)),
         h("span", { class: "k8s-course-title" }, chapter.title, solved > 0 && progressBar({ solved, total })),
-        total > 0 && h("small", { "aria-hidden": "true" }, `${solved}/${total}`),
-        total > 0 && hidden(`, ${solved} of ${total} solved`),
+        solved > 0 && hidden(`, ${isDone ? STATES.done : STATES.started}`),
       ),
       h(
         "p",
@@ -185,15 +199,28 @@ export class CoursePanel extends Widget {
         `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1)}.`,
         prerequisites.length > 0 && ` Requires ${needs}.`,
       ),
-      h("ul", {}, lessons),
-      exercises.length > 0 && h("h2", {}, "Exercises"),
-      h(
-        "ul",
-        {},
-        exercises.map((exercise) => h("li", {}, this.#row(exercise, exercise.title, exercise.tasks))),
-      ),
+      this.#steps(chapter, listed),
+      others.length > 0 &&
+        this.#folded(`more ${number}`, "Optional lessons and exercises", this.#steps(chapter, others)),
     );
-    return details;
+  }
+
+  /** Lists steps of a chapter, with each heading once. The parts of a chapter may alternate with its project. */
+  #steps(chapter, steps) {
+    const headings = new Set();
+    const rows = [];
+    for (const step of steps) {
+      const isExercise = chapter.exercises.includes(step);
+      const heading = isExercise ? "Exercises" : step.part;
+      const isMilestone = heading === "Project";
+      if (heading && !isMilestone && !headings.has(heading)) rows.push(h("li", {}, h("h2", {}, heading)));
+      headings.add(heading);
+      if (isExercise) rows.push(h("li", {}, this.#row(step, step.title, step.tasks)));
+      else if (step === chapter.pages[0])
+        rows.push(this.#page(step, chapter.pages.length > 1 ? "Overview" : "Lessons"));
+      else rows.push(this.#page(step));
+    }
+    return h("ul", {}, rows);
   }
 
   /** A page's tasks are listed while it is the open or the next page. */
@@ -206,9 +233,7 @@ export class CoursePanel extends Widget {
   #row(step, title, tasks, task = undefined) {
     const isDone = tasks.length > 0 && tasks.every(this.#course.isSolved);
     const state = isDone ? "done" : tasks.some(this.#course.isStarted) ? "started" : "new";
-    const note =
-      step.note ||
-      (step.core === false && step.part !== "Project" ? "optional" : step.minutes ? `${step.minutes} min` : "");
+    const note = step.note || (step.minutes ? `${step.minutes} min` : "");
     return h(
       "button",
       {

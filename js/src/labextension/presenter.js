@@ -37,8 +37,35 @@ export class Presenter {
     panel.content.activeCellChanged.connect(() => this.#skipSetup());
     course.changed.connect(this.showProgress, this);
     panel.disposed.connect(() => course.changed.disconnect(this.showProgress, this));
+    const observer = new MutationObserver(() => this.#addTaskButtons());
+    observer.observe(panel.content.node, { childList: true, subtree: true });
+    panel.disposed.connect(() => observer.disconnect());
+    this.#addTaskButtons();
     this.#decorateCells();
     this.hideSetup();
+  }
+
+  /** A card is saved with the notebook, so it has only an instruction where a button would not work without us. */
+  #addTaskButtons() {
+    const instructions = this.#page.panel.node.querySelectorAll("span[data-k8s-task]");
+    for (const instruction of instructions) {
+      const { k8sTask, k8sLabel } = /** @type {HTMLElement} */ (instruction).dataset;
+      const attributes = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-k8s-task": k8sTask };
+      instruction.replaceWith(h("button", attributes, k8sLabel));
+    }
+    if (instructions.length) this.#showTaskStates();
+  }
+
+  #showTaskStates() {
+    for (const cell of this.#page.cells) {
+      const task = { id: taskOf(sourceOf(cell)) };
+      if (!task.id) continue;
+      const isSolved = this.#course.isSolved(task);
+      cell.toggleClass("k8s-task-solved", isSolved);
+      const button = cell.node.querySelector("button[data-k8s-task]");
+      const label = isSolved ? "Show my solution" : "Start";
+      if (button && button.textContent !== label) button.textContent = label;
+    }
   }
 
   /** Replaces all cells with `cells`, which are in the notebook's file format. */
@@ -54,9 +81,7 @@ export class Presenter {
   showProgress() {
     const step = this.#course.stepAt(this.#page.path);
     if (step) redraw(this.#ending, this.#host.ending(step));
-    for (const cell of this.#page.cells) {
-      cell.toggleClass("k8s-task-solved", this.#course.isSolved({ id: taskOf(sourceOf(cell)) }));
-    }
+    this.#showTaskStates();
   }
 
   /**

@@ -4,6 +4,9 @@ import { sourceOf, taskOf } from "./sources.js";
 const REST_MS = 150;
 /** A card is being read if this share of it is visible, or if it fills half of the view. */
 const VISIBLE_SHARE = 0.75;
+/** A cell of which fewer pixels remain at the top has been read. */
+const MARGIN = 40;
+const SETTLE_MS = 3000;
 const SCROLL_KEYS = ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End", " "];
 
 /** Watches which task cards the reader of a notebook has in view. */
@@ -13,6 +16,8 @@ export class Reader {
   #timer = 0;
   #returning = new AbortController();
   #isSteering = false;
+  /** The first cell in view, its distance from the top, and the window's width when the reader last rested. */
+  #rest;
 
   /**
    * @param {import("@jupyterlab/notebook").Notebook} notebook
@@ -40,7 +45,10 @@ export class Reader {
       if (notebook.mode === "command" && (advances || SCROLL_KEYS.includes(key))) steer();
     });
     // Outputs and the cards themselves appear later, and move what is below them.
-    const observer = new ResizeObserver(shift);
+    const observer = new ResizeObserver(() => {
+      this.#followWindow();
+      shift();
+    });
     observer.observe(notebook.node);
     observer.observe(notebook.viewportNode);
     notebook.disposed.connect(() => {
@@ -93,16 +101,24 @@ export class Reader {
     const { widgets, outerNode, viewportNode } = this.#notebook;
     const cell = widgets.find(({ model }) => model.id === id);
     if (!cell) return;
+    this.#returning.abort();
+    this.#returning = new AbortController();
     this.#notebook.activeCellIndex = widgets.indexOf(cell);
     const align = () => {
       const box = cell.node.getBoundingClientRect();
       if (box.width > 0 && Math.abs(box.top - top) > 1) outerNode.scrollTop += box.top - top;
     };
-    const observer = new ResizeObserver(align);
+    let resizedAt = Date.now();
+    const observer = new ResizeObserver(() => {
+      resizedAt = Date.now();
+      align();
+    });
     for (const node of [viewportNode, ...widgets.map((widget) => widget.node)]) observer.observe(node);
     const { signal } = this.#returning;
     signal.addEventListener("abort", () => observer.disconnect());
-    outerNode.addEventListener("scroll", align, { signal });
+    // JupyterLab scrolls while it renders. Later, it is somebody who needs no keys or pointer, such as a screen reader.
+    const onScroll = () => (Date.now() - resizedAt < SETTLE_MS ? align() : this.#returning.abort());
+    outerNode.addEventListener("scroll", onScroll, { signal });
     for (const type of ["pointerdown", "wheel", "keydown"]) {
       addEventListener(type, () => this.#returning.abort(), { capture: true, passive: true, signal });
     }
@@ -148,6 +164,23 @@ export class Reader {
 
   look() {
     clearTimeout(this.#timer);
-    if (!this.#notebook.isDisposed) this.#onChange(this.#isSteering);
+    if (this.#notebook.isDisposed) return;
+    this.#noteRest();
+    this.#onChange(this.#isSteering);
+  }
+
+  #noteRest() {
+    const view = this.#notebook.node.getBoundingClientRect();
+    if (view.width === 0 || !this.#notebook.isVisible) return;
+    const cell = this.#notebook.widgets.find(({ node }) => node.getBoundingClientRect().bottom > view.top + MARGIN);
+    this.#rest = cell && { cell, offset: cell.node.getBoundingClientRect().top - view.top, windowWidth: innerWidth };
+  }
+
+  /** Zooming or turning a tablet changes the length of the text, which would move it. */
+  #followWindow() {
+    if (!this.#rest || this.#rest.windowWidth === innerWidth || this.#rest.cell.isDisposed) return;
+    const { cell, offset } = this.#rest;
+    const top = cell.node.getBoundingClientRect().top - this.#notebook.node.getBoundingClientRect().top;
+    this.#notebook.outerNode.scrollTop += top - offset;
   }
 }

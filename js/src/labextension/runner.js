@@ -31,7 +31,7 @@ export class Runner {
    */
   setUp(kernel) {
     const page = this.#page;
-    runSilently(kernel, `${LOAD_COURSE}\nget_ipython().k8scourse_docks = True`);
+    runSilently(kernel, `${LOAD_COURSE}\nget_ipython().k8scourse_docks = ${JSON.stringify(kernel.clientId)}`);
     const handout = page.cellWithMagic("handout");
     if (handout) runMagic(kernel, "handout", magicLine(sourceOf(handout), "handout"));
     const cells = page.exercise ? writtenAnswers(page.codeCells) : [];
@@ -42,6 +42,16 @@ export class Runner {
     const ids = setup && isOnly(sourceOf(setup), "lesson") ? [setup.model.id] : [];
     remember(this.#memoryKey, { kernel: kernel.id, ids });
     return true;
+  }
+
+  /**
+   * Resolves to whether the lesson is known to have run in a kernel that has since restarted without our noticing.
+   * @param {Kernel.IKernelConnection} kernel
+   */
+  async hasMissedRestart(kernel) {
+    if (recall(this.#memoryKey)?.kernel !== kernel.id) return false;
+    const reply = await runSilently(kernel, "get_ipython().k8scourse_docks").done.catch(() => null);
+    return reply?.content.status === "error";
   }
 
   /** Forgets which cells have run. A kernel keeps its ID when it restarts. */

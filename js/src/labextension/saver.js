@@ -12,11 +12,12 @@ export class Saver {
   /**
    * @param {import("@jupyterlab/notebook").NotebookPanel["context"]} context
    * @param {() => void} onChange Called when `isSaved` changes.
+   * @param {() => Promise<boolean>} canSave If this resolves to false, a save fails without JupyterLab's dialog.
    */
-  constructor(context, onChange) {
+  constructor(context, onChange, canSave) {
     this.#context = context;
     this.#onChange = onChange;
-    queueSaves(context);
+    queueSaves(context, canSave);
     context.model.contentChanged.connect(() => this.saveSoon());
   }
 
@@ -49,8 +50,12 @@ export class Saver {
  * Makes each save of a document wait for the previous one. If Ctrl+S overlaps with an automatic save, JupyterLab takes the
  * other save for a change on disk, and asks whether to overwrite it.
  */
-function queueSaves(context) {
-  const save = context.save.bind(context);
+function queueSaves(context, canSave) {
+  const saveAtOnce = context.save.bind(context);
+  const save = async () => {
+    if (!(await canSave())) throw new Error("k8scourse: the notebook cannot be saved now");
+    await saveAtOnce();
+  };
   let previous = Promise.resolve();
   context.save = () => {
     previous = previous.then(save, save);

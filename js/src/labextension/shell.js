@@ -16,6 +16,7 @@ import { redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import lessonStyles from "./lesson.css";
 import { Navigator } from "./navigator.js";
+import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
@@ -52,6 +53,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     const panel = notebooks.find(({ content }) => content === notebook);
     if (panel && cell instanceof CodeCell) navigator.adopt(panel)?.beforeRunning(cell);
   });
+  document.body.append(new InterruptionNotice(course, navigator).node);
   listen(course, navigator);
   redirectTyping(navigator);
   addProtection(app.commands, navigator, palette, menu);
@@ -172,6 +174,7 @@ function addProtection(commands, navigator, palette, menu) {
   commands.addCommand(command, {
     label: "Protect this lesson",
     isEnabled: () => Boolean(panel()),
+    isVisible: () => Boolean(panel()),
     isToggled: () => Boolean(panel()) && isProtected(panel()),
     execute: () => setProtected(panel(), !isProtected(panel())),
   });
@@ -202,19 +205,17 @@ function listen(course, navigator) {
     answer: (lesson, { detail }) => lesson.writeAnswers(detail),
     progress: () => course.refresh(),
     next: (lesson, { detail }) => navigator.next(lesson, detail.task),
-    reconnect: (lesson) => lesson.reconnect(),
   };
   for (const [name, handle] of Object.entries(handlers)) {
     document.addEventListener(`k8scourse:${name}`, (event) => {
       const lesson = navigator.lessonAt(event.target);
-      const needsDock = name === "reconnect";
-      if (!lesson || (needsDock && lesson.panel.node.contains(event.target))) return;
+      if (!lesson) return;
       event.preventDefault();
       handle(lesson, event);
     });
   }
   const onClick = (event) => {
-    const target = event.target.closest?.("[data-k8s-task], .k8scourse-widget a[href]");
+    const target = event.target.closest?.("button[data-k8s-task], .k8scourse-widget a[href]");
     const lesson = target && navigator.lessonAt(target);
     if (!lesson || event.ctrlKey || event.metaKey) return;
     if (target.dataset.k8sTask) lesson.docks.startTask(target.dataset.k8sTask);

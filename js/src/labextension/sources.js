@@ -1,7 +1,8 @@
 // Recognizes the course's cells by their text. What these functions return is data, and is safe to send to a kernel.
 
 const TASK_TARGET = /^[\w-]+\/[\w.+-]+( [\w.-]+)?$/;
-const COURSE_MAGIC = /^(%%(shell|manifest|answer)|%(lesson|task|review|handout|kubectl|reload_ext k8scourse))\b/m;
+const NAMES_PACKAGE = /^\s*(%(re)?load_ext|import|from) k8scourse\b/m;
+const LESSON_MAGIC = /^%(lesson|task|review|exercise|handout)\b/m;
 /** In a notebook without `%lesson`, each lesson begins by importing what creates its cluster. */
 const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
 const ONLY_WATCHES = /^(#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$)/;
@@ -17,7 +18,23 @@ export const taskId = (target) => target?.split(" ")[0];
 
 export const isSetup = (source) => SETUP.test(source);
 
-export const usesCourse = (source) => COURSE_MAGIC.test(source) || isSetup(source);
+/** @typedef {import("@jupyterlab/notebook").INotebookModel["sharedModel"]} SharedNotebook */
+
+/**
+ * Whether a notebook names k8scourse. Other packages have magics such as `%%shell` too, so those prove nothing.
+ * @param {SharedNotebook} notebook
+ */
+export const usesCourse = ({ metadata, cells }) =>
+  Boolean(metadata.k8scourse) || cells.some(({ source }) => NAMES_PACKAGE.test(source));
+
+/**
+ * Whether a notebook says that it is a lesson: in its metadata, or by loading k8scourse and starting a lesson or task.
+ * @param {SharedNotebook} notebook
+ */
+export function isLesson(notebook) {
+  if (notebook.metadata.k8scourse) return true;
+  return usesCourse(notebook) && notebook.cells.some(({ source }) => LESSON_MAGIC.test(source) || isSetup(source));
+}
 
 /** Tasks and answers have their own starting state, so they neither need nor change the lesson's cluster. */
 export const isIndependent = (source) => /^%task |^%%answer\b/m.test(source) || !source.trim();

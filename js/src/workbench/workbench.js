@@ -66,8 +66,7 @@ class Workbench {
     this.root = root;
     this.connection = new Connection(model, {
       onState: (state) => this.#show(state),
-      // Elsewhere, a wait has an obvious cause: a cell is running, or Python is being downloaded.
-      onSlow: (isSlow) => this.#showConnection(isSlow && isDocked && "Waiting for the kernel. Your work is saved."),
+      onSlow: (isSlow) => this.#emit("slow", isSlow),
       onLost: () => this.#disconnect(),
     });
     const send = (kind, request) => {
@@ -242,22 +241,15 @@ class Workbench {
     );
   }
 
-  #showConnection(text) {
-    if (!this.connection.isOpen) return;
-    this.connectionNotice.hidden = !text;
-    if (!text) return;
-    const message = element("span", {}, text);
-    const reconnect = button("Reconnect", () => {
-      if (!this.#emit("reconnect")) message.textContent = `${text} Run this cell again to continue.`;
-    });
-    this.connectionNotice.replaceChildren(message, reconnect);
-  }
-
+  /** In a dock, the JupyterLab extension replaces the workbench and this notice with its own. */
   #disconnect() {
-    this.#showConnection("The kernel has stopped. Your work is saved.");
+    if (!this.connection.isOpen) return;
+    this.connectionNotice.textContent = "The kernel has stopped. Your work is saved. Run this cell again to continue.";
+    this.connectionNotice.hidden = false;
     this.connection.close();
     this.background.dispose();
     this.root.classList.add("k8s-ended");
+    this.#emit("stopped");
   }
 
   /** Sends an event to the page, and returns whether the page has handled it. */

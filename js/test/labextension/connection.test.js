@@ -56,3 +56,16 @@ test("reconnecting replaces a kernel that is gone with one of the same name", as
   assert.deepEqual(events, ["ready", "lost", "waiting", "ready"]);
   assert.equal(connection.kernel.name, "course");
 });
+
+test("a kernel that another tab has taken is neither used nor shut down until reconnecting", async () => {
+  const { context, connection, events, change } = openNotebook();
+  change(newKernel("python3"));
+  connection.release();
+  change({ status: "idle" });
+  connection.prepare();
+  assert.deepEqual(events, ["ready", "lost"]);
+  assert.equal(context.kernelPreference.shutdownOnDispose, false);
+  await connection.reconnect();
+  assert.equal(connection.kernel, context.session.kernel);
+  assert.equal(context.kernelPreference.shutdownOnDispose, true);
+});

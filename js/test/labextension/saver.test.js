@@ -4,6 +4,8 @@ import { setImmediate } from "node:timers/promises";
 import { Saver } from "../../src/labextension/saver.js";
 import { Signal } from "../signal.js";
 
+const canSave = async () => true;
+
 /** A changed document on a server that needs a moment for each save. */
 class Document {
   model = { dirty: true, contentChanged: new Signal() };
@@ -22,7 +24,7 @@ class Document {
 
 test("a manual save and an automatic one do not overlap", async () => {
   const document = new Document();
-  const saver = new Saver(document, () => {});
+  const saver = new Saver(document, () => {}, canSave);
   await Promise.all([saver.save(), document.save()]);
   assert.deepEqual(document.events, ["start", "end", "start", "end"]);
 });
@@ -30,7 +32,7 @@ test("a manual save and an automatic one do not overlap", async () => {
 test("a failed save is reported until one succeeds", async () => {
   const document = new Document();
   const reports = [];
-  const saver = new Saver(document, () => reports.push(saver.isSaved));
+  const saver = new Saver(document, () => reports.push(saver.isSaved), canSave);
   document.isOffline = true;
   assert.equal(await saver.save(), false);
   assert.equal(await saver.save(), false);
@@ -42,6 +44,13 @@ test("a failed save is reported until one succeeds", async () => {
 test("changes to a read-only notebook are not called saved", async () => {
   const document = new Document();
   document.contentsModel.writable = false;
-  assert.equal(await new Saver(document, () => {}).save(), false);
+  assert.equal(await new Saver(document, () => {}, canSave).save(), false);
+  assert.deepEqual(document.events, []);
+});
+
+test("a save that cannot work is not tried, and is not called saved", async () => {
+  const document = new Document();
+  const cannotSave = async () => false;
+  assert.equal(await new Saver(document, () => {}, cannotSave).save(), false);
   assert.deepEqual(document.events, []);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cardLine, magicLine, takeTyped, taskOf } from "../../src/labextension/sources.js";
+import { cardLine, isLesson, magicLine, takeTyped, taskOf, usesCourse } from "../../src/labextension/sources.js";
 
 test("a task cell names its task and variant", () => {
   assert.equal(taskOf("%task rbac/read-pods"), "rbac/read-pods");
@@ -34,4 +34,24 @@ test("a cell of which only a part was typed must still run", () => {
   const typed = new Set(["kubectl create namespace shop"]);
   assert.equal(takeTyped("%%shell\nkubectl create namespace shop\nkubectl get pods > pods.txt", typed), false);
   assert.equal(typed.size, 1);
+});
+
+const notebookOf = (sources, metadata = {}) => ({ metadata, cells: sources.map((source) => ({ source })) });
+
+test("magics that another package may define do not make a notebook ours", () => {
+  for (const source of ["%%shell\nls", "%kubectl get pods", "%task build/all", "%lesson 1", "import k8scourses"]) {
+    assert.equal(usesCourse(notebookOf([source])), false, source);
+    assert.equal(isLesson(notebookOf([source])), false, source);
+  }
+});
+
+test("a notebook that only uses the simulator is not a lesson", () => {
+  const notebook = notebookOf(["%load_ext k8scourse\nfrom k8scourse import Cluster", "%%shell\nkubectl get pods"]);
+  assert.equal(usesCourse(notebook), true);
+  assert.equal(isLesson(notebook), false);
+});
+
+test("a notebook is a lesson by its metadata, or by loading the course and starting a task", () => {
+  assert.equal(isLesson(notebookOf([], { k8scourse: { lesson: {} } })), true);
+  assert.equal(isLesson(notebookOf(["%load_ext k8scourse", "%task rbac/read-pods"])), true);
 });

@@ -5,10 +5,10 @@ from __future__ import annotations
 import importlib.util
 import json
 import os
+import runpy
 import secrets
-import signal
-import subprocess
 import sys
+import threading
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -42,16 +42,18 @@ _TOKEN_ENV_VAR = "JUPYTER_TOKEN"
 
 
 def open_lab(folder: Path = Path(FOLDER), options: Sequence[str] = ()) -> int:
-    """Copy the course into *folder*, run JupyterLab there until it exits, and return its exit code.
+    """Copy the course into *folder*, and run JupyterLab there until it is stopped. Return 1 if it is missing.
 
-    *options*, such as --no-browser, are passed to JupyterLab. Raises ContentNotFoundError or OSError.
+    *options*, such as --no-browser, are passed to JupyterLab. Raises ContentNotFoundError or OSError, and SystemExit
+    if JupyterLab cannot start.
     """
     if importlib.util.find_spec("jupyterlab") is None:
         print(f"k8scourse: JupyterLab is not installed; {install_hint('notebook')}", file=sys.stderr)
         return 1
     for line in sync_work_folder(folder):
         print(line)
-    return _run(lab_command(folder, options), folder)
+    _run(lab_command(folder, options), folder)
+    return 0
 
 
 def open_in_hub(folder: Path = Path(FOLDER)) -> int:
@@ -122,32 +124,23 @@ def lab_environment() -> dict[str, str]:
     return {"JUPYTER_CONFIG_PATH": os.pathsep.join(filter(None, paths))}
 
 
-def _run(command: list[str], folder: Path) -> int:
-    """Run JupyterLab until it exits. Ctrl-C is ignored here so that JupyterLab can confirm and shut down its
-    kernels.
-    """
+def _run(command: list[str], folder: Path) -> None:
+    """Run JupyterLab in this process, so that whatever ends the process also ends the server."""
     token = os.environ.get(_TOKEN_ENV_VAR) or secrets.token_hex(24)
-    lab = subprocess.Popen(command, cwd=folder, env={**os.environ, **lab_environment(), _TOKEN_ENV_VAR: token})
-    before = signal.signal(signal.SIGINT, signal.SIG_IGN)
-    try:
-        if address := _wait_for_address(lab, token):
-            print(
-                f"The course is open at {address}{_first_page(folder)}?token={token} (press Ctrl-C to stop)", flush=True
-            )
-        return lab.wait()
-    finally:
-        signal.signal(signal.SIGINT, before)
+    os.environ.update({**lab_environment(), _TOKEN_ENV_VAR: token})
+    threading.Thread(target=_print_address, args=(_first_page(folder), token), daemon=True).start()
+    os.chdir(folder)
+    sys.argv = command[command.index("-m") + 1 :]
+    runpy.run_module(sys.argv[0], run_name="__main__")
 
 
-def _wait_for_address(lab: subprocess.Popen[bytes], token: str) -> str:
-    """Wait until *lab* is listening and return its URL, or "" if it exits first."""
+def _print_address(page: str, token: str) -> None:
+    """Wait until the server with *token* is listening, and print the URL of *page*."""
     from jupyter_core.paths import jupyter_runtime_dir
 
-    while lab.poll() is None:
-        if address := find_server_url(Path(jupyter_runtime_dir()), token):
-            return address
+    while not (address := find_server_url(Path(jupyter_runtime_dir()), token)):
         time.sleep(0.2)
-    return ""
+    print(f"The course is open at {address}{page}?token={token} (press Ctrl-C to stop)", flush=True)
 
 
 def find_server_url(folder: Path, token: str) -> str:

@@ -15,15 +15,13 @@ _CARD_STYLE = (
     "margin:4px 0;padding:8px 14px;border:1px solid var(--jp-border-color2,#d5dae0);border-radius:6px;"
     "border-left:4px solid var(--jp-brand-color1,#1a62c5);font-size:14px;line-height:1.5"
 )
-_BUTTON_STYLE = (
-    "margin:4px 0;padding:4px 14px;border:0;border-radius:6px;background:#1a62c5;color:#fff;font:inherit;cursor:pointer"
-)
 _PARAGRAPH_STYLE = "margin:4px 0"
 
 
-def task_button(target: str, label: str) -> Html:
-    """Render a button that opens `chapter/slug [VARIANT]`. It works only with our JupyterLab extension."""
-    return element("button", label, type="button", data_k8s_task=target, style=_BUTTON_STYLE)
+def task_button(target: str, label: str, instruction: str = "") -> Html:
+    """Render how to open `chapter/slug [VARIANT]` in any application. Our JupyterLab extension makes it a button."""
+    text = prose(instruction or f"To start, run `%task {target}` in a new cell.")
+    return element("span", element("em", text), data_k8s_task=target, data_k8s_label=label)
 
 
 def _inline(text: str) -> Html:
@@ -53,11 +51,11 @@ class TaskCard:
         return "\n\n".join(filter(None, (f"Your turn: {self.task.title}", *self._paragraphs, goals)))
 
     def _repr_html_(self) -> str:
-        return self.html(has_button=True)
+        return self.html(has_button=True, instruction="To start, run the first code cell and then this one.")
 
-    def html(self, *, has_button: bool) -> Html:
-        """Render the card."""
-        button = task_button(self.name, "Start")
+    def html(self, *, has_button: bool, instruction: str = "") -> Html:
+        """Render the card. Without our extension, *instruction* takes the place of the button."""
+        button = task_button(self.name, "Start", instruction)
         if not self.has_text:
             return element("p", button if has_button else element("em", "The workbench opens here."))
         return element(

@@ -1,6 +1,11 @@
 import json
 import os
+import signal
+import socket
+import subprocess
+import sys
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 from jupyter_server.services.config import ConfigManager
@@ -40,6 +45,22 @@ def test_root_is_allowed_only_for_root(
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: uid)
     assert ("--allow-root" in lab_command(tmp_path)) is allowed
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(os.name != "posix", reason="it sends POSIX signals")
+@pytest.mark.parametrize("name", ["SIGTERM", "SIGKILL"])
+def test_ending_the_command_ends_its_server(tmp_path: Path, name: str) -> None:
+    command = [sys.executable, "-m", "k8scourse", "lab", str(tmp_path / "work"), "--no-browser"]
+    environment = {**os.environ, "JUPYTER_RUNTIME_DIR": str(tmp_path / "runtime")}
+    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            url = urlsplit(next(word for word in process.stdout.readline().split() if word.startswith("http")))
+            socket.create_connection((url.hostname, url.port)).close()
+        finally:
+            process.send_signal(signal.Signals[name])
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection((url.hostname, url.port))
 
 
 def test_the_checkout_has_its_chapters() -> None:

@@ -86,6 +86,20 @@ def test_a_docked_task_shows_a_card_and_opens_no_attempt(
     assert not Progress(tmp_path).read()
 
 
+def test_another_application_on_the_same_kernel_gets_the_workbench_itself(
+    shell: InteractiveShell, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shown: list[object] = []
+    monkeypatch.setattr("k8scourse.widgets.magics.display", lambda content, **_: shown.append(content))
+    shell.k8scourse_docks = "lab"
+    for client in ("lab", "notebook"):
+        monkeypatch.setattr(shell, "parent_header", {"header": {"session": client}}, raising=False)
+        run(shell, "%task concepts/first-pod")
+    card, bundle = shown
+    assert "<button" not in card._repr_html_()
+    assert "application/vnd.jupyter.widget-view+json" in bundle
+
+
 def test_the_selected_variant_survives_reloading_the_extension(shell: InteractiveShell) -> None:
     run(shell, f"%exercise {NAME} seed")
     load_ipython_extension(shell)

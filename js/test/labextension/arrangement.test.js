@@ -1,0 +1,15 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { arrangementFor } from "../../src/labextension/arrangement.js";
+
+const WINDOWS = [
+  ["a laptop", 1366, 768, "columns"],
+  ["a tablet on its side", 1024, 768, "columns"],
+  ["an upright tablet", 820, 1180, "rows"],
+  ["a laptop at 200 % zoom", 683, 384, "tabs"],
+  ["a tall phone", 430, 932, "tabs"],
+];
+
+for (const [name, width, height, arrangement] of WINDOWS) {
+  test(`${name} has ${arrangement}`, () => assert.equal(arrangementFor(width, height), arrangement));
+}

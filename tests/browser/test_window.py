@@ -1,0 +1,104 @@
+"""The course's window when it is narrow, open twice or cut off, and beside notebooks that are not lessons."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from lab_in_browser import TOKEN, Lab, axe_findings, running_course
+from playwright.sync_api import Locator, Page, expect
+
+LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
+
+
+@pytest.fixture(scope="module")
+def course(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
+    with running_course(tmp_path_factory.mktemp("window")) as lab:
+        yield lab
+
+
+def open_page(page: Page, lab: Lab, path: str) -> None:
+    page.goto(f"{lab.url}/lab/workspaces/{Path(path).stem}/tree/{path}?token={TOKEN}&reset")
+
+
+def terminal(page: Page) -> Locator:
+    return page.locator(".k8s-dock:visible .xterm-rows")
+
+
+def run_command(page: Page, command: str, output: str) -> None:
+    expect(terminal(page)).to_contain_text("$")
+    page.locator(".k8s-dock:visible .xterm-screen").click()
+    page.keyboard.type(f"{command}\n")
+    expect(terminal(page)).to_contain_text(output)
+
+
+def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Page, course: Lab) -> None:
+    page.set_viewport_size({"width": 390, "height": 768})
+    open_page(page, course, "notebooks/00-start.ipynb")
+    text = page.locator(".jp-NotebookPanel")
+    dock = page.locator(".k8s-dock")
+    page.get_by_role("button", name="Start", exact=True).click()
+    page.keyboard.type("kubectl delete pods --all\n")
+    expect(page.get_by_role("button", name="Next", exact=True)).to_be_in_viewport()
+    expect(dock).to_have_js_property("offsetWidth", 390)
+    bar = page.get_by_role("region", name="Course bar")
+    expect(bar).to_have_js_property("scrollWidth", 390)
+    assert axe_findings(page, bar) == []
+    bar.get_by_role("button", name="Text").click()
+    expect(dock).to_be_hidden()
+    expect(text).to_have_js_property("offsetWidth", 390)
+
+    page.set_viewport_size({"width": 820, "height": 1180})
+    for part in (text, dock):
+        expect(part).to_be_in_viewport(ratio=0.99)
+        expect(part).to_have_js_property("offsetWidth", 820)
+    page.set_viewport_size({"width": 1366, "height": 768})
+    expect(dock).to_have_js_property("offsetTop", 0)
+    expect(text).to_be_in_viewport(ratio=0.99)
+    expect(terminal(page)).to_contain_text("deleted")
+
+
+def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> None:
+    open_page(page, course, "notebooks/sandbox.ipynb")
+    run_command(page, "kubectl create configmap first", "configmap/first created")
+    with page.context.new_page() as other:
+        open_page(other, course, "notebooks/sandbox.ipynb")
+        run_command(other, "kubectl create configmap second", "configmap/second created")
+        page.get_by_role("alert").get_by_role("button", name="Continue here").click()
+        expect(other.get_by_role("button", name="Continue here")).to_be_visible()
+    run_command(page, "kubectl get configmaps first second -o name | xargs", "configmap/first configmap/second")
+
+
+def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(page: Page, course: Lab) -> None:
+    open_page(page, course, LESSON)
+    run_command(page, "echo 'I was' here", "I was here")
+    reconnect = page.get_by_role("button", name="Reconnect")
+    page.context.set_offline(True)
+    try:
+        page.locator(".jp-CodeCell:not(.k8s-task-cell) .cm-content:visible").first.press("Control+End")
+        page.keyboard.insert_text(" # typed offline")
+        expect(reconnect).to_have_count(1)
+        page.evaluate("jupyterapp.serviceManager.sessions.refreshRunning().catch(() => {})")
+        expect(page.get_by_role("dialog")).to_have_count(0)
+    finally:
+        page.context.set_offline(False)
+    expect(page.get_by_role("status").get_by_text("Saved", exact=True)).to_be_visible()
+    assert "# typed offline" in (course.work / LESSON).read_text(encoding="utf-8")
+
+    kernel = page.evaluate("jupyterapp.shell.currentWidget.sessionContext.session.kernel.id")
+    page.request.post(f"{course.url}/api/kernels/{kernel}/restart?token={TOKEN}")
+    reconnect.click()
+    run_command(page, "kubectl get nodes", "Ready")
+    expect(reconnect).to_have_count(0)
+
+
+def test_a_shell_cell_of_another_package_is_left_alone(lab: Lab, page: Page) -> None:
+    lab.write_notebook("foreign.ipynb", ["%%shell\nls", "import sys; print('loaded:', 'k8scourse' in sys.modules)"])
+    lab.open(page, "foreign.ipynb")
+    page.locator(".jp-Cell .cm-content").first.press("Control+End")
+    page.keyboard.type(" -l\t")
+    page.keyboard.press("Escape")
+    page.locator(".jp-Cell .cm-content").last.press("Control+Enter")
+    expect(page.get_by_text("loaded: False")).to_be_visible()
+    expect(page.locator(".k8s-lesson, [data-k8s-language]")).to_have_count(0)
