@@ -201,6 +201,7 @@ def test_an_exam_handout_fills_its_answer_cell_and_shows_no_verdict(run_notebook
     exam, variant = practice_exam(1, ["taints"])
     notebook = handout_notebook(parse_handout(public_part(exam, variant)))
     notebook["cells"][1]["source"].insert(0, "get_ipython().k8scourse_docks = False\n")
+    del notebook["metadata"]["k8scourse"]  # In a new page, it would open a second workbench in a dock.
     bench = WorkbenchPage(run_notebook(notebook)).reveal()
     bench.run(exam.faults(variant)[0].fix)
     bench.run("echo the last command", "the last command")
