@@ -71,6 +71,11 @@ class Reconciliation:
         }
         self.losses: dict[tuple[str, str], Reasons] = {}
 
+    def removed(self) -> list[str]:
+        """Return what any learner has received that is neither graded nor dropped."""
+        received = {name for own in self._hand_ins.values() for receipt, _ in own for name in receipt.items}
+        return sorted(received - self._assignment.dropped - set(self._assignment.graded_ids))
+
     def claims(self, learner: str, task: str) -> list[Claim]:
         """Return what each of a learner's hand-ins says about a task, oldest first."""
         return [receipt.claims[task] for receipt, _ in self._hand_ins.get(learner, ()) if task in receipt.claims]

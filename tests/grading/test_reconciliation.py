@@ -113,6 +113,16 @@ def test_a_task_that_was_handed_out_counts_until_it_is_dropped(course: Course) -
     assert course.grade()["ada"] == "0"
 
 
+def test_a_removed_task_that_nobody_started_is_listed(course: Course) -> None:
+    course.assignment["exercises"] = [PLACE_ID, PREDICT_ID]
+    course.hand_out()
+    answer(course, "ada", 3)
+    course.assignment["exercises"] = [PLACE_ID]
+    course.hand_out()
+    assert submit(course, "ada")["ada"] == "3"
+    assert PREDICT_ID in course.attention
+
+
 @pytest.mark.parametrize("command", ["", "kubectl get pods"])
 def test_looking_at_a_corrected_exercise_keeps_its_recorded_version_and_result(course: Course, command: str) -> None:
     course.hand_out()

@@ -79,6 +79,7 @@ def loss_warnings(
             *(f"{name} is not graded" for name in assignment.unissued),
             *(f"{name} is still graded" for name in assignment.unlisted),
         ],
+        "learners received this, but it is not graded (assign it again, or use `drop`)": reconciliation.removed(),
         "almost everyone lost these points (is the task right?)": list(common.values()),
         "late penalty": late,
         **doubts,
