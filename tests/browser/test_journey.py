@@ -154,8 +154,6 @@ class Learner:
 def study_the_lesson(learner: Learner) -> None:
     learner.look("01-start")
     assert axe_findings(learner.page, learner.show_panel()) == []
-    learner.show_panel().get_by_role("button", name="Continue").click()
-    learner.expect_notebook("Basics")
     learner.show_panel().get_by_role("button", name="Continue Services").press("Enter")
     learner.expect_notebook("Services")
     learner.expect_terminal("$")

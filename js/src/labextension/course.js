@@ -158,11 +158,17 @@ export class Course {
     return { solved: tasks.filter(this.isSolved).length, total: tasks.length };
   }
 
+  /** Whether a step only lists a chapter's lessons. The menu leads there, but Next and Continue do not. */
+  isOverview(step) {
+    const pages = this.chapterOf(step)?.pages ?? [];
+    return pages.length > 1 && step === pages[0];
+  }
+
   /** The next step on the path. A learner who is doing a chapter's exercises gets the next of those. */
   stepAfter(path) {
     const step = this.stepAt(path);
     if (!this.steps.includes(step)) return undefined;
-    const later = this.steps.slice(this.steps.indexOf(step) + 1);
+    const later = this.steps.slice(this.steps.indexOf(step) + 1).filter((other) => !this.isOverview(other));
     return this.chapterOf(step)?.exercises.includes(step) ? later[0] : later.find(this.isOnPath);
   }
 
@@ -191,7 +197,8 @@ export class Course {
       ),
     );
     const latest = times.indexOf(Math.max(...times));
-    const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : step.path !== currentPath);
+    const isUnread = (step) => step.path !== currentPath && !this.isOverview(step);
+    const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : isUnread(step));
     return steps.slice(latest).find(isOpen) ?? steps.find((step) => step.tasks.length && isOpen(step));
   }
 
