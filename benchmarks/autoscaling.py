@@ -8,7 +8,7 @@ from benchmarks.measure import Measurement, best_of, report
 from k8scourse.api import Cluster
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY
-from k8scourse.widgets import AutoscalingEditor
+from k8scourse.widgets import ManifestEditor
 
 SHOP = """apiVersion: apps/v1
 kind: Deployment
@@ -39,21 +39,21 @@ def retail_day() -> None:
 
 
 def time_load_edit() -> float:
-    """Return the CPU seconds for one edit of the load profile and manifest in the load editor."""
+    """Return the CPU seconds for the forecast after one edit of the load profile and the manifest."""
     cluster = Cluster(addons=["keda"])
     cluster.apply(SHOP)
     manifest = SHOP.partition("---\n")[2]
     cluster.internals.workspace = MemoryWorkspace()
     cluster.workspace.write_text("scaler.yaml", manifest)
-    editor = AutoscalingEditor(cluster, "scaler.yaml")
+    editor = ManifestEditor(cluster, "scaler.yaml")
     strokes = iter(range(2, 99))
 
     def stroke() -> None:
         number = next(strokes)
         text = manifest.replace('"10"', f'"{number + 10}"')
-        editor.set_state(
-            {"text": f"# orders: 07:00 {number}/s, 12:00 40/s, 12:30 2/s, 22:00 0/s\n{text}", "asked": "1"}
-        )
+        load = f"# orders: 07:00 {number}/s, 12:00 40/s, 12:30 2/s, 22:00 0/s"
+        editor.preview("scaler.yaml", f"{load}\n{text}")
+        editor.panels.update(cluster)
 
     return best_of(5, stroke)
 
@@ -65,7 +65,7 @@ def main() -> int:
         Measurement(
             "24-hour retail load in a cluster", best_of(1, retail_day), None, "a new cluster", plain, limit=260
         ),
-        Measurement("one edit in the load editor", time_load_edit(), None, "a new cluster", plain, limit=8),
+        Measurement("the forecast after one edit", time_load_edit(), None, "a new cluster", plain, limit=8),
     ]
     return report(figures)
 

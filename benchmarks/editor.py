@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import sys
 import tempfile
+from collections.abc import Sequence
 from pathlib import Path
 from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
 
 from lab_in_browser import notebook_of, running_browser, running_lab
-from playwright.sync_api import Page
+from widget_gallery import example
 from workbench_in_browser import WorkbenchPage
 
 from benchmarks.measure import Measurement, report
 
 EDITS = 40
+DEBOUNCE = 200  # milliseconds, as in js/src/editor/lint.js
 PAUSE = 120  # milliseconds between keystrokes, a fast typist
 
 SETUP_CELL = """
@@ -41,34 +43,29 @@ echo = Echo()
 echo.on_msg(lambda widget, message, buffers: widget.send(message))
 echo
 """
-EDITOR_CELL = """
-TEXT = '''apiVersion: v1
-kind: Pod
+DEPLOYMENT_CELL = """
+cluster.workspace.write_text("web.yaml", '''apiVersion: apps/v1
+kind: Deployment
 metadata:
-  name: gpu-pod
+  name: web
 spec:
-  tolerations:
-  - key: gpu
-    operator: Exists
-    effect: NoSchedule
-  containers:
-  - name: app
-    image: nginx
-'''
-ManifestEditor(TEXT, cluster=cluster, path="gpu-pod.yaml")
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: nginx}]}
+  replicas: 1
+''')
+ManifestEditor(cluster, "web.yaml")
 """
-WATCH = """() => {
-  const answer = document.querySelector(".k8s-editor .k8s-answer");
+WATCH = """(scene) => {
   globalThis.times = [];
   let start = 0;
-  document.addEventListener("keydown", (event) => { start = event.timeStamp; }, true);
+  document.addEventListener("keydown", () => { start = performance.now(); }, true);
   new MutationObserver(() => {
-    const began = start;
-    requestAnimationFrame(() => setTimeout(() => globalThis.times.push(performance.now() - began), 0));
-  }).observe(answer, { attributes: true, attributeFilter: ["data-asked"] });
+    if (start) globalThis.times.push(performance.now() - start);
+    start = 0;
+  }).observe(scene, { childList: true, subtree: true, characterData: true });
 }"""
-
-
 WATCH_TERMINAL = """(log) => {
   globalThis.times = [];
   let start = 0;
@@ -77,22 +74,22 @@ WATCH_TERMINAL = """(log) => {
 }"""
 
 
-def time_edits(page: Page) -> list[float]:
-    """Return the milliseconds from each keystroke to the frame that shows its result."""
-    page.evaluate("() => { globalThis.times = []; }")
-    page.locator(".k8s-editor .cm-content").focus()
-    for key in ["Control+Home", *["ArrowDown"] * 6, "End"]:
-        page.keyboard.press(key)
+def time_previews(bench: WorkbenchPage, keys: Sequence[str]) -> tuple[list[float], list[float]]:
+    """Return the milliseconds from each key to its preview without the debounce, and of alternating round trips.
+
+    Each of the *keys* replaces the last character of the file.
+    """
+    page, round_trips = bench.page, []
+    bench.root.locator(".k8s-lp-previewing .k8s-lp-caption").evaluate(WATCH)
+    for key in ("Control+End", "ArrowLeft"):
+        bench.editor.press(key)
     for number in range(EDITS):
-        page.keyboard.press("x" if number % 2 == 0 else "Backspace")
-        page.wait_for_timeout(PAUSE)
-    page.wait_for_timeout(500)
-    return page.evaluate("() => globalThis.times")
-
-
-def time_round_trips(page: Page) -> list[float]:
-    page.wait_for_function("() => globalThis.bareRoundTrip")
-    return [page.evaluate("() => globalThis.bareRoundTrip()") for _ in range(EDITS)]
+        page.keyboard.press("Shift+ArrowLeft")
+        page.keyboard.press(keys[number % len(keys)])
+        page.wait_for_timeout(4 * DEBOUNCE)
+        page.wait_for_function("(number) => times.length > number", arg=number)
+        round_trips.append(page.evaluate("() => bareRoundTrip()"))
+    return [time - DEBOUNCE for time in page.evaluate("() => times")], round_trips
 
 
 def time_commands(bench: WorkbenchPage) -> tuple[list[float], list[float]]:
@@ -111,28 +108,30 @@ def time_commands(bench: WorkbenchPage) -> tuple[list[float], list[float]]:
 
 
 def main() -> int:
+    results = []
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         with running_lab(folder) as lab, running_browser(folder) as browser:
             page = browser.new_page()
-            lab.write_notebook("editor.ipynb", [SETUP_CELL, EDITOR_CELL])
+            lab.write_notebook("editor.ipynb", [])
             lab.open(page, "editor.ipynb")
-            lab.run_all(page)
-            page.locator(".k8s-editor .k8s-answer[data-status=accepted]").wait_for()
-            page.evaluate(WATCH)
-            edits = time_edits(page)
+            for kind, cell, keys in (
+                ("Deployment", DEPLOYMENT_CELL, "23"),
+                ("policy", example("ManifestEditor"), "xi"),
+            ):
+                lab.replace(page, notebook_of([SETUP_CELL, cell]))
+                lab.run_all(page)
+                previews, round_trips = time_previews(WorkbenchPage(page).reveal(), keys)
+                results.append(_measurement(f"editor: last key to the preview of a {kind}", previews, round_trips))
             lab.replace(page, notebook_of([SETUP_CELL, "TaskWorkbench('concepts/fix-image-and-port')"]))
             lab.run_all(page)
             commands, round_trips = time_commands(WorkbenchPage(page).reveal())
-    reference = "bare round trip", median(round_trips) / 1000
-    return report(
-        [
-            Measurement("editor: keystroke to preview", median(edits) / 1000, None, *reference),
-            Measurement(
-                "live goals: Enter to output of kubectl get pods", median(commands) / 1000, 2, *reference, limit=3
-            ),
-        ]
-    )
+    title = "live goals: Enter to output of kubectl get pods"
+    return report([*results, _measurement(title, commands, round_trips, limit=3)])
+
+
+def _measurement(title: str, times: list[float], round_trips: list[float], limit: float | None = None) -> Measurement:
+    return Measurement(title, median(times) / 1000, 2, "bare round trip", median(round_trips) / 1000, limit=limit)
 
 
 if __name__ == "__main__":

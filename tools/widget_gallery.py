@@ -17,10 +17,9 @@ from playwright.sync_api import Locator, Page
 from k8scourse import widgets
 
 WIDGETS = (
-    "LivePicture", "ObjectGraph", "AnnotationInspector", "StorageMap", "MatchTable",
-    "PolicyEditor", "WhoCan", "EscalationGraph", "RoleGraph", "AccessMatrix", "DeletionSteps",
-    "ScalingTimeline", "AutoscalingEditor", "RaftVisualizer", "EtcdPerformance", "AttackSurface",
-    "CommandExplorer", "TrafficSplit", "PolicyGraph", "LayerStack", "MetadataView",
+    "ManifestEditor", "LivePicture", "PolicyGraph", "RoleGraph", "StorageMap", "ObjectGraph", "MetadataView",
+    "TrafficSplit", "LayerStack", "RaftVisualizer", "AnnotationInspector", "MatchTable", "WhoCan", "EscalationGraph",
+    "AccessMatrix", "DeletionSteps", "ScalingTimeline", "EtcdPerformance", "AttackSurface", "CommandExplorer",
 )  # fmt: skip
 PAGE_WIDTH = 880
 """At this width of the window, a widget is as wide as the documentation's text, so its picture is not reduced."""
@@ -30,6 +29,24 @@ INTRODUCTION = """# Widget gallery
 
 Each example runs in a notebook cell. Widgets update when their cluster changes; pass `cluster.fork()` to keep the
 current state. Without a kernel, charts and Graphviz graphs appear as tables or lists.
+"""
+EDITOR_DETAILS = """
+This is the editor of the course's tasks and milestones. It opens with the picture that fits the kinds in the file:
+
+| While you edit | The preview shows |
+|---|---|
+| A NetworkPolicy | Which connections it would block or allow |
+| A Role or a binding | Who could do what |
+| A claim, a volume or a StorageClass | What would be bound, and where |
+| An HTTPRoute | How requests would be split |
+| A ScaledObject or an HPA | Pods, waiting time and cost over a day |
+| Anything else | Where Pods would run, and whether they would become ready within a minute |
+
+A preview has a dashed frame. It runs on a fork, so only **Apply** changes the cluster, and **Undo** takes that back.
+Errors are underlined in red. A selector that matches nothing, or a change that this cluster would refuse, gets a
+warning. Edits are saved to the file; pass `cluster.fork()` to keep them in memory. `panels=["Storage", "Cluster"]`
+chooses other pictures. For an autoscaler, a comment such as `# orders: 07:00 2/s, 22:00 0` sets the load, and
+`# fixed Pods: 40, 2` adds numbers of Pods to compare with.
 """
 
 
@@ -43,7 +60,7 @@ def example(name: str) -> str:
 
 def rendered(page: Page, count: int = 1) -> Locator:
     """Wait for *count* widgets and all of their figures, and return the widgets."""
-    roots = page.locator(".k8scourse-widget")
+    roots = page.locator(".k8scourse-widget:not(.k8scourse-widget *)")
     roots.nth(count - 1).wait_for(state="attached")
     page.wait_for_function("() => !document.querySelector('[data-figure]:not(:has(> div svg))')")
     return roots
@@ -86,9 +103,10 @@ def main() -> None:
     sections = [INTRODUCTION]
     for name in WIDGETS:
         summary = (inspect.getdoc(getattr(widgets, name)) or "").partition("\n\n")[0]
+        details = EDITOR_DETAILS if name == "ManifestEditor" else ""
         sections.append(
             f"## {name}\n\n{summary}\n\n![Screenshot of {name}](images/widgets/{name}.png)\n\n"
-            f"```python\n{example(name)}```\n"
+            f"```python\n{example(name)}```\n{details}"
         )
     (ROOT / "docs" / "widgets.md").write_text("\n".join(sections), encoding="utf-8")
 

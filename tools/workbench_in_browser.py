@@ -56,6 +56,6 @@ _PASTE = """(target, text) => {
 _SCROLL = """() => {
     const notebook = jupyterapp.shell.currentWidget.content;
     notebook.activeCellIndex = notebook.widgets.findIndex(
-        ({ model }) => /(Workbench|PracticeExam)\\(|^%(task|exercise|handout) /m.test(model.sharedModel.source));
+        ({ model }) => /(Workbench|Exam|Editor)\\(|^%(task|exercise|handout) /m.test(model.sharedModel.source));
     return notebook.scrollToItem(notebook.activeCellIndex, "start");
 }"""

@@ -1,18 +1,14 @@
 // One bundle for all widgets. The loader picks the export that the model's `_renderer` names.
 import "./styles/frame.css";
-import "./styles/editor.css";
 import "./styles/figures.css";
 import "./styles/annotations.css";
 import "./styles/explorer.css";
 
-import { withConnections } from "./connections.js";
-import { renderEditor } from "./editor/editor.js";
 import { renderExplorer } from "./explorer.js";
 import { withFigures } from "./figures.js";
 import { renderSlider } from "./slider.js";
 import { renderView } from "./view.js";
 
-export const editor = withFigures(withConnections(renderEditor));
 export const explorer = withFigures(renderExplorer);
 export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);

@@ -1,4 +1,4 @@
-"""Completion, help and diagnostics for notebook cells, the manifest editor and the workbench.
+"""Completion, help and diagnostics for notebook cells and the manifest editor.
 
 Requests and responses are JSON objects. A request has `language` and `text`, and for completion and help the 1-based
 `line` and `column` of the cursor.
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.manifests.changed_lines import changed_lines
 from k8scourse.analysis.manifests.custom_fields import Definitions
-from k8scourse.analysis.manifests.dry_run import lint_manifest
+from k8scourse.analysis.manifests.dry_run import dry_run
 from k8scourse.analysis.manifests.fields import completions
 from k8scourse.views.manifests.fields import field_help
 
@@ -46,7 +46,7 @@ def lint(cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:
         from k8scourse.views.images.dockerfile_errors import syntax_diagnostics
 
         return {"diagnostics": syntax_diagnostics(request["text"])}
-    return {"diagnostics": lint_manifest(cluster, request["text"])}
+    return {"diagnostics": dry_run(cluster, request["text"]).errors}
 
 
 def changes(_cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:

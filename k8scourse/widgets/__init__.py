@@ -11,7 +11,6 @@ if TYPE_CHECKING:
     from k8scourse.widgets.access_matrix import AccessMatrix
     from k8scourse.widgets.annotation_inspector import AnnotationInspector
     from k8scourse.widgets.attack_surface import AttackSurface
-    from k8scourse.widgets.autoscaling_editor import AutoscalingEditor
     from k8scourse.widgets.command_explorer import CommandExplorer
     from k8scourse.widgets.deletion_steps import DeletionSteps
     from k8scourse.widgets.escalation_graph import EscalationGraph
@@ -20,7 +19,6 @@ if TYPE_CHECKING:
     from k8scourse.widgets.live_picture import LivePicture, MetadataView, ObjectGraph, RoleGraph
     from k8scourse.widgets.manifest_editor import ManifestEditor
     from k8scourse.widgets.match_table import MatchTable
-    from k8scourse.widgets.policy_editor import PolicyEditor
     from k8scourse.widgets.policy_graph import PolicyGraph
     from k8scourse.widgets.raft_visualizer import RaftVisualizer
     from k8scourse.widgets.scaling_timeline import ScalingTimeline
@@ -34,7 +32,6 @@ __all__ = [
     "AccessMatrix",
     "AnnotationInspector",
     "AttackSurface",
-    "AutoscalingEditor",
     "CommandExplorer",
     "DeletionSteps",
     "EscalationGraph",
@@ -45,7 +42,6 @@ __all__ = [
     "MatchTable",
     "MetadataView",
     "ObjectGraph",
-    "PolicyEditor",
     "PolicyGraph",
     "PracticeExam",
     "RaftVisualizer",
@@ -63,7 +59,6 @@ _EXPORTS = {
     "AccessMatrix": "k8scourse.widgets.access_matrix",
     "AnnotationInspector": "k8scourse.widgets.annotation_inspector",
     "AttackSurface": "k8scourse.widgets.attack_surface",
-    "AutoscalingEditor": "k8scourse.widgets.autoscaling_editor",
     "LivePicture": "k8scourse.widgets.live_picture",
     "CommandExplorer": "k8scourse.widgets.command_explorer",
     "DeletionSteps": "k8scourse.widgets.deletion_steps",
@@ -77,7 +72,6 @@ _EXPORTS = {
     "LayerStack": "k8scourse.widgets.layer_stack",
     "PolicyGraph": "k8scourse.widgets.policy_graph",
     "RoleGraph": "k8scourse.widgets.live_picture",
-    "PolicyEditor": "k8scourse.widgets.policy_editor",
     "PracticeExam": "k8scourse.widgets.task_workbench",
     "RaftVisualizer": "k8scourse.widgets.raft_visualizer",
     "ScalingTimeline": "k8scourse.widgets.scaling_timeline",

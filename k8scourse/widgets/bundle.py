@@ -20,7 +20,7 @@ def loader() -> str:
 def bundle_id() -> str:
     """Return the bundle's content hash for caching, or "" if there is no bundle.
 
-    Setting K8SCOURSE_NO_JS=1 in the kernel's environment disables the bundle, and widgets fall back to plain forms.
+    Setting K8SCOURSE_NO_JS=1 in the kernel's environment disables the bundle, and widgets fall back to static HTML.
     """
     return "" if os.environ.get("K8SCOURSE_NO_JS", "") in ("1", "true", "yes") else _source_hash()
 

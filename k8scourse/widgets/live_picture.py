@@ -11,23 +11,23 @@ from k8scourse.analysis.reasons.words import enumeration, word
 from k8scourse.kube.machinery.duration import SECOND, human_duration
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.drawing.markup import Html, element, fragment
 from k8scourse.views.live.details import details
 from k8scourse.views.live.drawing import Drawing, caption_html, still_html, to_text
 from k8scourse.views.live.metadata import MetadataStage
+from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
-from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since, writes_since
+from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
+    from k8scourse.cluster.base import BaseCluster
 
 MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
-_MAX_PREVIEW_STEPS = 500
 _NOTICEABLE_DELAY = 5 * SECOND
 _MS_PER_CHARACTER = 38
 _MIN_TEST_MS = 2500
@@ -66,7 +66,7 @@ class LivePicture(CourseWidget):
     present = traitlets.Dict().tag(sync=True)
     """The frame for the present state: its `scene` as HTML, and its `traffic`."""
     preview = traitlets.Dict().tag(sync=True)
-    """The `scene` and `caption` for a manifest that is not applied yet, or nothing."""
+    """The frame and the `caption` for a manifest that is not applied yet, or nothing."""
 
     def __init__(self, cluster: Cluster, *, has_history: bool = True, hides_causes: bool = False) -> None:
         self._stage = self._stage_type(hides_causes)
@@ -77,6 +77,7 @@ class LivePicture(CourseWidget):
         self._command_time: int | None = None
         self._trouble = ""
         self._has_looked = False
+        self._previewed: tuple[Preview, Message] | None = None
         super().__init__(cluster)
 
     def __repr__(self) -> str:
@@ -156,13 +157,20 @@ class LivePicture(CourseWidget):
         steps.append(self._numbered(self.present, verdict) | {"is_main": True})
         self.story = [*([] if interrupts else self.story), *steps][-MAX_STORY_LENGTH:]
 
-    def show_preview(self, path: str) -> None:
-        """Show what applying a manifest would change. The cluster itself does not change.
+    def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
+        """Show what applying a manifest would change in place of the present state.
 
         Args:
-            path: A file in the cluster's workspace, or "" to end the preview.
+            preview: The effect of the manifest, or None to end the preview.
+            is_outdated: Whether the manifest has been edited since, and cannot be applied now.
         """
-        self.preview = self._preview_of(path) if path and self._stage.has_preview else {}
+        if preview is None or not preview.edits or not self._stage.has_preview:
+            self._previewed = None
+            self.preview = {}
+            return
+        if self._previewed is None or self._previewed[0] is not preview:
+            self._previewed = preview, self._preview_frame(preview)
+        self.preview = {**self._previewed[1], "is_outdated": is_outdated}
 
     def describe(self) -> str:
         """Return the picture as plain text."""
@@ -175,7 +183,29 @@ class LivePicture(CourseWidget):
         return {"details": self._details}
 
     def _details(self, message: Message) -> Message:
-        return {"html": details(self.cluster, str(message["key"]), self._stage, self._scene)}
+        key = str(message["key"])
+        if not (message.get("is_preview") and self._previewed):
+            return {"html": details(self.cluster, key, self._stage, self._scene)}
+        fork = self._previewed[0].cluster
+        stage, scene, _ = self._preview_scene(fork)
+        return {"html": details(fork, key, stage, scene)}
+
+    def _preview_scene(self, fork: BaseCluster) -> tuple[Stage, Scene, list[str]]:
+        """Return a stage and its scene for a fork, and the keys of the cards about which it has news."""
+        stage = self._stage.fork()
+        keys = [key for news in stage.observe(fork) for key in news.keys]
+        return stage, stage.scene(stage.objects_of(fork), {}), keys
+
+    def _preview_frame(self, preview: Preview) -> Message:
+        fork = preview.cluster
+        stage, scene, affected = self._preview_scene(fork)
+        written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
+        traffic = self.present["traffic"] and traffic_at(fork, stage.objects_of(fork), fork.now)
+        return {
+            **self._frame(scene, traffic),
+            "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
+            "caption": caption_html(preview_caption(self.cluster, preview, self._scene, scene)),
+        }
 
     def _frames(self, steps: list[Step]) -> list[Message]:
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
@@ -229,28 +259,6 @@ class LivePicture(CourseWidget):
     def _frame(self, scene: Scene, traffic: Message | None) -> Message:
         html = Drawing(is_interactive=True).html(self._stage.with_room(scene))
         return {"scene": html, "traffic": traffic, "flows": [flow._asdict() for flow in scene.flows]}
-
-    def _preview_of(self, path: str) -> Message:
-        fork = self.cluster.fork()
-        fork.limit_steps(_MAX_PREVIEW_STEPS)
-        try:
-            if not fork.kubectl(["apply", "-f", path]).ok:
-                return {}  # The editor marks the error.
-        except StepLimitError:
-            return {}
-        writes = list(writes_since(fork, self.cluster.revision))
-        changes = []
-        for write in writes:
-            if not write.author:
-                kind, _, name = write.key.split("/", 2)
-                changes.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
-        if not changes:
-            return {}
-        stage = self._stage.fork()
-        affected = [key for news in stage.observe(fork) for key in news.keys]
-        scene = stage.scene(stage.objects_of(fork), {})
-        drawing = Drawing(is_interactive=True, previewed={*affected, *(write.key for write in writes)})
-        return {"scene": drawing.html(scene), "caption": caption_html(f"**Apply** would {enumeration(changes)}.")}
 
     def _heading(self) -> Html:
         """Return what stands above the scene. No object can record that the API server is down."""

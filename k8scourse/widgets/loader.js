@@ -1,4 +1,4 @@
-// Fetches the bundle once per page, or else shows a plain form.
+// Fetches the bundle once per page, or else shows the static HTML.
 const bundles = (globalThis.k8scourseBundles ??= {});
 const requests = (globalThis.k8scourseRequests ??= {});
 
@@ -50,21 +50,6 @@ async function load(model) {
 function plain(model, el) {
   const picture = document.createElement("div");
   const draw = () => (picture.innerHTML = model.get("html"));
-  if (model.get("_renderer") === "editor") {
-    const label = document.createElement("label");
-    const area = document.createElement("textarea");
-    Object.assign(area, { value: model.get("text"), rows: 16, cols: 80, spellcheck: false });
-    area.style.display = "block";
-    area.onchange = () => {
-      model.set("text", area.value);
-      model.save_changes();
-    };
-    label.append(`Manifest ${model.get("path")}`, area);
-    const apply = document.createElement("button");
-    apply.textContent = "Apply";
-    apply.onclick = () => model.send({ kind: "apply", text: area.value });
-    el.append(label, apply);
-  }
   el.append(picture);
   model.on("change:html", draw);
   draw();

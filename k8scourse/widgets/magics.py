@@ -6,6 +6,7 @@ ID. A cell that it runs shows only a card that opens one. In other applications,
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from IPython.core.error import UsageError
@@ -15,12 +16,9 @@ from IPython.display import display
 from k8scourse.api import Cluster
 from k8scourse.course.learner.magics import CourseMagics, register_course_magics
 from k8scourse.course.learner.task_card import TaskCard
-from k8scourse.session.session import note
 
 if TYPE_CHECKING:
     from k8scourse.widgets.workbench import BaseWorkbench
-
-_LESSON_NOTE = "The lesson's cells use this cluster too.\nIt starts anew when you open the lesson; its files are kept."
 
 
 @magics_class
@@ -33,12 +31,23 @@ class WorkbenchMagics(Magics):
         self._course = course
         self._docked: dict[str, BaseWorkbench] = {}
         shell.events.register("post_run_cell", self._follow_cell)
+        shell.magics_manager.registry["ClusterMagics"].editor_handlers["draft"] = self._check_draft
 
     def _follow_cell(self, _result: object) -> None:
         """Play each cell by itself and at once, even if others are already waiting."""
         if (workbench := self._docked.get("")) is not None:
             with workbench.cluster.view.lock:
+                workbench.end_preview()
                 workbench.panels.update(workbench.cluster)
+
+    def _check_draft(self, cluster: Cluster, request: Mapping[str, Any]) -> dict[str, Any]:
+        """Preview a manifest cell in the lesson's picture."""
+        workbench = self._docked.get("")
+        if workbench is None or workbench.cluster is not cluster:
+            from k8scourse.views.language_service import lint
+
+            return lint(cluster, request)
+        return workbench.preview(request["path"], request["text"])
 
     @line_magic
     def task(self, line: str) -> None:
@@ -81,7 +90,6 @@ class WorkbenchMagics(Magics):
         else:
             lesson = self._ipython.magics_manager.registry["ClusterMagics"]
             workbench = Workbench(cluster, panels=lesson.panels, hides_causes=lesson.hides_causes)
-            workbench.recording.session.print(note(_LESSON_NOTE))
         if previous is not None and previous is not workbench:
             previous.close()
         self._docked[name] = workbench

@@ -1,154 +1,85 @@
-"""The manifest editor. Each change is previewed on a fork, and Apply writes to the cluster."""
+"""The editor of tasks and milestones, for a manifest of your own."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
 
-import traitlets
-
-from k8scourse.analysis.manifests import dry_run as verdicts
-from k8scourse.kube.machinery.status import ApiError
-from k8scourse.kube.machinery.yaml import ManifestError
-from k8scourse.views import language_service
+from k8scourse.api import Cluster
+from k8scourse.kube.kubectl.output import Output
+from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import element
-from k8scourse.views.manifests import verdict as verdict_view
-from k8scourse.widgets.base import CourseWidget, Message
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
-
-MAX_UNDOS = 20
-"""The number of applies that can be undone. Each one retains a fork of the cluster."""
+from k8scourse.widgets.base import Message
+from k8scourse.widgets.panels import PANELS_FOR_KIND
+from k8scourse.widgets.workbench import Workbench
 
 
-class ManifestEditor(CourseWidget):
-    """An editor for one manifest, bound to a cluster.
+class ManifestEditor(Workbench):
+    """Edits a manifest with completion and marks, beside a picture that previews what Apply would do while you type.
 
-    `text` is the current manifest and `verdict` is the predicted result of applying it. The frontend tags each
-    version of the text with a request ID (`asked`) and discards results with a stale ID.
+    It is the editor of the course's tasks. A preview runs on a fork, and only Apply changes the cluster. Edits are
+    saved to the cluster's workspace; pass `cluster.fork()` to leave the file and the cluster as they are.
 
-    >>> ManifestEditor("kind: Pod", cluster=Cluster(), path="pod.yaml")
-    <ManifestEditor pod.yaml, 1 line>
+    Args:
+        cluster: The cluster to apply the manifest to.
+        path: A file in the cluster's workspace. A missing file is created when it is first edited.
+        panels: The titles of the pictures, such as `["Storage", "Cluster"]`. By default, they fit the file's kinds.
+
+    Raises:
+        ValueError: If there is no picture with one of the titles.
+
+    Example:
+        >>> cluster = Cluster()
+        >>> for app in ("web", "api", "db"):
+        ...     _ = cluster.kubectl(f"run {app} --image=nginx --labels=app={app}")
+        >>> cluster.workspace.write_text("policy.yaml", '''apiVersion: networking.k8s.io/v1
+        ... kind: NetworkPolicy
+        ... metadata:
+        ...   name: allow-api-to-db
+        ... spec:
+        ...   podSelector:
+        ...     matchLabels:
+        ...       app: db
+        ...   ingress:
+        ...     - from:
+        ...         - podSelector:
+        ...             matchLabels:
+        ...               app: api
+        ... ''')
+        >>> ManifestEditor(cluster, "policy.yaml")
+        <ManifestEditor policy.yaml, 13 lines>
     """
 
-    _renderer = traitlets.Unicode("editor").tag(sync=True)
-    language = traitlets.Unicode("yaml").tag(sync=True)
-    """The language for syntax highlighting and labels: yaml or dockerfile."""
-    path = traitlets.Unicode("manifest.yaml").tag(sync=True)
-    text = traitlets.Unicode("").tag(sync=True, echo_update=False)
-    asked = traitlets.Unicode("").tag(sync=True, echo_update=False)
-    verdict = traitlets.Dict().tag(sync=True)
-    can_undo = traitlets.Bool(False).tag(sync=True)
-    _input_errors: tuple[type[Exception], ...] = (ApiError, ManifestError)
-    """The exceptions that `_apply_text` raises for invalid input."""
-
-    def __init__(self, text: str | None = None, *, cluster: Cluster, path: str | Path = "manifest.yaml") -> None:
-        """Create the editor.
-
-        Args:
-            text: The initial manifest. If None, it is read from `path`.
-            cluster: The cluster to apply the manifest to.
-            path: The manifest's file name, used in messages. The file is never written.
-
-        Raises:
-            OSError: If `text` is None and the file cannot be read.
-        """
-        if text is None:
-            text = cluster.workspace.read_text(Path(path).as_posix())
-        self._undo_stack: list[Cluster] = []
-        self._note = ("", "")
-        self._evaluated = ("", "")
-        self._last_apply: tuple[str, tuple[int, int], Cluster] | None = None
-        super().__init__(cluster, text=text, path=Path(path).name)
-        self.observe(self._on_text_change, names=["text", "asked"])
+    def __init__(self, cluster: Cluster, path: str = "manifest.yaml", *, panels: Sequence[str] = ()) -> None:
+        self.path = path
+        text = cluster.workspace.read_text(path) if cluster.workspace.kind(path) == "file" else ""
+        fitting = [title for kind, titles in PANELS_FOR_KIND.items() if f"kind: {kind}" in text for title in titles]
+        super().__init__(cluster, path, panels=panels or list(dict.fromkeys([*fitting, "Cluster"])))
 
     def __repr__(self) -> str:
-        count = len(self.text.splitlines())
-        return f"<{type(self).__name__} {self.path}, {count} {'line' if count == 1 else 'lines'}>"
+        return f"<ManifestEditor {self.path}, {pluralize(len(self.text.splitlines()), 'line')}>"
 
-    def refresh(self) -> None:
-        self._evaluated = (self.text, self.asked)
-        preview, html = self._evaluate(self._cluster_before_apply())
-        with self.hold_sync():
-            self.html = (self._note[1] if self._note[0] == self.text else "") + html
-            self.verdict = {**preview, "asked": self.asked}
+    @property
+    def text(self) -> str:
+        """The manifest, as it is saved. Assigning to it edits the file."""
+        return self.recording.session.files.texts()[self.path]
 
-    def _evaluate(self, before: Cluster | None) -> tuple[Message, str]:
-        """Return the preview as data and HTML. If *before* is given, report the changes applied since then."""
-        if before is None:
-            preview = verdicts.check_manifest(self.cluster, self.text, self.path)
-        else:
-            preview = verdicts.apply_report(before, self.cluster, self.text)
-        return preview, verdict_view.to_html(preview)
+    @text.setter
+    def text(self, text: str) -> None:
+        self.recording.write(self.path, text)
 
-    def _cluster_before_apply(self) -> Cluster | None:
-        """Return the cluster as it was before the last apply, or None if the text or cluster has since changed."""
-        state = (self.text, (self.cluster.revision, self.cluster.now))
-        return self._last_apply[2] if self._last_apply is not None and self._last_apply[:2] == state else None
+    def apply(self) -> Output:
+        """Do what the Apply button does.
 
-    def describe(self) -> str:
-        """Return the preview as plain text."""
-        return verdict_view.to_text(self.verdict)
+        Returns:
+            What `kubectl apply` printed, and its exit code.
+        """
+        return self.recording.run(self._file_command(self.path)[1])
+
+    def describe_state(self, known: Mapping[str, object]) -> Message:
+        return {**super().describe_state(known), "has_small_terminal": True}
 
     def static_html(self) -> str:
-        return element("pre", element("code", self.text)) + self.html
+        return element("pre", element("code", self.text)) + super().static_html()
 
-    def message_handlers(self) -> dict[str, Callable[[Message], Message | None]]:
-        return {"apply": self._apply, "undo": self._undo, "complete": self._complete, "help": self._help}
-
-    def apply(self) -> None:
-        """Apply the manifest to the cluster.
-
-        Raises:
-            ApiError: If the API server rejects an object.
-            ManifestError: If the manifest cannot be parsed.
-        """
-        self._write(self.text)
-
-    def undo(self) -> None:
-        """Restore the cluster, including its clock, to the state before the last apply."""
-        self._last_apply = None
-        if self._undo_stack:
-            self.cluster.restore(self._undo_stack.pop())
-            self.can_undo = bool(self._undo_stack)
-
-    def _write(self, text: str) -> None:
-        before = self.cluster.fork()
-        self._apply_text(text)
-        self._undo_stack = [*self._undo_stack, before][-MAX_UNDOS:]
-        self.can_undo = True
-        self._last_apply = (text, (self.cluster.revision, self.cluster.now), before)
-
-    def _apply_text(self, text: str) -> None:
-        self.cluster.apply(text, source=self.path)
-
-    def _on_text_change(self, _change: Any) -> None:
-        if (self.text, self.asked) != self._evaluated:
-            self.refresh()
-
-    def _apply(self, message: Message) -> None:
-        """Apply the text in the message, because the `text` trait may not have been synced yet."""
-        text = str(message.get("text", self.text))
-        try:
-            self._write(text)
-        except self._input_errors:
-            self._show_note(text, "Not applied. See the errors below.")
-        else:
-            self._show_note(text, "")
-
-    def _undo(self, _message: Message) -> None:
-        self.undo()
-        self._show_note(self.text, "Restored the cluster to its state before the last apply.")
-
-    def _show_note(self, text: str, note: str) -> None:
-        """Show *note* above the preview while the editor contains *text*."""
-        self._note = (text, element("p", note) if note else "")
-        self._rendered_state = None
-
-    def _complete(self, message: Message) -> Message:
-        return language_service.complete(self.cluster, {**message, "language": self.language})
-
-    def _help(self, message: Message) -> Message:
-        return language_service.describe(self.cluster, {**message, "language": self.language})
+    def _edited_file(self) -> tuple[str, str] | None:
+        return super()._edited_file() or (self.path, self.text)

@@ -9,17 +9,33 @@ from typing import TYPE_CHECKING
 import traitlets
 
 from k8scourse import widgets
+from k8scourse.cluster.origins import Reference
+from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
+from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.machinery.status import ApiError
-from k8scourse.views.drawing.markup import element
+from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
+from k8scourse.views.drawing.markup import Html, element
+from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.live_picture import LivePicture, unstored_state
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
+    from k8scourse.cluster.base import BaseCluster
 
 Panel = Callable[["Cluster"], CourseWidget]
 """Creates the picture for a cluster."""
+
+PANELS_FOR_KIND: Mapping[str, tuple[str, ...]] = {
+    "NetworkPolicy": ("Connections",),
+    **dict.fromkeys(("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"), ("Roles", "Permissions")),
+    **dict.fromkeys(("PersistentVolume", "PersistentVolumeClaim", "StorageClass"), ("Storage",)),
+    "HTTPRoute": ("Traffic",),
+    **dict.fromkeys(SCALERS, ("Scaling",)),
+}
+"""The titles of the pictures that show what an object of a kind does."""
 
 
 class Placeholder(CourseWidget):
@@ -35,41 +51,156 @@ class Placeholder(CourseWidget):
         pass
 
 
-class PanelTabs:
-    """The selected one of several pictures. It is updated on request, so that drawing never delays a command."""
+class _PreviewCard(CourseWidget):
+    """Stands in for a chart or a table while a manifest is being edited."""
 
-    def __init__(self, panels: Mapping[str, Panel]) -> None:
+    _renderer = traitlets.Unicode("view").tag(sync=True)
+    title = traitlets.Unicode("Preview").tag(sync=True)
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.content = Html()
+        super().__init__(cluster)
+        self.stop_updates()
+
+    def refresh(self) -> None:
+        pass
+
+    def show(self, caption: str, *, is_outdated: bool) -> None:
+        """Show `content` below a caption."""
+        heading = element("p", element("b", "Preview"), caption, class_="k8s-preview-caption", role="status")
+        self.html = element("div", heading, self.content, class_="k8s-preview", data_outdated=str(is_outdated).lower())
+
+
+class PanelTabs:
+    """The selected one of several pictures. It is updated on request, so that drawing never delays a command.
+
+    Args:
+        panels: The pictures by title.
+        hides_causes: Whether the learner is to find a fault, which a preview must not name.
+        load: The requests with which an autoscaler is previewed.
+
+    Attributes:
+        draft: The manifest that is being edited, whose effect the picture previews.
+    """
+
+    def __init__(
+        self, panels: Mapping[str, Panel], *, hides_causes: bool = False, load: Arrivals | None = None
+    ) -> None:
         self._panels = panels
+        self._hides_causes = hides_causes
+        self._load = load
         self._selected = next(iter(panels), "")
+        self._is_chosen = False
         self._drawn: object = None
         self._subject: object = None
-        self.draft: tuple[str, str] = ("", "")
-        """The path and the text of the manifest that is being edited, for the preview."""
+        self._previewed: object = None
+        self._card: _PreviewCard | None = None
+        self._card_title = ""
+        self._forecast_for: Preview | None = None
+        self.previewer = Previewer(hides_causes=hides_causes)
+        self.draft: Draft | None = None
         self.widget: CourseWidget | None = None
+
+    @property
+    def shown(self) -> CourseWidget | None:
+        """The widget that is on the screen."""
+        return self._card if self._card_title else self.widget
 
     def describe(self) -> Message:
         """Return the titles, the selected one, and the model ID of its widget."""
-        return {"titles": list(self._panels), "selected": self._selected, "id": self.widget and self.widget.model_id}
+        selected = self._card_title or self._selected
+        return {"titles": list(self._panels), "selected": selected, "id": self.shown and self.shown.model_id}
 
     def is_stale(self, cluster: Cluster) -> bool:
-        """Return whether the cluster has changed since the picture was drawn."""
-        return bool(self._panels) and self._drawn != (_state(cluster), self.draft)
+        """Return whether the cluster or the draft has changed since the picture was drawn, or a forecast is due."""
+        is_current = (self._drawn, self._previewed) == (_state(cluster), self.draft) and not self._awaits_forecast
+        return bool(self._panels) and not is_current
 
     def select(self, title: str, cluster: Cluster) -> None:
-        """Show another picture."""
-        if title in self._panels and title != self._selected:
+        """Show another picture. Until the next command, a preview does not change to one that fits it better."""
+        if title not in self._panels:
+            return
+        self._is_chosen = self.draft is not None
+        if title != self._selected:
             self._selected = title
             self.close()
-            self.update(cluster)
+        self.update_preview(cluster)
 
     def update(self, cluster: Cluster) -> None:
-        """Draw the present state."""
-        if not self.is_stale(cluster):
+        """Draw the present state and the preview. A forecast takes longer, and follows with the next call."""
+        if self._awaits_forecast and self._previewed == self.draft:
+            self._draw_forecast(cluster)
+        if self.is_stale(cluster):
+            self.update_preview(cluster)
+
+    def update_preview(self, cluster: Cluster) -> None:
+        """Do the same as `update`, but leave any forecast for later."""
+        self.previewer.update(cluster, self.draft)
+        if not self._panels:
             return
+        preview = self.previewer.preview
+        self._is_chosen &= self.draft is not None
+        title = self._fitting_title(preview) if preview and not self._is_chosen else self._selected
+        # The picture of the present stays behind a card, so that it can play what Apply does.
+        self._card_title = title if preview and self._has_card(title, preview) else ""
+        if title != self._selected and not self._card_title:
+            self._selected = title
+            self.close()
+        if self._drawn != _state(cluster):
+            self._draw(cluster)
+        if isinstance(self.widget, LivePicture):
+            self.widget.show_preview(None if self._card_title else preview, is_outdated=self.previewer.is_outdated)
+        if preview and self._card_title:
+            self._draw_card(cluster, preview)
+        self._previewed = self.draft
+
+    def _fitting_title(self, preview: Preview) -> str:
+        """Return the picture that shows the effect of the edited kinds, preferring the selected one."""
+        titles = []
+        for write in preview.edits if self._selected in PANELS else ():
+            titles += [title for title in PANELS_FOR_KIND.get(write.key.partition("/")[0], ()) if title in self._panels]
+        # A forecast for an example load must not take the place of the picture by itself.
+        if self._hides_causes or not (self._load or describes_load(preview.text)):
+            titles = [title for title in titles if title != "Scaling"]
+        return titles[0] if titles and self._selected not in titles else self._selected
+
+    def _has_card(self, title: str, preview: Preview) -> bool:
+        if title == "Scaling":
+            return _scaler_of(preview) is not None and not self._hides_causes
+        return title == "Permissions" and bool(preview.edits)
+
+    @property
+    def _awaits_forecast(self) -> bool:
+        return self._card_title == "Scaling" and self._forecast_for is not self.previewer.preview
+
+    def _draw_card(self, cluster: Cluster, preview: Preview) -> None:
+        self._card = self._card or _PreviewCard(cluster)
+        if self._card_title == "Permissions":
+            self._card.content = _permissions_html(preview.cluster)
+            self._forecast_for = None
+            caption = "Who could do what after Apply."
+        elif self._awaits_forecast:
+            if self._forecast_for is None:
+                self._card.content = Html()
+            caption = "Calculating the forecast…"
+        else:
+            caption = "A day with this autoscaler."
+        if self.previewer.is_outdated:
+            caption = "This is the last version that could be applied."
+        self._card.show(caption, is_outdated=self.previewer.is_outdated or self._awaits_forecast)
+
+    def _draw_forecast(self, cluster: Cluster) -> None:
+        preview = self._forecast_for = self.previewer.preview
+        if preview and self._card and (scaler := _scaler_of(preview)):
+            self._card.content = forecast_html(cluster, preview.cluster, scaler, preview.text, self._load)
+            self._draw_card(cluster, preview)
+
+    def _draw(self, cluster: Cluster) -> None:
         # Some pictures are about a particular object or namespace, and follow the learner to another one.
         subject = cluster, _SUBJECTS[self._selected](cluster) if self._selected in _SUBJECTS else None
-        if subject != self._subject or isinstance(self.widget, Placeholder):
-            self.close()
+        if self.widget is not None and (subject != self._subject or isinstance(self.widget, Placeholder)):
+            self.widget.close()
+            self.widget = None
         self._subject = subject
         try:
             if self.widget is None:
@@ -80,15 +211,15 @@ class PanelTabs:
             self.close()
             self.widget = Placeholder(cluster, f"The picture cannot be drawn now: {error}")
         self.widget.stop_updates()
-        if isinstance(self.widget, LivePicture):
-            self.widget.show_preview(self.draft[0])
-        self._drawn = _state(cluster), self.draft
+        self._drawn = _state(cluster)
 
     def close(self) -> None:
-        """Close the widget."""
-        if self.widget is not None:
-            self.widget.close()
+        """Close the widgets."""
+        for widget in filter(None, (self.widget, self._card)):
+            widget.close()
         self.widget = None
+        self._card = None
+        self._forecast_for = None
         self._drawn = None
 
 
@@ -96,7 +227,11 @@ def _state(cluster: Cluster) -> object:
     return cluster, cluster.revision, unstored_state(cluster), cluster.view.visitors and cluster.now
 
 
-def _namespace_of_last_binding(cluster: Cluster) -> str | None:
+def _scaler_of(preview: Preview) -> Reference | None:
+    return next((reference for reference in preview.objects if reference[0] in SCALERS), None)
+
+
+def _namespace_of_last_binding(cluster: BaseCluster) -> str | None:
     bindings = cluster.view.informers.list("rolebindings.rbac.authorization.k8s.io")
     own = [binding["metadata"] for binding in bindings if not is_system(binding)]
     return max(own, key=lambda metadata: int(metadata["resourceVersion"]))["namespace"] if own else None
@@ -136,6 +271,18 @@ def _permissions(cluster: Cluster) -> CourseWidget:
         return matrix
     matrix.close()
     return Placeholder(cluster, "Once you bind a role, this table shows who may do what.")
+
+
+def _permissions_html(cluster: BaseCluster) -> Html:
+    from k8scourse.views import access
+    from k8scourse.views.access import matrix_table
+
+    namespace = _namespace_of_last_binding(cluster) or ""
+    matrix = access.matrix(cluster, namespace=namespace)
+    if not matrix.subjects:
+        return element("p", "Nobody would be bound to a role.")
+    everyone = access.matrix(cluster, f"group {AUTHENTICATED_GROUP}", namespace=namespace)
+    return Html(matrix_table.to_html(matrix, matrix_table.select_rows(matrix, everyone, who="", resources="")))
 
 
 def _scaling(cluster: Cluster) -> CourseWidget:

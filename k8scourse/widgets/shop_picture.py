@@ -14,6 +14,7 @@ from k8scourse.course.checking.starting_state import deployed_state
 from k8scourse.course.tasks.model import Task
 from k8scourse.simulation.engine import gc_paused
 from k8scourse.views.drawing.markup import Html, element
+from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import News, Scene
 from k8scourse.views.live.shop import ShopStage
 from k8scourse.views.live.traffic import traffic_at
@@ -139,7 +140,7 @@ class FinalePicture(ShopPicture):
             self._scene = scenes[-1]
         return steps
 
-    def show_preview(self, path: str) -> None:
+    def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
         pass  # The report stays in view while the learner improves a file.
 
     def _scene_at(self, moment: Moment) -> Scene:

@@ -19,8 +19,10 @@ from k8scourse.course.learner.goals import GoalView, goals_of, problems_of, summ
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
-from k8scourse.course.tasks.model import Task
+from k8scourse.course.tasks.model import Task, TaskInstance
 from k8scourse.course.tasks.project import EARLIER
+from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
+from k8scourse.kube.machinery.duration import MINUTE, parse_duration
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import note
@@ -28,7 +30,7 @@ from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.live.scene import News
 from k8scourse.widgets.base import Message
 from k8scourse.widgets.live_picture import LivePicture
-from k8scourse.widgets.panels import PANELS, LivePanel
+from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, LivePanel
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
 if TYPE_CHECKING:
@@ -44,17 +46,6 @@ _TERMINAL_CHECK_SECONDS = 1.0
 """After this time, `course check` returns the prompt and leaves the remaining steps to the background."""
 
 _MILESTONE_SUBJECT = "Only your files count. A goal with a dashed circle waits for the others."
-
-_PANEL_FOR_KIND = {
-    "NetworkPolicy": "Connections",
-    "RoleBinding": "Permissions",
-    "permissions": "Permissions",
-    "PersistentVolume": "Storage",
-    "StorageClass": "Storage",
-    "HTTPRoute": "Traffic",
-    "ScaledObject": "Scaling",
-    "HorizontalPodAutoscaler": "Scaling",
-}
 
 
 class TaskWorkbench(BaseWorkbench):
@@ -108,7 +99,8 @@ class TaskWorkbench(BaseWorkbench):
             if isinstance(panel, LivePanel):
                 # The commands that set the task up are not the learner's, and may plant its fault.
                 panels[title] = replace(panel, has_history=False, hides_causes=hides_causes)
-        super().__init__(attempt, panels, attempt.key)
+        self._load = _load_of(attempt.instance)
+        super().__init__(attempt, panels, attempt.key, hides_causes=hides_causes)
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self.attempt.key}>"
@@ -157,6 +149,14 @@ class TaskWorkbench(BaseWorkbench):
             return label, shlex.join(["kubectl", "apply", "-f", f"{self.attempt.session.relative_path(folder)}/"])
         return label, command
 
+    def _companions(self, path: str) -> tuple[str, ...]:
+        folder = posixpath.dirname(path)
+        if not (self.attempt.task.project and folder):
+            return ()
+        files = sorted(self.attempt.session.files.texts().items())
+        others = [(name, text) for name, text in files if name != path and posixpath.dirname(name) == folder]
+        return tuple(text for name, text in others if name.endswith((".yaml", ".yml")))
+
     def _panel_titles(self) -> list[str]:
         task = self.attempt.task
         if "panels" in task.raw:
@@ -169,14 +169,17 @@ class TaskWorkbench(BaseWorkbench):
             return ["Raft"] if view.consensus else []
         if any(path.endswith("Dockerfile") for path in self.attempt.session.files.texts()):
             return ["Layers", "Cluster"]
-        titles = [*dict.fromkeys(title for word, title in _PANEL_FOR_KIND.items() if task.mentions(word)), "Cluster"]
+        kinds = [
+            kind for kind in PANELS_FOR_KIND if task.mentions(kind) or (kind == "Role" and task.mentions("permissions"))
+        ]
+        titles = [*dict.fromkeys(title for kind in kinds for title in PANELS_FOR_KIND[kind]), "Cluster"]
         # The chart is empty until the autoscaler has decided something.
         titles.sort(key=lambda title: title == "Scaling")
         if task.id.startswith("annotations/") and not self.attempt.instance.is_diagnosis:
             titles.insert(0, "Metadata")
         # The picture of roles would show where a chain is broken.
-        if "Permissions" in titles and not self.attempt.instance.is_diagnosis:
-            titles.insert(titles.index("Permissions"), "Roles")
+        if "Roles" in titles and self.attempt.instance.is_diagnosis:
+            titles.remove("Roles")
         return titles
 
     # Checks
@@ -191,7 +194,7 @@ class TaskWorkbench(BaseWorkbench):
         if not self._is_live:
             is_wanted = self._finale is not None or self._checked_work == self._work_signature()
             return self._live_check is not None and is_wanted
-        if attempt.task.project and self._draft()[0]:
+        if attempt.task.project and self._draft():
             # Only files count, but a milestone that is solved before Apply would end without anything to see.
             return self._live_check is not None and self._checked_work == self._work_signature()
         if self._live_check is not None or self._checked_work != self._work_signature():
@@ -421,6 +424,16 @@ def _goal_message(goal: GoalView) -> Message:
     if (diagnosis := goal.diagnosis) is not None:
         message["diagnosis"] = {**vars(diagnosis), "place": diagnosis.place, "advice": diagnosis.advice}
     return message
+
+
+def _load_of(instance: TaskInstance) -> Arrivals | None:
+    """Return the load that a goal sends to the workload, unless that goal is hidden from the learner."""
+    for goal in instance.goals:
+        match [step.value for step in goal.do]:
+            case [{"generate_load": {"rate": str(rate)}}, {"run": str(duration)}] if not goal.is_hidden:
+                hours, minutes = divmod(parse_duration(duration) // MINUTE, 60)
+                return read_arrivals(f"{rate}, {hours:02}:{minutes:02} 0/s")
+    return None
 
 
 def _finale_of(task: Task) -> Finale | None:

@@ -12,12 +12,14 @@ import traitlets
 
 from k8scourse.analysis.clock import format_elapsed
 from k8scourse.api import Cluster
+from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import Recording, Sandbox
 from k8scourse.session.session import note
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.drafts import Draft
 from k8scourse.widgets.panels import PANELS, Panel, PanelTabs, find_panel
 
 MAX_LISTED_FILES = 200
@@ -39,15 +41,20 @@ class BaseWorkbench(CourseWidget):
         recording: What to show.
         panels: The pictures of the cluster, by title.
         storage_key: Identifies the workbench in the browser, which keeps text that the kernel has not received yet.
+        hides_causes: Whether the learner is to find a fault, which marks and previews must not name.
     """
 
     _renderer = traitlets.Unicode("workbench").tag(sync=True)
     initial = traitlets.Dict().tag(sync=True)
     """The state at creation, from which a view can be drawn without a request."""
 
-    def __init__(self, recording: Recording, panels: Mapping[str, Panel], storage_key: str) -> None:
+    def __init__(
+        self, recording: Recording, panels: Mapping[str, Panel], storage_key: str, *, hides_causes: bool = False
+    ) -> None:
         self.recording = recording
-        self.panels = PanelTabs(panels)
+        self._typed: tuple[str, str] | None = None
+        self.panels = PanelTabs(panels, hides_causes=hides_causes, load=self._load)
+        self.panels.draft = self._draft()
         self.panels.update(recording.cluster)
         initial = {**self.describe_state({}), "storage_key": storage_key, "has_terminal": self._has_terminal}
         super().__init__(None, initial=initial, html=self.static_html())
@@ -103,9 +110,26 @@ class BaseWorkbench(CourseWidget):
             state["screen"] = {"text": session.scrollback, "history": recording.journal.history}
         return state
 
+    def preview(self, path: str, text: str) -> Message:
+        """Show in the picture what applying *text* as the file *path* would do, until the next command.
+
+        Returns:
+            The `diagnostics` for the text.
+        """
+        self._typed = path, text
+        self.panels.draft = self._draft()
+        self.panels.update_preview(self.cluster)
+        return {"diagnostics": self.panels.previewer.diagnostics}
+
+    def end_preview(self) -> None:
+        """Forget the text that was passed to `preview`."""
+        self._typed = None
+        self.panels.draft = self._draft()
+
     # What subclasses may change
 
     _has_terminal = True
+    _load: Arrivals | None = None
 
     def _is_paused_by_default(self) -> bool:
         """Return whether the clock stands still if the user has not chosen."""
@@ -115,7 +139,8 @@ class BaseWorkbench(CourseWidget):
         """Return the handlers of the requests that are answered with the state."""
         return {
             "state": lambda _: None,
-            "act": lambda message: {"output": self.recording.do(Action.from_json(message["action"]))},
+            "act": self._act,
+            "draft": self._check_draft,
             "tick": self._tick,
             "complete_command": self._complete_command,
             "undo": self._undo,
@@ -135,6 +160,18 @@ class BaseWorkbench(CourseWidget):
     @property
     def _is_paused(self) -> bool:
         return bool(self.recording.journal.settings.get("paused", self._is_paused_by_default()))
+
+    def _act(self, message: Message) -> Message:
+        self._typed = None
+        return {"output": self.recording.do(Action.from_json(message["action"]))}
+
+    def _check_draft(self, message: Message) -> Message:
+        path, text = str(message["path"]), str(message["text"])
+        saved = self.recording.session.files.texts().get(path)
+        edited = self._edited_file()
+        if text != saved or (edited is not None and edited[0] == path):
+            return self.preview(path, text)
+        return self._ask_language_service("lint", message)
 
     def _tick(self, _message: Message) -> Message | None:
         return None if self._is_paused else {"output": self.recording.do(Action("wait", seconds=1))}
@@ -171,21 +208,30 @@ class BaseWorkbench(CourseWidget):
         return {"start": completion.start, "options": list(completion.candidates)}
 
     def _undo(self, _message: Message) -> None:
+        self.end_preview()
         title = self.recording.undo_title
         if self.recording.undo():
             self.recording.session.print(note(f"Undone: {title}"))
 
     def _start_over(self, _message: Message) -> None:
+        self.end_preview()
         self.recording.start_over()
         self.recording.session.print(note("You have started over. Undo brings your work back."))
 
-    def _draft(self) -> tuple[str, str]:
-        """Return the path and the text of a manifest that was edited after the last command, or empty strings."""
-        session = self.recording.session
-        action = next((action for action in reversed(session.actions) if action.kind != "wait"), None)
-        if action is not None and action.kind == "write" and session.file_command(action.target)[0] == "Apply":
-            return action.target, action.text
-        return "", ""
+    def _edited_file(self) -> tuple[str, str] | None:
+        """Return the path and the text of the file that was edited after the last command."""
+        action = next((action for action in reversed(self.recording.session.actions) if action.kind != "wait"), None)
+        return self._typed or ((action.target, action.text) if action and action.kind == "write" else None)
+
+    def _draft(self) -> Draft | None:
+        edited = self._edited_file()
+        if edited is None or self.recording.session.file_command(edited[0])[0] != "Apply":
+            return None
+        return Draft(*edited, self._companions(edited[0]))
+
+    def _companions(self, path: str) -> tuple[str, ...]:
+        """Return the content of the other files that the Apply button of a file applies."""
+        return ()
 
     def _file_command(self, path: str) -> tuple[str, str]:
         """Return the label and the command line of the editor's button."""
@@ -238,7 +284,7 @@ class Workbench(BaseWorkbench):
         if not PANELS.keys() >= set(panels):
             raise ValueError(f"panels must be a list of {', '.join(PANELS)}, got {panels!r}")
         pictures = {title: find_panel(title, hides_causes=hides_causes) for title in panels or self._panel_titles}
-        super().__init__(Sandbox(cluster, files), pictures, _version((files, task)))
+        super().__init__(Sandbox(cluster, files), pictures, _version((files, task)), hides_causes=hides_causes)
 
     def __repr__(self) -> str:
         return f"<{' '.join([type(self).__name__, *self._paths])}>"

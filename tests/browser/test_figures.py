@@ -35,22 +35,9 @@ def test_raft_plays_rewinds_and_accepts_faults(run_notebook):
     root.page.emulate_media(reduced_motion="null")
 
 
-def test_policy_arrows_and_lines_highlight_each_other(run_notebook):
-    root = rendered(run_notebook([example("PolicyEditor")]))
-    root.get_by_role("button", name="web → db, 80/TCP: blocked").press("Enter")
-    expect(root.locator(".k8s-deciding-line").last).to_contain_text("app: api")
-    assert_accessible(root)
-    root.locator(".cm-line", has_text="app: api").click()
-    expect(root.locator(".k8s-highlight[data-source='client default/api']")).to_have_count(1)
-    for key in ("End", "Backspace", "Backspace", "Backspace", *"web"):
-        root.page.keyboard.press(key)
-    expect(root.get_by_role("button", name="web → db, 80/TCP: allowed")).to_be_attached()
-    root.page.keyboard.insert_text(": : x")
-    expect(root.locator(".k8s-stale .k8s-arrow")).to_have_count(15)
-
-
 def test_scaling_chart_explains_steps_and_keeps_its_zoom_across_edits(run_notebook):
-    root = rendered(run_notebook([example("AutoscalingEditor")]))
+    setup = example("ScalingTimeline").partition("for messages")[0].replace("ScalingTimeline", "ManifestEditor")
+    root = rendered(run_notebook([setup + 'ManifestEditor(cluster, "scaler.yaml")']))
     replicas = root.get_by_role("img", name="Replicas")
     replicas.click()
     expect(root.locator(".k8s-detail")).to_contain_text("/ 10 per Pod")

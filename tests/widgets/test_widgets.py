@@ -7,8 +7,7 @@ from typing import Any
 
 import pytest
 
-from k8scourse.api import Cluster
-from k8scourse.kube.machinery.status import ApiError
+from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.widgets import (
     LivePicture,
     ManifestEditor,
@@ -29,12 +28,12 @@ spec:
 
 @pytest.fixture
 def cluster() -> Cluster:
-    return Cluster(nodes=2)
+    return Cluster(nodes=2, workspace=MemoryWorkspace({"gpu-pod.yaml": POD}))
 
 
 @pytest.fixture
 def editor(cluster: Cluster) -> Iterator[ManifestEditor]:
-    editor = ManifestEditor(POD, cluster=cluster, path="gpu-pod.yaml")
+    editor = ManifestEditor(cluster, "gpu-pod.yaml")
     yield editor
     editor.close()
 
@@ -58,65 +57,7 @@ def test_a_page_without_kernel_gets_text_and_html(editor: ManifestEditor) -> Non
     form = editor._repr_mimebundle_()
     assert form is not None
     assert form[0]["text/plain"] == repr(editor)
-    assert "kind: Pod" in form[0]["text/html"] and "Accepted" in form[0]["text/html"]
-
-
-def test_a_verdict_carries_the_number_of_the_text_that_it_judges(editor: ManifestEditor) -> None:
-    editor.set_state({"text": POD.replace("nginx", "5"), "asked": "v1:7"})
-    assert (editor.verdict["asked"], editor.verdict["status"]) == ("v1:7", "refused")
-    editor.set_state({"text": POD, "asked": "v1:8"})
-    assert (editor.verdict["asked"], editor.verdict["status"]) == ("v1:8", "accepted")
-
-
-def test_judging_leaves_the_cluster_alone_and_applying_does_not(cluster: Cluster, editor: ManifestEditor) -> None:
-    assert cluster.list("pods") == []
-    send(editor, kind="apply", text=POD)
-    assert cluster.get("pod", "gpu-pod")["spec"]["nodeName"] in ("n1", "n2")
-    assert editor.describe() in (
-        "Applied: pod/gpu-pod was scheduled to n1.",
-        "Applied: pod/gpu-pod was scheduled to n2.",
-    )
-
-
-def test_after_an_apply_its_effect_is_reported_until_the_text_or_the_cluster_changes(
-    cluster: Cluster, editor: ManifestEditor
-) -> None:
-    def applied() -> bool:
-        return "Applied: pod/gpu-pod was scheduled to" in editor.html
-
-    send(editor, kind="apply", text=POD)
-    update_all()
-    assert applied()
-    cluster.run("1m")
-    update_all()
-    assert not applied() and "No pod starts, stops or moves." in editor.html
-    send(editor, kind="apply", text=POD)
-    assert "No pod started, stopped or moved." in editor.html
-    editor.set_state({"text": POD.replace("nginx", "busybox"), "asked": "v1:9"})
-    assert "Accepted" in editor.html
-
-
-def test_undo_restores_the_previous_cluster(cluster: Cluster, editor: ManifestEditor) -> None:
-    before = (cluster.revision, cluster.now)
-    send(editor, kind="apply", text=POD)
-    cluster.run("1m")
-    assert editor.can_undo
-    send(editor, kind="undo")
-    assert (cluster.revision, cluster.now) == before
-    assert not editor.can_undo
-    cluster.run("1m")
-    editor.apply()
-    assert cluster.get("pod", "gpu-pod")
-
-
-def test_a_rejection_to_apply_is_reported_on_the_page_and_raised_in_a_cell(editor: ManifestEditor) -> None:
-    bad = POD.replace("name: gpu-pod", "name: GPU_POD")
-    editor.text = bad
-    send(editor, kind="apply", text=bad)
-    assert "Not applied" in editor.html
-    assert not editor.can_undo
-    with pytest.raises(ApiError, match="Invalid value"):
-        editor.apply()
+    assert "kind: Pod" in form[0]["text/html"]
 
 
 def test_completion_and_help_are_answered_under_the_number_of_the_question(editor: ManifestEditor) -> None:
@@ -133,7 +74,7 @@ def test_a_message_of_an_unknown_kind_is_ignored(editor: ManifestEditor) -> None
 
 def test_widgets_follow_the_cluster_and_each_other(cluster: Cluster, editor: ManifestEditor) -> None:
     picture = LivePicture(cluster)
-    send(editor, kind="apply", text=POD)
+    send(editor, kind="act", action=["line", "kubectl apply -f gpu-pod.yaml"])
     assert "gpu-pod" in picture.html
     cluster.delete("pod", "gpu-pod", gracePeriodSeconds=0)
     update_all()

@@ -1,7 +1,6 @@
 import { indentService } from "@codemirror/language";
-import { linter } from "@codemirror/lint";
 import { completion, fieldHelp } from "./completion.js";
-import { toDiagnostics } from "./lint.js";
+import { marks } from "./lint.js";
 
 /** Indents after a key that opens a block. The YAML grammar does so only once the block has content. */
 const indentBlock = indentService.of((context, position) => {
@@ -18,14 +17,10 @@ const indentBlock = indentService.of((context, position) => {
 export function assistance(send, language) {
   if (language !== "yaml" && language !== "dockerfile") return [];
   const service = { ask: (kind, request) => send(kind, { ...request, language }) };
-  const lint = async ({ state }) => {
-    const response = await service.ask("lint", { text: state.doc.toString() });
-    return toDiagnostics(state.doc, response?.diagnostics ?? []);
-  };
   return [
     language === "yaml" ? indentBlock : [],
     completion(service),
     fieldHelp(service),
-    linter(lint, { delay: 400, needsRefresh: (update) => update.focusChanged }),
+    marks((text) => service.ask("lint", { text })),
   ];
 }

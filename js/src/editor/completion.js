@@ -41,11 +41,10 @@ function option(item) {
 }
 
 /**
- * Field help on hover and, if there is a *panel*, for the field at the cursor.
+ * Field help on hover.
  * @param {Pick<import("../channel.js").Channel, "ask">} channel
- * @param {HTMLElement} [panel]
  */
-export function fieldHelp(channel, panel) {
+export function fieldHelp(channel) {
   const ask = (/** @type {import("@codemirror/state").EditorState} */ state, /** @type {number} */ offset) =>
     channel.ask("help", { text: state.doc.toString(), ...placeAt(state.doc, offset) });
   let typing = false; // hides the tooltip until the pointer moves, because it would cover the text
@@ -64,17 +63,5 @@ export function fieldHelp(channel, panel) {
     const dom = element("div", { className: "k8s-hover", innerHTML: response.html });
     return { pos, above: true, create: () => ({ dom }) };
   });
-  if (!panel) return [hideWhileTyping, hover];
-  let timer = 0;
-  let newest = 0;
-  const follow = EditorView.updateListener.of((update) => {
-    if (!update.selectionSet && !update.docChanged) return;
-    clearTimeout(timer);
-    timer = setTimeout(async () => {
-      const request = ++newest;
-      const response = await ask(update.view.state, update.view.state.selection.main.head);
-      if (request === newest && response) panel.innerHTML = response.html || "<p>No field at the cursor.</p>";
-    }, 250);
-  });
-  return [hideWhileTyping, hover, follow];
+  return [hideWhileTyping, hover];
 }

@@ -1,34 +1,30 @@
-import { setDiagnostics } from "@codemirror/lint";
+import { linter } from "@codemirror/lint";
+import { element } from "../dom.js";
 import { offsetAt } from "./positions.js";
 
+/** The pause in typing after which the kernel checks the text, and previews it. */
+export const DEBOUNCE_MS = 200;
+
 /**
- * Underlines the ranges of the kernel's diagnostics.
- * @param {import("@codemirror/view").EditorView} view
- * @param {{line: number, column: number, end_column: number, severity: string, message: string, remedy: string, insert: string}[]} found
- *   `insert` is the replacement text of a quick fix, if there is one
+ * Underlines what the kernel finds in a text.
+ * @param {(text: string) => Promise<any>} check resolves to the kernel's response, or to null
  */
-export function showDiagnostics(view, found) {
-  view.dispatch(setDiagnostics(view.state, toDiagnostics(view.state.doc, found)));
+export function marks(check) {
+  const source = async ({ state: { doc } }) => {
+    const response = await check(doc.toString());
+    return (response?.diagnostics ?? []).map(({ line, column, end_column, severity, message }) => ({
+      from: offsetAt(doc, line, column),
+      to: offsetAt(doc, line, Math.max(column, end_column)),
+      severity,
+      message,
+      renderMessage: () => withCode(message),
+    }));
+  };
+  return linter(source, { delay: DEBOUNCE_MS, needsRefresh: (update) => update.focusChanged });
 }
 
-/** Converts the kernel's diagnostics to CodeMirror's. */
-export function toDiagnostics(doc, found) {
-  const marks = found.map((item) => {
-    const from = offsetAt(doc, item.line, item.column);
-    const to = Math.max(from, offsetAt(doc, item.line, item.end_column));
-    const severity = /** @type {any} */ (item.severity);
-    if (item.insert)
-      return { from, to, severity, message: item.message, actions: [{ name: item.remedy, apply: write(item.insert) }] };
-    return { from, to, severity, message: item.remedy ? `${item.message}\n${item.remedy}` : item.message };
-  });
-  return marks.sort((a, b) => a.from - b.from);
-}
-
-/** @param {string} insert */
-function write(insert) {
-  return (
-    /** @type {import("@codemirror/view").EditorView} */ view,
-    /** @type {number} */ from,
-    /** @type {number} */ to,
-  ) => view.dispatch({ changes: { from, to, insert } });
+/** Renders a sentence with the code spans of Markdown. */
+export function withCode(message) {
+  const parts = message.split("`").map((part, index) => (index % 2 ? element("code", {}, part) : part));
+  return element("span", {}, ...parts);
 }

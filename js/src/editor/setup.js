@@ -13,11 +13,12 @@ import {
   lineNumbers,
 } from "@codemirror/view";
 import { theme } from "./theme.js";
+import { wrapping } from "./wrapping.js";
 
 export const KEYBOARD_HINT = "Ctrl+Space completes · Esc, Tab leaves";
 
 /**
- * The extensions that all standalone editors use.
+ * The extensions of an editor that is not a notebook cell.
  * @param {string} label the accessible name
  * @param {(text: string) => void} onChange
  * @param {() => void} onSubmit called for Ctrl-Enter
@@ -36,6 +37,7 @@ export function editorSetup(label, onChange, onSubmit) {
     closeBrackets(),
     search({ top: true }),
     theme,
+    wrapping,
     // Accessibility checkers require an explicit tabindex in a scrollable region.
     EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false", tabindex: "0" }),
     EditorView.updateListener.of((update) => update.docChanged && onChange(update.state.doc.toString())),

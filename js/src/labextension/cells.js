@@ -5,9 +5,9 @@ import { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirr
 import { Parser } from "@lezer/common";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
+import { wrapping } from "../editor/wrapping.js";
 import { changedLines } from "./changed-lines.js";
 import { manifestPath, usesCourse } from "./sources.js";
-import { wrapping } from "./wrapping.js";
 
 /** Turns the magic line into a comment, which keeps all positions unchanged. */
 const maskMagic = (text) => text.replace(/^%/, "#");
@@ -56,6 +56,14 @@ function completeOnTab(view) {
 
 function extensions(language, { send, findChanges }) {
   if (!language) return [];
+  // A preview of the lesson's own manifest would give away what the reader is asked to predict.
+  let isEdited = false;
+  const ask = async (kind, request) => {
+    if (request.line === 1) return null;
+    const path = manifestPath(request.text);
+    const isDraft = kind === "lint" && language === "yaml" && isEdited && path;
+    return send(isDraft ? "draft" : kind, { ...request, path, text: maskMagic(request.text) });
+  };
   return Prec.highest([
     CELL_LANGUAGES[language],
     indentUnit.of("  "),
@@ -68,10 +76,8 @@ function extensions(language, { send, findChanges }) {
       { key: "Tab", run: completeOnTab, stopPropagation: true },
       { key: "Escape", run: closeCompletion, stopPropagation: true },
     ]),
-    assistance(
-      async (kind, request) => (request.line === 1 ? null : send(kind, { ...request, text: maskMagic(request.text) })),
-      language,
-    ),
+    assistance(ask, language),
+    EditorView.updateListener.of((update) => (isEdited ||= update.docChanged && update.view.hasFocus)),
     changedLines(async (text) => {
       const path = manifestPath(text);
       return path ? (await findChanges({ path, text: maskMagic(text) }))?.lines : [];

@@ -8,7 +8,8 @@ import { Visitors } from "./visitors.js";
 const STORY_MS = 7000;
 const MIN_STEP_MS = 700;
 const MAX_STEP_MS = 1300;
-const EVENTS = ["change:story", "change:present", "change:preview"];
+const EVENTS = ["change:story", "change:present"];
+const OUTDATED = "This is the last version that could be applied.";
 const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 function iconButton(symbol, label, onclick) {
@@ -32,6 +33,8 @@ export class Picture {
   #selected = "";
   /** Whether the learner has asked for the steps that a finished story leaves out. */
   #showsAll = false;
+  /** Whether the learner has turned from the preview to the present. The next edit brings the preview back. */
+  #hidesPreview = false;
 
   constructor(model, root) {
     this.model = model;
@@ -47,6 +50,8 @@ export class Picture {
     this.listObserver = new ResizeObserver(() => this.#fitList());
     this.listObserver.observe(root);
     this.more = element("button", { type: "button", className: "k8s-lp-more", onclick: () => this.#showAll() });
+    this.previewToggle = element("button", { type: "button", className: "k8s-lp-toggle" });
+    this.previewToggle.onclick = () => this.#togglePreview(!this.#hidesPreview);
     this.position = element("span");
     this.back = iconButton("‹", "Previous step", () => this.#go(-1));
     this.forward = iconButton("›", "Next step", () => this.#go(1));
@@ -61,6 +66,7 @@ export class Picture {
       this.caption,
       this.listTitle,
       this.more,
+      this.previewToggle,
       this.steps,
       this.list,
     );
@@ -81,6 +87,8 @@ export class Picture {
     root.onkeydown = (event) => this.#onKey(event);
     this.update = () => this.#update();
     for (const name of EVENTS) model.on(name, this.update);
+    this.showPreview = () => this.#togglePreview(false);
+    model.on("change:preview", this.showPreview);
     this.#story = model.get("story");
     this.#number = this.#story.at(-1)?.number ?? 0;
     if (model.get("present").starts_playing) this.#playFrom(0);
@@ -89,6 +97,7 @@ export class Picture {
 
   dispose() {
     for (const name of EVENTS) this.model.off(name, this.update);
+    this.model.off("change:preview", this.showPreview);
     clearTimeout(this.#timer);
     this.visitors.stop();
     this.stage.observer.disconnect();
@@ -118,6 +127,12 @@ export class Picture {
     if (this.#story[0]?.number > known) this.#playFrom(0);
     else if (this.#story.length && (this.#isHeld || this.#timer)) this.#draw();
     else this.#play(this.#index + 1);
+  }
+
+  #togglePreview(isHidden) {
+    this.#hidesPreview = isHidden;
+    this.#draw();
+    if (this.#selected) void this.#select(this.#selected);
   }
 
   #playFrom(index) {
@@ -151,25 +166,29 @@ export class Picture {
   #draw() {
     const index = this.#index;
     const step = this.#story[index];
-    const isPast = Boolean(step && (this.#timer || this.#isHeld));
     const present = this.model.get("present");
     const preview = this.model.get("preview");
-    const isPreview = Boolean(preview.scene) && !this.#timer;
-    const { scene, traffic, flows } = isPast ? step : present;
+    const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
+    const isPast = !isPreview && Boolean(step && (this.#timer || this.#isHeld));
+    const { scene, traffic, flows } = isPreview ? preview : isPast ? step : present;
     const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
 
     this.visitors.show(traffic);
     this.stage.entrances = traffic?.entrances ?? [];
-    this.stage.show(isPreview ? preview.scene : scene);
+    this.stage.show(scene);
     this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
     const failing = requests.filter((request) => !request.answered).map((request) => request.path.at(-1));
     for (const node of this.stage.objects) {
       node.classList.toggle("k8s-lp-active", isPast && step.keys.includes(node.dataset.key));
-      node.toggleAttribute("data-fails", !isPreview && failing.includes(node.dataset.key));
+      node.toggleAttribute("data-fails", failing.includes(node.dataset.key));
     }
     this.#markSelection();
 
-    replaceHtml(this.caption, isPreview ? preview.caption : (step?.caption ?? present.invitation));
+    const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
+    replaceHtml(this.caption, isPreview ? previewCaption : (step?.caption ?? present.invitation));
+    this.previewToggle.hidden = !preview.scene;
+    this.previewToggle.textContent = isPreview ? "Show the present" : "Show the preview";
+    this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
     replaceHtml(this.heading, (isPast && step.heading) || present.heading);
     this.root.classList.toggle("k8s-lp-previewing", isPreview);
     this.root.dataset.playing = String(Boolean(this.#timer));
@@ -246,7 +265,8 @@ export class Picture {
     this.#selected = key;
     this.stage.emphasize(key);
     this.#markSelection();
-    const response = key && (await this.channel.ask("details", { key }, 60000));
+    const is_preview = this.root.classList.contains("k8s-lp-previewing");
+    const response = key && (await this.channel.ask("details", { key, is_preview }, 60000));
     if (key !== this.#selected) return;
     this.details.hidden = !response;
     if (!response) return;

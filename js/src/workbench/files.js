@@ -5,6 +5,7 @@ import { Vim, vim } from "@replit/codemirror-vim";
 import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
+import { DEBOUNCE_MS, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
 import { markSelected, tabButton } from "./layout.js";
 
@@ -42,6 +43,8 @@ export class FileEditor {
   /** The temporary tab of a command that waits for the editor. */
   #modal = null;
   #timer = 0;
+  #statusText = "";
+  #lastEditTime = 0;
 
   /** @param {Record<string, any>} options `run(command)` uses the terminal, and `reveal()` brings the editor into view. */
   constructor({ connection, run, reveal, storage }) {
@@ -62,6 +65,11 @@ export class FileEditor {
     this.dom = element("div", { className: "k8s-wb-editor", hidden: true });
     const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary, this.primary);
     this.dom.append(bar, this.body, this.status);
+  }
+
+  /** Whether the next preview is about to be requested, which other work should not delay. */
+  get isTyping() {
+    return Date.now() - this.#lastEditTime < 2 * DEBOUNCE_MS;
   }
 
   /** Opens new files, reloads those that changed outside this editor, and closes those that are gone. */
@@ -153,6 +161,7 @@ export class FileEditor {
 
   #open(file) {
     const tab = this.#createTab(file, () => {
+      this.#lastEditTime = Date.now();
       this.#storeDraft(tab);
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.flush(), SAVE_DELAY_MS);
@@ -188,7 +197,7 @@ export class FileEditor {
         file.is_vi ? vim({ status: true }) : [],
         editorSetup(`File ${file.path}`, onChange, () => this.#submit()),
         LANGUAGES[language],
-        assistance((kind, request) => this.connection.ask(kind, { ...request, path: file.path }), language),
+        assistance((kind, request) => this.#ask(tab, kind, request), language),
         placeholder("This file is empty."),
         keymap.of([{ key: "Mod-s", run: save }]),
         EditorView.updateListener.of(() => this.#showStatus()),
@@ -198,6 +207,14 @@ export class FileEditor {
     if (file.is_vi) viTabs.set(view, tab);
     this.tabBar.append(tab.button);
     return tab;
+  }
+
+  /** The marks of a manifest come with its preview, which changes the picture, and so waits for its turn. */
+  #ask(tab, kind, request) {
+    const content = { ...request, path: tab.path };
+    if (kind !== "lint" || tab.action !== "Apply" || tab !== this.#active) return this.connection.ask(kind, content);
+    // Of several waiting requests, only the last one is still about the text.
+    return this.connection.send("draft", () => (tab.view.state.doc.toString() === request.text ? content : null));
   }
 
   #select(tab) {
@@ -244,13 +261,15 @@ export class FileEditor {
     const { original } = this.#active;
     this.secondary.hidden = this.#active !== this.#modal && (!original || original === state.doc.toString());
     const problems = [];
-    forEachDiagnostic(state, ({ message }, from) =>
-      problems.push(`Line ${state.doc.lineAt(from).number}: ${message.replaceAll("\n", "; ")}`),
+    forEachDiagnostic(state, ({ message, severity }, from) =>
+      problems.push({ severity, text: `Line ${state.doc.lineAt(from).number}: ${message}` }),
     );
+    const problem = problems.find(({ severity }) => severity === "error") ?? problems[0];
     const keys = this.#active.command ? KEYBOARD_HINT : PLAIN_FILE_HINT;
     const modalKeys = this.#active.is_vi ? VI_HINT : MODAL_HINT;
-    const text = problems[0] ?? (this.#active === this.#modal ? modalKeys : keys);
-    if (this.status.textContent !== text) this.status.textContent = text;
-    this.status.classList.toggle("k8s-wb-problem", problems.length > 0);
+    const text = problem?.text ?? (this.#active === this.#modal ? modalKeys : keys);
+    if (this.#statusText !== text) this.status.replaceChildren(withCode(text));
+    this.#statusText = text;
+    this.status.dataset.severity = problem?.severity ?? "";
   }
 }

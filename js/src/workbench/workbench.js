@@ -92,7 +92,8 @@ class Workbench {
       onInput: () => this.panels.dom.classList.remove("k8s-wb-reading"),
     });
     // Cells show their own output, so a lesson's terminal gives its room to the picture until someone types.
-    this.panels.dom.classList.toggle("k8s-wb-reading", isDocked && !initial.task && !initial.is_sandbox);
+    const isLesson = isDocked && !initial.task && !initial.is_sandbox;
+    this.panels.dom.classList.toggle("k8s-wb-reading", initial.has_small_terminal || isLesson);
     this.menu = this.#createMenu(initial, dock, send);
     const emit = (name, detail) => this.#emit(name, detail);
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
@@ -115,7 +116,7 @@ class Workbench {
 
     this.background = new Background(root, this.connection, {
       isBusy: () => this.terminal.isBusy,
-      isTyping: () => this.terminal.isTyping,
+      isTyping: () => this.terminal.isTyping || this.editor.isTyping,
     });
     this.#show(initial);
     this.editorObserver = new ResizeObserver(() => root.offsetWidth && this.#emit("editor", this.#showsEditor));

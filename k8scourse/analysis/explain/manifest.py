@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
 from k8scourse.analysis.explain.object import explain_object
-from k8scourse.analysis.manifests.dry_run import apply_document, diagnose
+from k8scourse.analysis.manifests.dry_run import apply_document
+from k8scourse.analysis.manifests.errors import rejection_errors
 from k8scourse.analysis.manifests.lineage import location_in
 from k8scourse.analysis.reasons.links import open_findings
 from k8scourse.analysis.reasons.words import Severity
@@ -22,6 +23,7 @@ from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.host.workspace import Workspace
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal, is_terminating
+from k8scourse.kube.machinery.error_locations import position_of
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.status import ApiError
@@ -57,7 +59,7 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
         try:
             applied.append(apply_document(fork, document))
         except ApiError as error:
-            return explain_rejected(fork, document, text, error)
+            return explain_rejected(fork, document, error)
     _wait_for_pods(fork)
     explanations = map(partial(explain_applied, fork), documents, applied)
     shown = next(explanations)
@@ -101,16 +103,16 @@ def explain_applied(cluster: BaseCluster, document: Document, written: Reference
     return explain_object(cluster, cluster.view.registry.kind(document.value["apiVersion"], kind), name, namespace)
 
 
-def explain_rejected(cluster: BaseCluster, document: Document, text: str, error: ApiError) -> Explanation:
-    """Explain why *cluster* rejected an object in *text*, and suggest the smallest edits that fix it."""
+def explain_rejected(cluster: BaseCluster, document: Document, error: ApiError) -> Explanation:
+    """Explain why *cluster* rejected an object, and suggest the smallest edits that fix it."""
     whole = document.value if isinstance(document.value, dict) else {}
     subject = f"{whole.get('kind') or 'object'} {(whole.get('metadata') or {}).get('name') or ''}".strip()
     elapsed = cluster.now - cluster.view.config.clock
-    steps = tuple(
-        ExplanationStep(elapsed, "API server", one["message"], (one["remedy"],) if one["remedy"] else (),
-             SourceLocation(document.source, one["line"], one["column"]))
-        for one in diagnose(cluster, document, text, error)
-    )  # fmt: skip
+    steps = []
+    for problem in rejection_errors(cluster, document.value, error.status):
+        position = position_of(document.positions, problem.path or ("kind",), name=problem.is_in_name)
+        place = SourceLocation(document.source, *position)
+        steps.append(ExplanationStep(elapsed, "API server", problem.text, (), place))
     search = search_manifest_edits(cluster, whole, error.message) if whole else EditSearchResult((), 0)
     remedies = tuple(replace(one, place=location_in(document, one.edit.path)) for one in search.suggestions)
     headline = f"The API server rejects {subject} ({error.code} {error.reason})."
@@ -119,6 +121,6 @@ def explain_rejected(cluster: BaseCluster, document: Document, text: str, error:
         headline,
         BAD,
         SourceLocation(document.source, document.line, 1),
-        steps,
+        tuple(steps),
         EditSearchResult(remedies, search.tried),
     )

@@ -107,6 +107,13 @@ class PolicyLinter:
             found.insert(0, PolicyWarning("plugin", "every policy", text, "Install a plugin that enforces them."))
         return PolicyWarnings(tuple(found))
 
+    def review_selectors(self, policies: Sequence[Policy]) -> list[PolicyWarning]:
+        """Return only the warnings about selectors that match no pod."""
+        warnings = []
+        for policy in policies:
+            warnings += [*self._check_pod_selector(policy), *self._check_peers(policy)]
+        return [warning for warning in warnings if warning.rule != "block"]
+
     def _warning(self, rule: str, policy: Policy, path: Path, text: str, remedy: str = "") -> PolicyWarning:
         place = self._cluster.view.origins.locate(reference(policy.source), path)
         return PolicyWarning(rule, str(policy), text, remedy, place)

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping
 from posixpath import basename
 from typing import NamedTuple
 
+from k8scourse.analysis.manifests.errors import syntax_remedy
 from k8scourse.cluster.manifests import items_of
-from k8scourse.course.checking.manifest_errors import syntax_remedy
 from k8scourse.course.checking.result import AnswerProblem, ProblemKind
 from k8scourse.course.tasks.answer_cells import UNANSWERED_PLACEHOLDER
 from k8scourse.course.tasks.model import AnswerPart, Goal

@@ -8,10 +8,10 @@ from dataclasses import replace
 from typing import Any, TypeVar
 
 from k8scourse import __version__
+from k8scourse.analysis.manifests.errors import field_error
 from k8scourse.api import Cluster
 from k8scourse.cluster.manifests import items_of
 from k8scourse.course.checking.answer_log import ParsedAnswer, TypedManifest
-from k8scourse.course.checking.manifest_errors import field_error
 from k8scourse.course.checking.objects import is_object, object_id
 from k8scourse.course.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, TaskResult
 from k8scourse.course.checking.rules.evidence import Violation

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import cached_property
 from typing import Any
@@ -36,6 +36,8 @@ class ClusterMagics(Magics):
         """The titles of the pictures that the lesson names."""
         self.hides_causes = False
         """Whether they show only symptoms, because the lesson is about finding a fault."""
+        self.editor_handlers: dict[str, Callable[[Cluster, Mapping[str, Any]], dict[str, Any]]] = {}
+        """The handlers for further kinds of request from the editors of cells."""
 
     @no_var_expand
     @line_magic
@@ -108,7 +110,8 @@ class ClusterMagics(Magics):
             if "earlier" in request and isinstance(cluster.workspace, LessonFolder):
                 request["earlier"][:0] = cluster.workspace.starting_files.items()
             with cluster.view.lock:
-                channel.send({"id": request["id"], **HANDLERS[request["kind"]](cluster, request)})
+                handler = self.editor_handlers.get(request["kind"]) or HANDLERS[request["kind"]]
+                channel.send({"id": request["id"], **handler(cluster, request)})
 
         channel.on_msg(respond)
 

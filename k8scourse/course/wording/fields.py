@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from k8scourse.analysis.values import as_code
 from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, parse_path
 
 Argument = Mapping[str, Any]
@@ -13,7 +13,6 @@ Argument = Mapping[str, Any]
 
 MAX_ITEMS = 4
 """The number of items of a list or a mapping that are shown."""
-_MAX_VALUE_LENGTH = 120
 
 _NAMES = {
     "metadata.name": "name",
@@ -75,9 +74,7 @@ def plain(value: Any) -> str:
         return listed([f"{key} {_nested(item)}" for key, item in value.items() if item is not None])
     if isinstance(value, list | tuple):
         return listed([_nested(item) for item in value])
-    text = str(value).lower() if isinstance(value, bool) else str(value)
-    text = " ".join(re.sub("[^ -_a-~\xa0-\ufffc]+", " ", text).split())  # Drops backticks and control characters.
-    return f"`{text[:_MAX_VALUE_LENGTH]}{'…' if len(text) > _MAX_VALUE_LENGTH else ''}`"
+    return as_code(value)
 
 
 def _nested(value: Any) -> str:

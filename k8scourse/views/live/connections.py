@@ -37,7 +37,7 @@ class ConnectionStage(Stage):
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
-        self._graph = graph = connection_graph(cluster, cluster, "", "", shows_ranges=not self.hides_causes)
+        self._graph = graph = connection_graph(cluster, shows_ranges=not self.hides_causes)
         policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
         is_edited = policies != self._policies
         self._policies = policies

@@ -1,1 +1,1 @@
-"""Views of manifests: field help, dry-run results, defaulting and field ownership."""
+"""Views of manifests."""

@@ -18,7 +18,7 @@ def explain_last(cluster: Cluster, manifest: str, duration: str) -> Explanation:
     try:
         reference = apply_document(cluster, last)
     except ApiError as error:
-        return explain_rejected(cluster, last, manifest, error)
+        return explain_rejected(cluster, last, error)
     cluster.run(duration)
     return explain_applied(cluster, last, reference)
 

@@ -1,19 +1,22 @@
+"""A dry run marks each mistake once, where it is, and leaves the cluster alone."""
+
 from __future__ import annotations
 
-from typing import Any
+import re
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from k8scourse.analysis.manifests.dry_run import apply_report, check_manifest
+from k8scourse.analysis.manifests.dry_run import dry_run
+from k8scourse.analysis.manifests.selectors import unmatched_selectors
 from k8scourse.api import Cluster
-from k8scourse.views.manifests.verdict import to_html, to_text
 
 POD = """apiVersion: v1
 kind: Pod
 metadata:
   name: gpu-pod
+  labels: {app: web}
 spec:
   tolerations:
   - key: gpu
@@ -23,130 +26,92 @@ spec:
   - name: app
     image: nginx
 """
-CLUSTER = Cluster(nodes=[{"name": "n1", "taints": ["gpu=true:NoSchedule"]}])
+SCALER = "apiVersion: keda.sh/v1alpha1\nkind: ScaledObject\nmetadata: {name: a}\nspec:\n  scaleTargetRef: {name: a}"
+CLUSTER = Cluster(nodes=1, addons=["keda"])
+GO_WORDS = re.compile(r"unmarshal|Go struct|<nil>|Invalid value|Required value|regex|\bv1\.\w+\{")
 
 
-def judge(text: str) -> dict[str, Any]:
-    return check_manifest(CLUSTER, text, "gpu-pod.yaml")
+def marked(text: str) -> tuple[int, str, str]:
+    """Return the line, the underlined text and the message of the only error."""
+    run = dry_run(CLUSTER, text)
+    (error,) = run.errors
+    assert run.fork is None
+    row = text.split("\n")[error["line"] - 1]
+    return error["line"], row[error["column"] - 1 : error["end_column"] - 1], error["message"]
 
 
-def places(text: str) -> list[tuple[int, int, int, str]]:
-    found = judge(text)["diagnostics"]
-    return [(one["line"], one["column"], one["end_column"], one["message"]) for one in found]
-
-
-def test_an_accepted_manifest_reports_where_its_pod_would_run() -> None:
-    judged = judge(POD)
-    assert (judged["status"], judged["outcome"]) == ("accepted", ["pod gpu-pod would be scheduled to n1."])
-    assert judged["pods"] == [{"pod": "default/gpu-pod", "node": "n1", "status": judged["pods"][0]["status"],
-                               "text": "pod gpu-pod would be scheduled to n1."}]  # fmt: skip
-
-
-def test_a_pod_that_fits_nowhere_is_reported_in_the_schedulers_words() -> None:
-    (line,) = judge(POD.replace("key: gpu", "key: cpu"))["outcome"]
-    assert line.startswith("pod gpu-pod would stay Pending: 0/1 nodes are available: 1 node(s) had untolerated taint")
-
-
-def test_the_cluster_itself_stays_as_it_is() -> None:
+def test_only_the_fork_gets_the_objects() -> None:
     before = (CLUSTER.revision, CLUSTER.now)
-    judge(POD)
+    run = dry_run(CLUSTER, POD)
+    assert run.fork.get("pod", "gpu-pod")["spec"]["nodeName"] == "n1"
     assert (CLUSTER.revision, CLUSTER.now) == before
-
-
-def test_a_rejected_value_is_marked_from_its_first_to_its_last_character() -> None:
-    message = 'spec.tolerations[0].effect: Unsupported value: "NoSched": supported values: '
-    ((line, column, end, told),) = places(POD.replace("NoSchedule", "NoSched"))
-    assert (line, column, end) == (9, 13, 20)
-    assert told.startswith(message)
+    assert dry_run(run.fork, POD).written == [("Pod", "default", "gpu-pod")]
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "place", "message", "remedy"),
+    ("right", "wrong", "line", "underlined", "named"),
     [
-        ("tolerations:", "tolerationz:", (6, 3), 'unknown field "spec.tolerationz"', "did you mean tolerations?"),
-        ("kind: Pod", "kind: Pof", (2, 7), 'no matches for kind "Pof" in version "v1"', "did you mean Pod?"),
-        ("apiVersion: v1", "apiVersion: v2", (1, 13), 'no matches for kind "Pod" in version "v2"', "Pod is in v1"),
-        ("kind: Pod\n", "", (1, 1), "kind not set", ""),
+        ("NoSchedule", "NoSched", 10, "NoSched", "`PreferNoSchedule`"),
+        ("tolerations:", "tolerationz:", 7, "tolerationz", "`tolerations`"),
+        ("kind: Pod", "kind: Pof", 2, "Pof", "`Pod`"),
+        ("apiVersion: v1", "apiVersion: v2", 1, "v2", "`v1`"),
+        ("image: nginx", "image: 5", 13, "5", "string"),
+        ("    image: nginx\n", "", 12, "name", "`image`"),
+        ("name: gpu-pod", "name: GPU_POD", 4, "GPU_POD", "lower case"),
+        ("    effect:", "     effect:", 10, "effect: NoSchedule", "4"),
+        ("key: gpu", "key gpu", 8, "- key gpu", "`key: gpu`"),
+        ("image: nginx", "image: nginx\n    resources: {limits: {memory: 5GB}}", 14, "5GB", "`Gi`"),
+        ("image: nginx", "image: nginx\n  - {name: app, image: redis}", 14, "app", "`app`"),
+        ("image: nginx", "image: nginx\n    volumeMounts: [{name: data, mountPath: /a}]", 14, "data", "`data`"),
+        ("image: nginx", "image: [nginx\n\n", 13, "image: [nginx", "`[`"),
     ],
 )
-def test_a_wrong_structure_is_marked_at_its_field_with_what_was_meant(
-    old: str, new: str, place: tuple[int, int], message: str, remedy: str
-) -> None:
-    (found,) = judge(POD.replace(old, new))["diagnostics"]
-    assert (found["line"], found["column"]) == place
-    assert (found["message"], found["remedy"]) == (message, remedy)
+def test_a_mistake_is_marked_once_and_in_plain_words(right, wrong, line, underlined, named) -> None:
+    found_line, found_text, message = marked(POD.replace(right, wrong))
+    assert (found_line, found_text) == (line, underlined)
+    assert named in message
+    assert not GO_WORDS.search(message)
 
 
-def test_a_wrong_type_is_marked_at_its_value() -> None:
-    ((line, column, _, message),) = places(POD.replace("image: nginx", "image: 5"))
-    assert (line, column) == (12, 12)
-    assert (
-        message == "json: cannot unmarshal number into Go struct field Container.spec.containers.image of type string"
-    )
+def test_a_missing_field_is_marked_at_its_section_and_not_at_the_first_line() -> None:
+    line, underlined, message = marked(SCALER)
+    assert (line, underlined) == (4, "spec")
+    assert "`triggers`" in message
 
 
-def test_yaml_that_breaks_is_marked_where_it_breaks() -> None:
-    judged = judge(POD.replace("name: gpu-pod", "name: gpu: pod"))
-    assert judged["status"] == "unreadable"
-    assert judged["diagnostics"][0]["line"] == 4
-
-
-@pytest.mark.parametrize("indent", [3, 5])
-def test_a_field_of_a_list_item_that_is_indented_wrongly_is_reported_its_column(indent: int) -> None:
-    (found,) = judge(POD.replace("    effect:", f"{' ' * indent}effect:"))["diagnostics"]
-    assert found["line"] == 9
-    assert found["remedy"] == "indent `effect` like the field above it (column 5)"
-
-
-@pytest.mark.parametrize("ending", ["", "\n", "\n\n\n"])
-def test_what_is_left_open_is_marked_at_the_end_of_the_text_and_not_behind_it(ending: str) -> None:
-    (found,) = judge(f"kind: Pod\nmetadata: {{name: x{ending}")["diagnostics"]
-    assert (found["line"], found["column"], found["end_column"]) == (2, 18, 19)
-
-
-def test_of_several_documents_each_is_evaluated_and_marked_in_its_own_lines() -> None:
+def test_each_document_is_marked_in_its_own_lines() -> None:
     second = POD.replace("gpu-pod", "other").replace("NoSchedule", "NoSched")
-    judged = judge(f"{POD}---\n{second}")
-    assert judged["status"] == "refused"
-    assert [one["line"] for one in judged["diagnostics"]] == [13 + 9]
-    assert judged["outcome"][0] == "pod/gpu-pod would still be applied."
+    assert marked(f"{POD}---\n{second}")[0] == 14 + 10
 
 
-def test_an_empty_text_is_nothing_to_apply() -> None:
-    assert judge("# only a comment\n")["status"] == "empty"
+def test_what_only_this_cluster_refuses_is_not_an_error_in_the_text() -> None:
+    with_pod = dry_run(CLUSTER, POD).fork
+    for text in (POD.replace("name: app", "name: other"), POD.replace("labels: {app: web}", "namespace: shop")):
+        run = dry_run(with_pod, text)
+        assert (len(run.errors), len(run.refusals), run.fork) == (0, 1, None)
 
 
-def test_applying_what_is_there_already_changes_nothing() -> None:
-    cluster = Cluster(nodes=1)
-    cluster.apply(POD)
-    assert check_manifest(cluster, POD)["outcome"] == ["No pod starts, stops or moves."]
+def test_a_huge_workload_ends_without_a_result() -> None:
+    deployment = CLUSTER.kubectl("create deployment web --image=nginx --replicas=100000 --dry-run=client -o yaml")
+    assert dry_run(CLUSTER, deployment.stdout) == ([], [], None, ())
 
 
-def test_an_apply_is_reported_as_what_happened() -> None:
-    cluster = Cluster(nodes=1)
-    before = cluster.fork()
-    cluster.apply(POD)
-    assert to_text(apply_report(before, cluster, POD)) == "Applied: pod/gpu-pod was scheduled to n1."
-    assert "Applied: pod/gpu-pod was scheduled to n1." in to_html(apply_report(before, cluster, POD))
-    assert to_text(apply_report(cluster, cluster, POD)) == "Applied: pod/gpu-pod\n  No pod started, stopped or moved."
-
-
-def test_an_apply_that_makes_pods_of_other_names_reports_of_each() -> None:
-    cluster = Cluster(nodes=[{"name": "n1", "taints": ["gpu=true:NoSchedule"]}])
-    before = cluster.fork()
-    text = f"{POD}---\n{POD.replace('gpu-pod', 'b').replace('key: gpu', 'key: other')}"
-    cluster.apply(text)
-    first, *others = to_text(apply_report(before, cluster, text)).splitlines()
-    assert first == "Applied: pod/gpu-pod, pod/b"
-    assert others[0].startswith("  pod/b is Pending: 0/1 nodes are available")
-    assert others[1:] == ["  pod/gpu-pod was scheduled to n1."]
-
-
-def test_places_are_buttons_in_html_and_words_in_text() -> None:
-    judged = judge(POD.replace("NoSchedule", "<b>"))
-    assert 'data-line="9" data-column="13"' in to_html(judged)
-    assert "<b>" not in to_html(judged)
-    assert "line 9, column 13" in to_text(judged)
+@pytest.mark.parametrize(
+    ("api_version", "kind", "spec"),
+    [
+        ("v1", "Service", "{ports: [port: 80], selector: {app: APP}}"),
+        ("policy/v1", "PodDisruptionBudget", "{selector: {matchLabels: {app: APP}}}"),
+        ("networking.k8s.io/v1", "NetworkPolicy", "{podSelector: {matchLabels: {app: APP}}}"),
+        ("networking.k8s.io/v1", "NetworkPolicy", "{ingress: [from: [podSelector: {matchLabels: {app: APP}}]]}"),
+        ("v1", "Pod", "{containers: [{name: a, image: nginx}], nodeSelector: {app: APP}}"),
+    ],
+)
+def test_a_selector_that_matches_nothing_is_found(api_version: str, kind: str, spec: str) -> None:
+    cluster = Cluster(nodes=[{"name": "n1", "labels": {"app": "web"}}])
+    text = f"{POD}---\napiVersion: {api_version}\nkind: {kind}\nmetadata: {{name: a}}\nspec: {spec}"
+    for app, lines in (("web", []), ("wbe", [18])):
+        run = dry_run(cluster, text.replace("APP", app))
+        assert [place.line for place, _ in unmatched_selectors(run.fork, run.written)] == lines
 
 
 WORDS = st.sampled_from(
@@ -157,13 +122,10 @@ WORDS = st.sampled_from(
 @pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.integers(0, len(POD)), st.integers(0, 12), WORDS)
-def test_nothing_that_can_be_typed_ends_in_a_traceback(start: int, length: int, word: str) -> None:
-    judged = judge(POD[:start] + word + POD[start + length :])
-    assert judged["status"] in ("accepted", "refused", "unreadable", "empty")
-    assert bool(judged["diagnostics"]) == (judged["status"] in ("refused", "unreadable"))
-
-
-@pytest.mark.parametrize("quantity", ["500GB", "5iG"])
-def test_an_invalid_quantity_is_marked_although_the_error_names_no_field(quantity: str) -> None:
-    ((line, *_),) = places(POD.replace("spec:\n", f"spec:\n  overhead:\n    cpu: 1\n    memory: {quantity}\n"))
-    assert line == 8
+def test_whatever_is_typed_is_either_applied_or_marked_inside_the_text(start: int, length: int, word: str) -> None:
+    text = POD[:start] + word + POD[start + length :]
+    run = dry_run(CLUSTER, text)
+    assert run.fork is not None or run.errors or run.refusals
+    for mark in (*run.errors, *run.refusals):
+        assert 1 <= mark["line"] <= len(text.split("\n"))
+        assert not GO_WORDS.search(mark["message"])

@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse import Cluster
 from k8scourse.analysis.autoscaling.forecast import CPUScaling, FixedReplicas, QueueScaling
 from k8scourse.analysis.autoscaling.strategies import UnsupportedScalingError, strategy_from_manifest
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.views import compare_scaling
-from k8scourse.widgets import AutoscalingEditor
-from tests.workspace_files import with_files
 
 SCALED = """
 apiVersion: keda.sh/v1alpha1
@@ -67,22 +64,3 @@ def test_the_retail_day_as_a_table() -> None:
     drawn = days._repr_html_()
     assert "176,400 requests" in drawn and "00:00 0/s, 07:00 2/s, 12:00 40/s, 12:30 2/s, 22:00 0/s" in drawn
     assert "always 40: 40 all day. by the queue: from 0 to 60, peaking at 12:0" in drawn
-
-
-def test_the_editor_shows_the_day_as_it_is_and_as_it_would_be() -> None:
-    cluster = Cluster(addons=["keda"])
-    cluster.kubectl("create deployment shop --image=nginx")
-    cluster.apply(SCALED)
-    editor = AutoscalingEditor(with_files(cluster, {"s.yaml": SCALED}), "s.yaml")
-    assert "(current)" not in editor.html
-    editor.set_state({"text": SCALED.replace("Count: 60", "Count: 30"), "asked": "v1:1"})
-    [outcome] = editor.verdict["outcome"]
-    assert "from 0 to 30" in outcome
-    editor.set_state({"text": SCALED.replace('"10"', '"30"'), "asked": "v1:2"})
-    assert "shop (current)" in editor.html
-    assert "shop (this manifest)" in editor.html
-    editor.set_state({"text": f"# orders: often\n{SCALED}", "asked": "v1:3"})
-    assert (
-        "line 1, column 1: invalid step 'often'; expected a time and a request rate, such as 07:00 2/s."
-        in editor.describe()
-    )

@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
+from k8scourse.analysis.manifests.errors import field_error, repeated_key, syntax_remedy, validation_errors
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Target, compare, is_misspelling
 from k8scourse.course.checking.diagnosis.command_lines import (
     FIELD_EDITORS,
@@ -30,7 +31,6 @@ from k8scourse.course.checking.diagnosis.snapshot import (
     shorten,
 )
 from k8scourse.course.checking.diagnosis.wording import section, sentence, title
-from k8scourse.course.checking.manifest_errors import field_error, repeated_key, syntax_remedy
 from k8scourse.course.checking.objects import is_object, manifest_objects, object_id
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
@@ -41,11 +41,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import Document, ManifestError, dump_yaml, read_documents
 
 _MAX_ERROR_LENGTH = 350
-_DUMPED_VALUE = re.compile(r'Invalid value: (?:[\w.]*\{.*\}|null|"\{.*\}"|"map\[.*\]"): ')
-"""The API server repeats a whole invalid section before it says what is wrong with it."""
-
-
-_NOISE = re.compile(r"^.*unable to start container process: |; `<nil>`.*|failed to compute cache key: .*? ref \w+: ")
+_NOISE = re.compile(r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: ")
 
 
 class Obstacle(NamedTuple):
@@ -192,21 +188,14 @@ def _rejection(case: Case, path: str, result: Output, *, needs_replace: bool = F
     details = (result.status or {}).get("details") or {}
     named = [document for document in documents if get_path(document.value, "metadata.name") == details.get("name")]
     document = min(named or documents, key=lambda document: get_path(document.value, "kind") != details.get("kind"))
-    fields = [cause.get("field", "") for cause in details.get("causes", ())]
-    field = next((error.path for error in invalid_fields(document.value, "", fields)), ())
-    reason = _error_text(result)
+    errors = validation_errors(result.status or {}, document.value)
+    field = errors[0].path if errors else ()
+    reason = errors[0].text if errors else _error_text(result)
+    server_message = details["causes"][0]["message"] if errors else result.stderr
     # An invalid value would be rejected in a new object too.
-    if needs_replace and re.search("immutable|Forbidden|can ?not|may not", reason.partition("; `")[0]):
+    if needs_replace and re.search("immutable|Forbidden|can ?not|may not", server_message):
         field, reason = _immutable_field(case, path, document, field)
-    elif field and "must be of type string" in reason:
-        reason = f"{code(field[-1])} must be a string: put its value in quotation marks"
-    elif str(get_path(document.value, field)).strip("<>").lower() in ("none", "unset"):
-        reason = f"{code(get_path(document.value, field))} is read as a name here. It does not mean that there is none"
-    elif limit := re.search(r"memory limit of (\d+m)\b", reason):
-        reason = f"the memory limit {code(limit[1])} is below the request, because `m` means thousandths of a byte"
-        if "resources" in field:
-            field = (*field[: field.index("resources") + 1], "limits", "memory")
-    elif "is already managed by the ScaledObject" in reason:
+    elif "is already managed by the ScaledObject" in server_message:
         reason += " A new name in a file makes a second object, so delete the first one"
     elif (result.status or {}).get("reason") == "AlreadyExists":
         reason += " `kubectl create` does not change an existing object, but `kubectl apply` does"
@@ -398,12 +387,8 @@ def _command_error(case: Case, command: CommandRecord) -> Diagnosis:
 def _error_text(result: Output) -> str:
     """Return the decisive part of a command's error as a sentence."""
     status = result.status or {}
-    causes = [cause for cause in (status.get("details") or {}).get("causes", ()) if cause.get("field")]
-    if causes and status.get("reason") == "Invalid":
-        texts = [f"`{cause['field']}`: {_DUMPED_VALUE.sub('', cause['message'].splitlines()[0])}" for cause in causes]
-        is_other_field = causes[0]["field"] != causes[-1]["field"]
-        text = f"{texts[0]}; {texts[-1]}" if is_other_field else texts[0]
-        text = re.sub(r" \(e\.g\. .*regex used.*", "", text)
+    if errors := validation_errors(status):
+        text = errors[0].text
     elif status.get("message") and status["message"] in result.stderr:
         text = status["message"]
     else:

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.manifests.dry_run import check_manifest
+from k8scourse.analysis.manifests.dry_run import dry_run
 
 POD = """\
 apiVersion: v1
@@ -48,7 +48,7 @@ def test_all_name_the_same_line_and_column(right: str, wrong: str, place: tuple[
         )
         place = place[0] + 3, place[1] + 2
     cluster = Cluster(nodes=1)
-    (marked,) = check_manifest(cluster, text)["diagnostics"]
+    (marked,) = dry_run(cluster, text).errors
     assert (marked["line"], marked["column"]) == place
     printed = cluster.kubectl("apply -f -", stdin=text).stderr
     assert re.findall(r"^  at STDIN:(\d+):(\d+)$", printed, re.MULTILINE) == [(str(place[0]), str(place[1]))]

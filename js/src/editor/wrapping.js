@@ -1,19 +1,22 @@
 // Wraps long lines of commands and manifests so that a continuation does not look like a line of its own.
 import { Decoration, EditorView } from "@codemirror/view";
 
-/** A longer word may not fit beside the workbench, and must be allowed to break. */
-const MAX_WORD_LENGTH = 34;
+/** The columns of the narrowest editor. A word that does not fit into them must be allowed to break. */
+const MIN_COLUMNS = 38;
 const MAX_INDENT = 22;
 const wholeWord = Decoration.mark({ attributes: { style: "white-space: pre" } });
 
 /** A comment continues below its own text, and anything else to the right of where its line began. */
+function indentOf(text) {
+  const comment = text.search(/(?<!\S)# /);
+  return Math.min(comment < 0 ? text.search(/\S|$/) + 4 : comment + 2, MAX_INDENT);
+}
+
 function hangingIndents({ doc }) {
   const indents = [];
-  for (let number = 2; number <= doc.lines; number++) {
+  for (let number = 1; number <= doc.lines; number++) {
     const { text, from } = doc.line(number);
-    const comment = text.search(/(?<!\S)# /);
-    const columns = Math.min(comment < 0 ? text.search(/\S|$/) + 4 : comment + 2, MAX_INDENT);
-    const style = `padding-left: calc(${columns}ch + 4px); text-indent: -${columns}ch`;
+    const style = `padding-left: calc(${indentOf(text)}ch + 4px); text-indent: -${indentOf(text)}ch`;
     indents.push(Decoration.line({ attributes: { style } }).range(from));
   }
   return Decoration.set(indents);
@@ -23,7 +26,8 @@ function hangingIndents({ doc }) {
 function wholeWords({ doc }) {
   const words = [];
   for (const { 0: word, index } of doc.toString().matchAll(/\S+/g)) {
-    if (word.includes("-") && word.length <= MAX_WORD_LENGTH) words.push(wholeWord.range(index, index + word.length));
+    const fits = indentOf(doc.lineAt(index).text) + word.length <= MIN_COLUMNS;
+    if (fits && word.includes("-")) words.push(wholeWord.range(index, index + word.length));
   }
   return Decoration.set(words);
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.course.checking.manifest_errors import field_error, repeated_key, syntax_remedy
+from k8scourse.analysis.manifests.errors import field_error, repeated_key, syntax_remedy
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 POD = """\

@@ -1,9 +1,9 @@
-"""Says what is wrong with the text or the structure of a manifest, on which line, and how to correct it."""
+"""Says why a manifest is rejected, where, and how to correct it. The editor, captions and Check use it."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
 from itertools import product
@@ -13,15 +13,17 @@ import yaml
 
 from k8scourse.analysis.manifests.custom_fields import find_custom_kind
 from k8scourse.analysis.manifests.fields import Field, Struct, find_field
-from k8scourse.analysis.manifests.structure import structure_problems
-from k8scourse.course.wording.fields import plain
+from k8scourse.analysis.values import as_code
+from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
+from k8scourse.kube.machinery import field as field_errors
+from k8scourse.kube.machinery.error_locations import invalid_fields
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 
 if TYPE_CHECKING:
-    from k8scourse.api import Cluster
+    from k8scourse.cluster.base import BaseCluster
 
 _WITHOUT_COLON = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*)(?: += +| +|=|$)([^\s#:][^#:]*?|)\s*(?:#.*)?")
 _WITHOUT_SPACE = re.compile(r"\s*(?:- +)*([A-Za-z][\w./-]*):((?!//)\S+)\s*(?:#.*)?")
@@ -32,6 +34,11 @@ _PASTED = {
     r"\$ |kubectl |cat .*<<|EOF$": "`{}` belongs in the terminal, and not in the file: remove this line",
     r"```": "a Markdown fence is not YAML: remove this line",
 }
+_CAUSE = re.compile(r"""[^:]*(?:: (?P<value>"(?:[^"\\]|\\.)*"|[\w.]*[{[].*[]}]|[^\s:]+))?(?:: (?P<detail>.*))?""")
+"""The message of a cause in a Status: a title, the value, and the rule (apimachinery/pkg/util/validation/field)."""
+_CAUSE_WITHOUT_VALUE = re.compile(r"[^:]*(?P<value>)(?:: (?P<detail>.*))?")
+_REGEX_HINT = re.compile(r" \((?:e\.g\. .*)?regex used.*")
+_SERVER_PREFIX = re.compile(r'(?i)^error(?: from server \(\w+\))?: (?:error when \w+ "[^"]*": )?|\s+at STDIN:.*')
 _MAX_LINE_LENGTH = 300
 _MAX_DEPTH = 8
 _MAX_SUSPECTS = 6
@@ -47,9 +54,74 @@ class FieldError(NamedTuple):
     section: tuple[str, ...] = ()
     is_foreign: bool = False
     """Whether the kind has no such field anywhere."""
+    is_in_name: bool = False
+    """Whether the name of the field is wrong, and not its value."""
 
 
-def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = None) -> tuple[int, str]:
+def rejection_errors(cluster: BaseCluster, obj: Any, status: Mapping[str, Any]) -> list[FieldError]:
+    """Return why the API server answered a manifest with an error, beginning with the reason that matters.
+
+    Args:
+        cluster: Provides the schemas.
+        obj: The object as it is written in the manifest.
+        status: The response. If kubectl refused to send the object, it has only kubectl's `message`.
+
+    Returns:
+        At least one error. A field that does not fit the schema hides all others, which may only follow from it.
+    """
+    if error := field_error(cluster, obj):
+        return [error]
+    message = _SERVER_PREFIX.sub("", status.get("message", "").strip()).partition("\n")[0]
+    path = next((field.path for field in invalid_fields(obj, message)), ())
+    return validation_errors(status, obj) or [FieldError(path, message[:_MAX_LINE_LENGTH])]
+
+
+def validation_errors(status: Mapping[str, Any], obj: Any = None) -> list[FieldError]:
+    """Put the causes of a Status into plain words, one for each field. The manifest *obj* makes some more precise."""
+    errors: dict[Path, FieldError] = {}
+    for cause in get_path(status, "details.causes") or ():
+        # A cause without a field only says that further rules were skipped.
+        for field in invalid_fields(obj, "", [cause.get("field", "")]):
+            errors.setdefault(field.path, _cause_error(cause, field.path, obj))
+    return list(errors.values())
+
+
+def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
+    reason = cause.get("reason")
+    has_value = reason not in (field_errors.REQUIRED, field_errors.FORBIDDEN, field_errors.TOO_LONG)
+    parts = (_CAUSE if has_value else _CAUSE_WITHOUT_VALUE).fullmatch(cause["message"].partition("\n")[0])
+    value = ((parts and parts["value"]) or "").strip('"')
+    detail = _REGEX_HINT.sub("", (parts["detail"] or "") if parts else cause["message"])[:_MAX_LINE_LENGTH]
+    name = as_code(_names(path)[-1] if _names(path) else "")
+    written = get_path(obj, path)
+    if limit := re.search(r"memory limit of (\d+m)\b", detail):
+        text = f"the memory limit `{limit[1]}` is below the request, because `m` means thousandths of a byte"
+        return FieldError((*path[: path.index("resources") + 1], "limits", "memory"), text)
+    if "must be of type string" in detail:
+        return FieldError(path, f"{name} must be a string: put its value in quotation marks")
+    if isinstance(written, str) and written.strip("<>").lower() in ("none", "unset") and written == value:
+        return FieldError(path, f"{as_code(written)} is read as a name here. It does not mean that there is none")
+    if reason == field_errors.NOT_SUPPORTED and (choices := re.findall(r'"([^"]+)"', detail)):
+        detail = f"use {' or '.join(map(as_code, choices))}"
+    if reason == field_errors.REQUIRED and not isinstance(written, dict | list):
+        text = f"{name} is missing {_place(_names(path)[:-1])}"
+    elif reason == field_errors.DUPLICATE:
+        text = f"{name} repeats {as_code(value)}" if _is_scalar(value) else f"{name} has this entry twice"
+    elif reason == field_errors.NOT_FOUND:
+        text = f"{name} refers to {as_code(value)}, which is not defined"
+    elif _is_scalar(value):
+        text = f"{name} cannot be {as_code(value)}"
+    else:
+        text = f"{name} is not accepted"
+    return FieldError(path, f"{text}: {detail}" if detail else text)
+
+
+def _is_scalar(printed: str) -> bool:
+    """Return whether a value that the API server printed is worth repeating, unlike a dump of a whole section."""
+    return printed not in ("", "null") and not printed.endswith(("}", "]"))
+
+
+def syntax_remedy(text: str, error: ManifestError, cluster: BaseCluster | None = None) -> tuple[int, str]:
     """Return the 1-based line that causes a YAML error, and a clause that says what to do.
 
     The parser often stops one field after the mistake. The schemas of a *cluster* tell which line is out of place.
@@ -73,6 +145,8 @@ def syntax_remedy(text: str, error: ManifestError, cluster: Cluster | None = Non
         may_lack_colon = error.message.startswith(_MISSING_COLON_ERRORS) and number <= error.line and not is_list_item
         if may_lack_colon and (remedy := _colon_remedy(line)):
             return number, remedy
+    if error.message.lower().startswith("unsupported map key"):
+        return error.line, "a field needs a name before its colon"
     if error.message.startswith("mapping values") and lines.get(error.line, "").count(": ") > 1:
         return error.line, "a value that contains `: ` needs quotation marks"
     if cluster is None or "indent" not in error.remedy or len(text) > _MAX_SEARCHED_LENGTH:
@@ -88,7 +162,7 @@ def _layout_edits(lines: list[str], suspects: list[int]) -> Iterator[tuple[int, 
     depths = [len(line) - len(line.lstrip()) for line in lines]
     for is_block, number in product((False, True), [number for number in suspects if 1 < number <= len(lines)]):
         start = number - 1
-        name = plain(lines[start].partition(":")[0].strip())
+        name = as_code(lines[start].partition(":")[0].strip())
         end = number
         while is_block and end < len(lines) and depths[end] > depths[start]:
             end += 1
@@ -105,7 +179,7 @@ def _layout_edits(lines: list[str], suspects: list[int]) -> Iterator[tuple[int, 
         )
 
 
-def _is_well_formed(cluster: Cluster, text: str) -> bool:
+def _is_well_formed(cluster: BaseCluster, text: str) -> bool:
     try:
         values = [document.value for document in read_documents(text)]
     except ManifestError:
@@ -133,7 +207,7 @@ def repeated_key(text: str) -> tuple[int, str] | None:
                         remedy = "Begin each list entry with a hyphen"
                     return (
                         event.start_mark.line + 1,
-                        f"{plain(key)} appears twice, so only the last one counts. {remedy}",
+                        f"{as_code(key)} appears twice, so only the last one counts. {remedy}",
                     )
                 items.append(key)
             if isinstance(event, yaml.CollectionStartEvent):
@@ -152,7 +226,7 @@ def _colon_remedy(text: str) -> str:
     return ""
 
 
-def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
+def field_error(cluster: BaseCluster, obj: Any) -> FieldError | None:
     """Return the first unknown kind, unknown or misplaced field, or value of the wrong type in a document."""
     if not isinstance(obj, dict):
         return FieldError((), "this is not a Kubernetes object: write fields as `name: value`")
@@ -160,13 +234,13 @@ def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
     for name in ("apiVersion", "kind"):
         if not isinstance(obj.get(name), str):
             for similar in get_close_matches(name, [key for key in obj if key != name], 1):
-                return FieldError((similar,), f"`{similar}` is an unknown field. Did you mean `{name}`?")
+                return FieldError(
+                    (similar,), f"`{similar}` is an unknown field. Did you mean `{name}`?", is_in_name=True
+                )
             return FieldError((), f"`{name}` is missing at the top level, where every field starts in column 1")
     header = {"apiVersion": obj["apiVersion"], "kind": obj["kind"]}
-    for problem in structure_problems(header, schemas=view.schemas, kinds=view.registry):
-        text = f"`apiVersion: {obj['apiVersion']}` has no kind {plain(obj['kind'])}"
-        path = ("apiVersion",) if any(info.kind == obj["kind"] for info in view.registry) else problem.path
-        return FieldError(path, f"{text}: {problem.remedy}" if problem.remedy else text)
+    if not obj["kind"].endswith("List") and (error := _unknown_kind(view.registry, *header.values())):
+        return error
     root = view.schemas.find_kind(*header.values())
     definitions = view.informers.list("customresourcedefinitions.apiextensions.k8s.io")
     root = root or find_custom_kind(definitions, *header.values())
@@ -181,7 +255,21 @@ def field_error(cluster: Cluster, obj: Any) -> FieldError | None:
     return None
 
 
-def _other_owner(cluster: Cluster, kind: str, path: Path) -> str:
+def _unknown_kind(kinds: Registry, api_version: str, kind: str) -> FieldError | None:
+    with suppress(UnknownResourceError):
+        kinds.kind(api_version, kind)
+        return None
+    text = f"{as_code(f'apiVersion: {api_version}')} has no kind {as_code(kind)}"
+    if homes := sorted({as_code(info.group_version) for info in kinds if info.kind == kind}):
+        return FieldError(("apiVersion",), f"{text}. It is in {' and '.join(homes)}")
+    is_served = kinds.has_group_version(api_version)
+    names = {info.kind.lower(): info.kind for info in kinds if info.group_version == api_version or not is_served}
+    for similar in get_close_matches(kind.lower(), names, 1):
+        text += f". Did you mean `{names[similar]}`?"
+    return FieldError(("kind" if is_served else "apiVersion",), text)
+
+
+def _other_owner(cluster: BaseCluster, kind: str, path: Path) -> str:
     """Return a further sentence about a field that *kind* does not have, or ""."""
     if kind in ("ConfigMap", "Secret") and len(path) == 1:
         return f". The keys of a {kind} belong under `data`"
@@ -199,7 +287,7 @@ def _struct_errors(root: Struct, struct: Struct, value: dict[str, Any], path: Pa
     for name, item in value.items():
         field = struct.fields.get(name)
         if field is None:
-            yield _unknown_field(root, struct, (*path, name), value)
+            yield _unknown_field(root, struct, (*path, name), value)._replace(is_in_name=True)
         elif item is not None and name not in ("status", "managedFields"):
             yield from _value_errors(root, field, field.type, item, (*path, name))
 
@@ -207,7 +295,7 @@ def _struct_errors(root: Struct, struct: Struct, value: dict[str, Any], path: Pa
 def _value_errors(root: Struct, field: Field, expected: str | None, value: Any, path: Path) -> Iterator[FieldError]:
     if field.type == "map" and path[-1] != field.name and path[-1] in ("matchLabels", "matchExpressions"):
         text = f"this `{field.name}` has no `{path[-1]}`: put the labels directly under `{field.name}`"
-        yield FieldError(path, text, _names(path[:-1]))
+        yield FieldError(path, text, _names(path[:-1]), is_in_name=True)
     elif problem := _type_problem(expected, value):
         subject = f"each entry of `{field.name}`" if isinstance(path[-1], int) else f"`{path[-1]}`"
         yield FieldError(path, f"{subject} {problem}", _names(path[: path.index(field.name) + 1]))
@@ -222,22 +310,22 @@ def _type_problem(expected: str | None, value: Any) -> str:
     if value is None:
         return ""
     if expected == "quantity" and not _is_quantity(value):
-        return f"must be a number with a suffix such as `m`, `M`, `Mi` or `Gi`, but is {plain(value)}"
+        return f"must be a number with a suffix such as `m`, `M`, `Mi` or `Gi`, but is {as_code(value)}"
     if expected == "array" and not isinstance(value, list):
         return "must be a list: begin each entry with a hyphen and a space"
     if expected in ("object", "map") and isinstance(value, list):
         return "must be a mapping, and not a list: remove the `-`"
     if expected in ("object", "map") and not isinstance(value, dict):
         remedy = _colon_remedy(str(value)[:_MAX_LINE_LENGTH]) if re.search("[ :=]", str(value)) else ""
-        return f"must be a mapping with fields of its own, but is {plain(value)}" + (f": {remedy}" if remedy else "")
+        return f"must be a mapping with fields of its own, but is {as_code(value)}" + (f": {remedy}" if remedy else "")
     if expected == "string" and isinstance(value, bool | int | float):
         read_as = "the boolean" if isinstance(value, bool) else "the number"
-        return f"must be a string, but YAML reads its value as {read_as} {plain(value)}: put it in quotation marks"
+        return f"must be a string, but YAML reads its value as {read_as} {as_code(value)}: put it in quotation marks"
     if expected in ("string", "integer", "boolean") and isinstance(value, dict | list):
         return f"must be a single {expected}, and not a {'list' if isinstance(value, list) else 'mapping'}"
     if expected in ("integer", "boolean") and isinstance(value, str):
         wanted = "a number without quotation marks or a unit" if expected == "integer" else "`true` or `false`"
-        return f"must be {wanted}, but is the string {plain(value)}"
+        return f"must be {wanted}, but is the string {as_code(value)}"
     return ""
 
 
@@ -252,7 +340,7 @@ def _is_quantity(value: Any) -> bool:
 def _unknown_field(root: Struct, struct: Struct, path: Path, siblings: dict[str, Any]) -> FieldError:
     name = str(path[-1])
     parent = _names(path[:-1])
-    text = f"{plain(name)} is an unknown field {_place(parent)}"
+    text = f"{as_code(name)} is an unknown field {_place(parent)}"
     if ":" in name and (remedy := _colon_remedy(name[:_MAX_LINE_LENGTH])):
         return FieldError(path, remedy, parent)
     spellings = {known.lower(): known for known in struct.fields if known not in siblings}

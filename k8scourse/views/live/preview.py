@@ -1,0 +1,120 @@
+"""What applying a manifest would change, computed on a fork, and the caption that says so."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from k8scourse.analysis.manifests.dry_run import MAX_STEPS
+from k8scourse.cluster.origins import Reference
+from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.simulation.engine import StepLimitError
+from k8scourse.views.live.scene import Card, Scene, is_system, key_of, pod_state
+from k8scourse.views.live.story import Write, writes_since
+from k8scourse.views.live.wording import enumeration
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+_STEP_SECONDS = 10
+_MAX_SECONDS = 60
+
+
+@dataclass(frozen=True)
+class Preview:
+    """A cluster as it would be after Apply.
+
+    Attributes:
+        cluster: The fork.
+        text: The manifest.
+        objects: The objects that it describes.
+        writes: What has changed on the fork.
+        seconds: The virtual time that has passed on the fork.
+    """
+
+    cluster: BaseCluster
+    text: str
+    objects: Sequence[Reference]
+    writes: Sequence[Write]
+    seconds: int
+
+    @property
+    def edits(self) -> list[Write]:
+        """The writes of kubectl itself."""
+        return [write for write in self.writes if not write.author]
+
+
+def preview_of(before: BaseCluster, fork: BaseCluster, text: str, objects: Sequence[Reference]) -> Preview:
+    """Let the Pods settle that a manifest has started or stopped on *fork*, for at most a virtual minute."""
+    seconds = 0
+    fork.limit_steps(MAX_STEPS)
+    with suppress(StepLimitError):  # A large rollout is shown as far as it has come.
+        while seconds < _MAX_SECONDS and any(map(_is_changing, _changed_pods(before, fork))):
+            fork.run(f"{_STEP_SECONDS}s")
+            seconds += _STEP_SECONDS
+    return Preview(fork, text, objects, list(writes_since(fork, before.revision)), seconds)
+
+
+def preview_caption(before: BaseCluster, preview: Preview, present: Scene, scene: Scene) -> str:
+    """Say what Apply would write, and what that does to Pods and to the connections that the scenes show."""
+    edits = []
+    for write in preview.edits:
+        kind, _, name = write.key.split("/", 2)
+        edits.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
+    sentences = [f"**Apply** would {enumeration(edits)}.", *_connection_changes(present, scene)]
+    if placements := _placements(_changed_pods(before, preview.cluster)):
+        sentences.append(f"{f'After {preview.seconds} seconds' if preview.seconds else 'Then'}, {placements}.")
+    return " ".join(sentences)
+
+
+def _changed_pods(before: BaseCluster, after: BaseCluster) -> list[Object]:
+    versions = {key_of(pod): pod["metadata"]["resourceVersion"] for pod in before.view.informers.list("pods")}
+    pods = [pod for pod in after.view.informers.list("pods") if not is_system(pod)]
+    return [pod for pod in pods if versions.get(key_of(pod)) != pod["metadata"]["resourceVersion"]]
+
+
+def _is_changing(pod: Object) -> bool:
+    waits_for_volume = any("persistentVolumeClaim" in volume for volume in pod["spec"].get("volumes") or ())
+    state = pod_state(pod)
+    return state in ("starting", "unready", "terminating") or (state == "pending" and waits_for_volume)
+
+
+def _placements(pods: Sequence[Object]) -> str:
+    places: Counter[str] = Counter()
+    for pod in pods:
+        state = pod_state(pod)
+        if state == "pending":
+            places["wait for a node"] += 1
+        elif state == "ready":
+            places[f"be ready on **{pod['spec']['nodeName']}**"] += 1
+        elif state not in ("terminating", "done"):
+            places["not be ready"] += 1
+    clauses = [f"{pluralize(count, 'Pod')} would {place}" for place, count in sorted(places.items())]
+    return enumeration(clauses) if clauses else ""
+
+
+def _connection_changes(present: Scene, scene: Scene) -> Iterator[str]:
+    earlier = _connections(present)
+    later = _connections(scene)
+    for verb, is_blocked in (("block", True), ("allow", False)):
+        changed = [pair for pair in later if later[pair] == is_blocked and earlier.get(pair, False) != is_blocked]
+        if changed:
+            pairs = [f"**{client} → {server}**" for _, client, _, server in changed]
+            yield f"That would {verb} {enumeration(pairs)}."
+
+
+def _connections(scene: Scene) -> dict[tuple[str, str, str, str], bool]:
+    """Return whether each line is blocked, by the key and the label of both its ends."""
+    cards: dict[str, Card] = {}
+    for group in scene.cards:
+        cards |= {card.key: card for card in (group, *(group.members or ())) if card}
+    lines = {}
+    for card in cards.values():
+        for key, style in card.links:
+            if key in cards:
+                lines[card.key, card.label, key, cards[key].label] = style == "blocked"
+    return lines
