@@ -122,8 +122,7 @@ class FinalePicture(ShopPicture):
         story = list(self.story)[:-1] or self._incident_steps(incidents)
         self._heading_html = _program(incidents, "Report")
         report = {"scene": _report(self._finale), "traffic": None, "flows": [], "heading": self._heading_html}
-        passed = sum(not incident.problems for incident in incidents.values())
-        caption = f"Your shop passed **{passed} of {len(incidents)}** incidents. Select one to see it again."
+        caption = "This is how your shop did. Select an incident to see it again."
         self._step_count = len(story)
         with self.hold_sync():
             self.story = [*story, self._numbered(report, News(caption))]

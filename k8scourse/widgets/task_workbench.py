@@ -45,7 +45,8 @@ _IDLE_FACTOR = 5
 _TERMINAL_CHECK_SECONDS = 1.0
 """After this time, `course check` returns the prompt and leaves the remaining steps to the background."""
 
-_MILESTONE_SUBJECT = "Only your files count. A goal with a dashed circle waits for the others."
+_FILES_COUNT = "Only your files count."
+_MILESTONE_SUBJECT = f"{_FILES_COUNT} A goal with a dashed circle waits for the others."
 
 
 class TaskWorkbench(BaseWorkbench):
@@ -110,9 +111,7 @@ class TaskWorkbench(BaseWorkbench):
         state = super().describe_state(known)
         state["task"] = self._exam() if self._is_timed else self._task()
         if self._finale is not None:
-            state["task"]["play"] = self._finale.count
-            if self._live_check is not None:
-                state["task"]["summary"] = self._finale.progress
+            state["task"] |= self._finale_card(state["task"], self._finale)
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
         state["stale"] |= self._needs_live_check() or self._is_test_due()
         state["stale"] |= self._answer_signature != self._cell_signature()
@@ -379,6 +378,18 @@ class TaskWorkbench(BaseWorkbench):
             "can_show_solution": attempt.offers_solution,
             "solution": self._solution,
         }
+
+    def _finale_card(self, task: Message, finale: Finale) -> Message:
+        """Return one goal for each incident, and their score. Other goals appear only if they fail."""
+        incidents = {goal.id: goal.expect[0].value.get("survives") for goal in self.attempt.instance.goals}
+        goals = [{**goal, "incident": incidents.get(goal["id"])} for goal in task["goals"]]
+        goals = [goal for goal in goals if goal["incident"] or goal["verdict"] == "failed"]
+        summary = task["summary"]
+        if self._live_check is not None:
+            summary = finale.progress
+        elif self.attempt.result is not None and summary:
+            summary = summary_of(self.attempt.instance, self.attempt.result, among=[goal["id"] for goal in goals])
+        return {"goals": goals, "summary": summary, "subject": _FILES_COUNT, "play": finale.count}
 
     def _exam(self) -> Message:
         attempt = self.attempt

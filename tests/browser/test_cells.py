@@ -71,6 +71,21 @@ def test_an_edited_manifest_is_previewed_in_the_picture_of_the_lesson(run_notebo
     expect(page.locator(".k8s-lp-previewing")).to_have_count(0)
 
 
+def test_a_cell_shows_its_output_after_the_picture_has_played(run_notebook: Run) -> None:
+    page = run_notebook(["%reload_ext k8scourse\n%lesson watching", "%%shell\nkubectl run web-$RANDOM --image=nginx"])
+    picture = page.locator(".k8s-dock .k8s-live")
+    expect(picture).to_have_attribute("data-playing", "false")
+    page.evaluate("() => document.body.classList.add('k8s-course-view')")
+    page.locator(".k8s-cell-run").last.click()
+    expect(picture).to_have_attribute("data-playing", "true")
+    output = page.locator(".jp-CodeCell .jp-OutputArea-child").last
+    expect(output).to_have_css("opacity", "0")
+    expect(output).to_have_css("opacity", "1")
+    assert picture.get_attribute("data-playing") == "false"
+    assert "kubectl" not in output.inner_text()
+    page.evaluate("() => document.body.classList.remove('k8s-course-view')")
+
+
 def test_saves_of_a_lesson_do_not_overlap(run_notebook: Run) -> None:
     page = run_notebook(["%reload_ext k8scourse\n%lesson saves"])
     expect(page.locator(".k8s-lesson")).to_be_visible()

@@ -227,7 +227,9 @@ def test_a_practice_exam_has_flags_a_timer_and_a_confirmation(run_notebook: Call
     assert axe_findings(bench.page, bench.root) == []
 
 
-def test_the_finale_plays_before_the_goals_show_its_result(run_notebook: Callable[..., Page]) -> None:
+def test_the_finale_takes_the_stage_and_marks_each_goal_when_its_incident_is_over(
+    run_notebook: Callable[..., Page],
+) -> None:
     cell = "from k8scourse.widgets import TaskWorkbench\nTaskWorkbench('project/finale')"
     bench = WorkbenchPage(run_notebook([cell])).reveal()
     bench.click("Check")
@@ -235,8 +237,14 @@ def test_the_finale_plays_before_the_goals_show_its_result(run_notebook: Callabl
     bench.click("Node failure")
     expect(bench.root).to_contain_text("504 Gateway Timeout", timeout=TIMEOUT_MS)
     failed_goals = bench.root.locator(".k8s-wb-failed")
-    expect(failed_goals).to_have_count(0)
+    expect(failed_goals).to_have_count(1)
+    expect(bench.editor).to_be_hidden()
+    bench.click("Intruder")
+    expect(bench.root.locator(".k8s-wb-passed")).to_contain_text("Releases")
     bench.click("Report")
+    expect(bench.editor).to_be_visible()
+    expect(bench.root.locator(".k8s-wb-feedback")).to_have_count(3, timeout=TIMEOUT_MS)
+    expect(bench.root.locator(".k8s-wb-score")).to_contain_text("1 of 4")
     expect(failed_goals).to_have_count(3, timeout=TIMEOUT_MS)
     intruder = bench.root.get_by_role("row").filter(has_text="intruder")
     expect(intruder.get_by_role("cell")).to_have_text(["the internet", "nothing"])

@@ -97,6 +97,14 @@ def test_an_outage_of_the_api_server_is_shown_while_it_lasts(hides_causes):
     assert "API server" not in picture.present["heading"]
 
 
+@pytest.mark.parametrize("hides_causes", [False, True])
+def test_lines_and_colors_show_the_owner_of_a_pod_unless_it_is_to_be_found(cluster, hides_causes):
+    cluster.shell("kubectl create deployment a --image=nginx; kubectl create deployment b --image=nginx")
+    scene = LivePicture(cluster, hides_causes=hides_causes).present["scene"]
+    assert ("owns" in scene) != hides_causes
+    assert ('data-color="1"' in scene) != hides_causes
+
+
 def test_an_outage_of_the_api_server_is_told_once_and_so_is_its_end():
     picture = LivePicture(Cluster(addons=["kubeadm"], workspace=MemoryWorkspace()))
     stopped = captions_after(picture, "mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 30")

@@ -274,6 +274,13 @@ def test_a_milestone_waits_for_apply_which_opens_the_whole_shop(tmp_path: Path) 
     assert attempt.cluster.kubectl("get service web -n shop").ok
 
 
+@pytest.mark.slow
+def test_the_terminal_has_notes_about_the_learners_containers_and_none_about_the_given_ones(tmp_path: Path) -> None:
+    view = open_task("project/finale", tmp_path)
+    assert view.run("kubectl get namespace shop -o name")["output"] == "namespace/shop\n"
+    assert "example.com/mine" in view.run("kubectl run mine -n default --image=example.com/mine; sleep 30")["output"]
+
+
 def test_a_file_beside_a_dockerfile_can_start_the_build() -> None:
     view = View(Workbench(Cluster(workspace=MemoryWorkspace())))
     view.run("mkdir app; echo 'FROM scratch' > app/Dockerfile; echo .env > app/.dockerignore; echo hi > notes.txt")

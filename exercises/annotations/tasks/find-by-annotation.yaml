@@ -52,6 +52,7 @@ rules:
   allow:
   - kind: Pod
     fields: [metadata.labels]
+panels: [Cluster] # The picture of the metadata would show the answer.
 goals:
 - goal: "`kubectl get pods -l $(label)=true` lists exactly the Pods of build 1188."
   feedback: Show the annotation as a column, and then label the Pods.

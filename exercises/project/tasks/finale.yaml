@@ -9,8 +9,8 @@ goals:
 - goal: "Node failure: a minute after a node stops, the gallery works again. No order or picture is lost."
   expect: [{survives: Node failure}]
   hints: ["The gallery needs both `web` and `albums`. The scheduler prefers to spread replicas, but nothing makes it wait for a second node.", "Give each two replicas, and a required `podAntiAffinity` for its own label with the topology key `kubernetes.io/hostname`."]
-- goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release. This counts once the goal above is met."
-  after: [2]
+- goal: "Releases: no request fails while `web` and `albums` are updated, or during a broken release."
+  points: 0 # The starting files meet it. Keeping it while meeting the others earns the point for the whole shop.
   expect: [{survives: Releases}]
   hints: ["Both need a readiness probe and a `preStop` hook. With anti-affinity, an update also needs a free node for the new Pod.", "The image is distroless, so a hook or probe with `exec` finds no command. Use `sleep` and `httpGet`."]
 - goal: "Intruder: a stranger's Pod reaches neither `albums` nor Redis. Code in `web` gets no API token and cannot connect to the internet."

@@ -69,7 +69,10 @@ function extensions(language, { send, findChanges }) {
     indentUnit.of("  "),
     // Messages count lines from the start of the file, which excludes the magic.
     lineNumbers({ formatNumber: (line) => (line > 1 ? String(line - 1) : "") }),
-    EditorView.decorations.of(Decoration.set(Decoration.line({ class: "k8s-magic" }).range(0))),
+    EditorView.decorations.compute(["doc"], ({ doc }) => {
+      const names = doc.line(1).text === "%%shell" ? "k8s-magic k8s-script-magic" : "k8s-magic";
+      return Decoration.set(Decoration.line({ class: names }).range(0));
+    }),
     EditorView.editorAttributes.of({ "data-k8s-language": language }),
     tooltips({ parent: document.body }), // a cell clips its content
     keymap.of([

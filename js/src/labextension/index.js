@@ -7,6 +7,7 @@ import { askKernel } from "./kernel.js";
 import { connectionLostPlugin } from "./notice.js";
 import { shellPlugin } from "./shell.js";
 import { manifestPath, sourceOf } from "./sources.js";
+import { holdOutputWhilePlaying } from "./watching.js";
 import { widgetsPlugin } from "./widgets.js";
 
 /** Returns the path and the text of each manifest that a notebook has above a cell. */
@@ -27,6 +28,7 @@ const cellsPlugin = {
    * @param {INotebookTracker} notebooks
    */
   activate(_app, editors, notebooks) {
+    holdOutputWhilePlaying();
     editors.addExtension({
       name: "k8scourse:cells",
       factory({ model }) {

@@ -9,6 +9,8 @@ const MESSAGE_MS = 650;
 /** Below this scale the text is too small to read, so the picture scrolls instead. */
 const MIN_SCALE = 0.66;
 const MAX_SCALE = 1.15;
+/** The finale has a stage of its own, and is watched rather than read. */
+const MAX_FINALE_SCALE = 1.6;
 const NARROW_PX = 700;
 /** Pods are rearranged only if that makes the picture this much larger. */
 const WORTHWHILE_GAIN = 1.12;
@@ -123,9 +125,10 @@ export class Stage {
     const { offsetWidth, offsetHeight } = this.dom;
     if (!offsetWidth) return;
     this.canvas.classList.toggle("k8s-lp-narrow", offsetWidth < NARROW_PX);
+    const maxScale = this.dom.parentElement.querySelector(".k8s-finale-program") ? MAX_FINALE_SCALE : MAX_SCALE;
     const scaleWith = (columns) => {
       this.canvas.style.setProperty("--columns", String(columns));
-      return Math.min(MAX_SCALE, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
+      return Math.min(maxScale, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
     };
     let best = scaleWith(this.#columns) * WORTHWHILE_GAIN;
     for (let columns = 1; columns <= 5 && best < 1; columns++) {

@@ -1,5 +1,6 @@
 import { element } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
+import { wrapOutput } from "./wrap-output.js";
 
 /** Splits input into escape sequences, control characters and runs of text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals send keys as control characters
@@ -256,7 +257,7 @@ export class ShellTerminal {
     const { output, terminal } = response ?? { output: "The kernel has stopped.", terminal: this.#status };
     this.prompt = terminal.prompt;
     if (!output) return;
-    this.xterm.write(output.endsWith("\n") ? output : `${output}\n`);
+    this.xterm.write(wrapOutput(output.endsWith("\n") ? output : `${output}\n`, this.xterm.cols));
     this.xterm.scrollToBottom();
     this.log.append(element("div", {}, output.replace(COLORS, "")));
     if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild.remove();

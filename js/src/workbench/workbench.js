@@ -5,6 +5,7 @@ import { Background } from "./background.js";
 import { ClusterMenu } from "./cluster-menu.js";
 import { Connection } from "./connection.js";
 import { FileEditor } from "./files.js";
+import { duringPlay } from "./finale.js";
 import { splitter } from "./layout.js";
 import { PanelPane } from "./panels.js";
 import { browserStorage } from "./storage.js";
@@ -206,7 +207,9 @@ class Workbench {
     clearTimeout(this.#taskTimer);
     this.#solvedAt = this.task.isSurprise(task) ? this.#solvedAt || Date.now() : 0;
     const isPlaying = this.panels.dom.querySelector('[data-playing="true"]');
-    if (this.#awaitsReport() || (isPlaying && Date.now() - this.#solvedAt < MAX_SUSPENSE_MS)) {
+    const awaitsReport = this.#awaitsReport();
+    if (awaitsReport) this.task.update(duringPlay(task, this.#playedIncidents()));
+    if (awaitsReport || (isPlaying && Date.now() - this.#solvedAt < MAX_SUSPENSE_MS)) {
       this.#taskTimer = setTimeout(() => this.#showTask(), 200);
       return;
     }
@@ -221,6 +224,12 @@ class Workbench {
     const isOver = panels.selected !== "Finale" || this.panels.dom.querySelector(`[data-play="${task.play}"]`);
     if (isOver || this.#reportedPlay === undefined) this.#reportedPlay = task.play;
     return this.#reportedPlay !== task.play;
+  }
+
+  /** Returns the result of each incident that the finale has shown so far, by its title. */
+  #playedIncidents() {
+    const buttons = /** @type {HTMLElement[]} */ ([...this.panels.dom.querySelectorAll("[data-result]")]);
+    return new Map(buttons.map(({ textContent, dataset }) => [textContent, dataset.result]));
   }
 
   #showNotices(notices) {

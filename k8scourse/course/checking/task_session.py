@@ -19,8 +19,9 @@ from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.restrictions import Restrictions, combined
 from k8scourse.course.tasks.stages import Stage, stages_of
 from k8scourse.course.tasks.variants import Variant
-from k8scourse.kube.kubectl.output import Output
+from k8scourse.kube.kubectl.output import Output, format_note
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.shell.kernel import FailureNote
 from k8scourse.kube.shell.machine import ProgramResult
 from k8scourse.session.actions import Action
 from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
@@ -244,6 +245,10 @@ class TaskSession(Session):
             self.print(f"{self.terminal.prompt}{command}")
             self.print(self.terminal.feed(command))
         self.terminal.take_result()
+        # What is assumed about the starting state is not about the learner's work. A click on a Pod still shows it.
+        for text in self.terminal.take_notes():
+            if isinstance(text, FailureNote):
+                self.print(note(format_note(text)))
         self.started_at = self.cluster.now
 
     def _note_course_command(self, words: list[str]) -> ProgramResult:

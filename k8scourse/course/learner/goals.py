@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from typing import Literal, NamedTuple
 
 from k8scourse.course.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
@@ -73,11 +73,12 @@ def _join_earlier(goals: list[GoalView]) -> list[GoalView]:
     ]
 
 
-def summary_of(instance: TaskInstance, result: TaskResult) -> str:
-    """Return the state of a task in a few words."""
+def summary_of(instance: TaskInstance, result: TaskResult, among: Container[str] | None = None) -> str:
+    """Return the state of a task in a few words, counting all goals or those whose IDs are *among* the given ones."""
     if result.complete:
         return "Solved"
-    verdicts = [goal.verdict for goal in goals_of(instance, result, has_feedback=False) if goal.verdict != "hidden"]
+    goals = [goal for goal in goals_of(instance, result, has_feedback=False) if among is None or goal.id in among]
+    verdicts = [goal.verdict for goal in goals if goal.verdict != "hidden"]
     summary = f"{verdicts.count('passed')} of {pluralize(len(verdicts), 'goal')}"
     return f"{summary}, but a rule is broken" if result.has_violation else summary
 

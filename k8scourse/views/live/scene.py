@@ -229,7 +229,7 @@ class Stage:
     """Builds consecutive scenes, in which Pods keep their places and colors.
 
     Attributes:
-        hides_causes: Leave out taints, selectors and image tags, which a learner is meant to look up.
+        hides_causes: Leave out taints, selectors, image tags and who owns a Pod, which a learner is meant to look up.
     """
 
     has_preview: ClassVar[bool] = True
@@ -353,6 +353,8 @@ class Stage:
         self._busy = {}  # Usage has no history, so the steps of a command cannot show it.
 
     def _color(self, pod: Object) -> int:
+        if self.hides_causes:
+            return 0
         labels = pod["metadata"].get("labels") or {}
         template = labels.get("pod-template-hash") or labels.get("controller-revision-hash")
         return self._colors.setdefault(template or pod["spec"]["containers"][0]["image"], len(self._colors))
@@ -443,7 +445,7 @@ class Stage:
         return replace(card, notes=selector, links=links)
 
     def _owner(self, owner: Object, pods: list[Object]) -> Card:
-        links = [(key_of(pod), "owns") for pod in pods]
+        links = [] if self.hides_causes else [(key_of(pod), "owns") for pod in pods]
         spec = owner["spec"]
         if owner["kind"] in ("CronJob", "Job"):
             return replace(batch_card(owner), links=links)
