@@ -62,8 +62,10 @@ def test_a_manifest_highlights_the_lines_that_changed_since_its_last_version(run
 def test_an_edited_manifest_is_previewed_in_the_picture_of_the_lesson(run_notebook: Run) -> None:
     service = "%%manifest a.yaml\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [port: 80]"
     page = run_notebook(["%reload_ext k8scourse\n%lesson previews", service])
+    expect(page.get_by_text("Saved a.yaml")).to_be_visible()
     expect(page.locator(".k8s-dock .k8s-live")).to_be_visible()
-    page.locator("[data-k8s-language=yaml] .cm-content").press("Control+End")
+    page.locator("[data-k8s-language=yaml] .cm-line").last.click()
+    page.keyboard.press("Control+End")
     page.keyboard.insert_text("\n  selector: {app: wbe}")
     expect(page.locator(".k8s-dock .k8s-lp-previewing")).to_contain_text("app=wbe")
     expect(page.locator(".cm-lintRange-warning")).to_have_text("selector")

@@ -161,6 +161,7 @@ def test_a_widget_loads_although_earlier_requests_for_its_scripts_were_lost(lab:
     lab.write_notebook("lost.ipynb", [MAKE, LOSING, "Losing('bundle')", "Losing('chunk')", "Terminal(cluster)"])
     lab.open(page, "lost.ipynb")
     lab.run_all(page)
+    page.locator(".jp-CodeCell").last.locator(".xterm").scroll_into_view_if_needed()
     expect(page.locator(".jp-CodeCell").last.locator(".xterm-rows")).to_contain_text("$")
 
 

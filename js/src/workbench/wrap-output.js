@@ -48,7 +48,9 @@ function rowStarts(rows, columns) {
 
 function splitRow(row, starts, columns) {
   const parts = starts.map((start, index) => (index ? INDENT : "") + row.slice(start, starts[index + 1]).trimEnd());
-  return parts.filter((part) => part.trim()).flatMap((part) => wrapWords(part, columns, INDENT));
+  // An empty part stays, or the next one would seem to belong to other headings.
+  const count = parts.findLastIndex((part) => part.trim()) + 1;
+  return parts.slice(0, count).flatMap((part) => wrapWords(part, columns, INDENT));
 }
 
 function wrapWords(text, columns, indent) {

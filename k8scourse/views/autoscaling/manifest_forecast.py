@@ -54,7 +54,7 @@ def forecast_html(before: BaseCluster, after: BaseCluster, scaler: Reference, te
     strategies["This file"] = edited
     title = "Load" if comment or load else "An example load"
     assumption = f"{title}: {arrivals}. A Pod is assumed to need {DEFAULT_WORKER.service:g} s for a request."
-    return fragment(forecast_strategies(strategies, arrivals).to_html(edited), muted_paragraph(assumption))
+    return fragment(muted_paragraph(assumption), forecast_strategies(strategies, arrivals).to_html(edited))
 
 
 def _strategy(cluster: BaseCluster, scaler: Reference) -> Strategy:
