@@ -33,7 +33,7 @@ export class Picture {
   #selected = "";
   /** Whether the learner has asked for the steps that a finished story leaves out. */
   #showsAll = false;
-  /** Whether the learner has turned from the preview to the present. The next edit brings the preview back. */
+  /** Whether the learner, or a new story, has turned from the preview to the present. The next edit brings the preview back. */
   #hidesPreview = false;
 
   constructor(model, root) {
@@ -124,7 +124,9 @@ export class Picture {
     this.#story = this.model.get("story");
     if (this.#selected && this.#story.at(-1)?.number > known) void this.#select(this.#selected);
     // A story without any known step comes from a new command, which skips what is still playing.
-    if (this.#story[0]?.number > known) this.#playFrom(0);
+    const isNewStory = this.#story[0]?.number > known;
+    this.#hidesPreview ||= isNewStory;
+    if (isNewStory) this.#playFrom(0);
     else if (this.#story.length && (this.#isHeld || this.#timer)) this.#draw();
     else this.#play(this.#index + 1);
   }
