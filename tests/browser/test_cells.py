@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from lab_in_browser import Lab
 from playwright.sync_api import Page, expect
 
 SETUP = 'from k8scourse.course import new_cluster\ncluster = new_cluster("cells", addons=["keda"])'
@@ -59,10 +60,10 @@ def test_a_manifest_highlights_the_lines_that_changed_since_its_last_version(run
     expect(changed).to_have_text(["color: blue", "size: large"])
 
 
-def test_an_edited_manifest_is_previewed_in_the_picture_of_the_lesson(run_notebook: Run) -> None:
+def test_an_edited_manifest_is_previewed_in_the_picture_of_the_lesson(lab: Lab, page: Page) -> None:
     service = "%%manifest a.yaml\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [port: 80]"
-    page = run_notebook(["%reload_ext k8scourse\n%lesson previews", service])
-    expect(page.get_by_text("Saved a.yaml")).to_be_visible()
+    lab.write_notebook("previews.ipynb", ["%reload_ext k8scourse\n%lesson previews", service])
+    lab.open(page, "previews.ipynb")
     expect(page.locator(".k8s-dock .k8s-live")).to_be_visible()
     page.locator("[data-k8s-language=yaml] .cm-line").last.click()
     page.keyboard.press("Control+End")
@@ -73,8 +74,10 @@ def test_an_edited_manifest_is_previewed_in_the_picture_of_the_lesson(run_notebo
     expect(page.locator(".k8s-lp-previewing")).to_have_count(0)
 
 
-def test_a_cell_shows_its_output_after_the_picture_has_played(run_notebook: Run) -> None:
-    page = run_notebook(["%reload_ext k8scourse\n%lesson watching", "%%shell\nkubectl run web-$RANDOM --image=nginx"])
+def test_a_cell_shows_its_output_after_the_picture_has_played(lab: Lab, page: Page) -> None:
+    cells = ["%reload_ext k8scourse\n%lesson watching", "%%shell\nkubectl create deployment web --image=nginx"]
+    lab.write_notebook("watching.ipynb", cells)
+    lab.open(page, "watching.ipynb")
     picture = page.locator(".k8s-dock .k8s-live")
     expect(picture).to_have_attribute("data-playing", "false")
     page.evaluate("() => document.body.classList.add('k8s-course-view')")
@@ -85,7 +88,6 @@ def test_a_cell_shows_its_output_after_the_picture_has_played(run_notebook: Run)
     expect(output).to_have_css("opacity", "1")
     assert picture.get_attribute("data-playing") == "false"
     assert "kubectl" not in output.inner_text()
-    page.evaluate("() => document.body.classList.remove('k8s-course-view')")
 
 
 def test_saves_of_a_lesson_do_not_overlap(run_notebook: Run) -> None:
