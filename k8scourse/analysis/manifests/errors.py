@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import get_close_matches
 from itertools import product
@@ -37,6 +37,8 @@ _PASTED = {
 _CAUSE = re.compile(r"""[^:]*(?:: (?P<value>"(?:[^"\\]|\\.)*"|[\w.]*[{[].*[]}]|[^\s:]+))?(?:: (?P<detail>.*))?""")
 """The message of a cause in a Status: a title, the value, and the rule (apimachinery/pkg/util/validation/field)."""
 _CAUSE_WITHOUT_VALUE = re.compile(r"[^:]*(?P<value>)(?:: (?P<detail>.*))?")
+_WRONG_TYPE = re.compile(r"cannot unmarshal .* into Go struct field [^.\s]*\.(?P<field>\S+) of type")
+_UNKNOWN_FIELD = re.compile(r'strict decoding error: unknown field "(?P<field>[^"]+)"')
 _REGEX_HINT = re.compile(r" \((?:e\.g\. .*)?regex used.*")
 _SERVER_PREFIX = re.compile(r'(?i)^error(?: from server \(\w+\))?: (?:error when \w+ "[^"]*": )?|\s+at STDIN:.*')
 _MAX_LINE_LENGTH = 300
@@ -76,6 +78,17 @@ def rejection_errors(cluster: BaseCluster, obj: Any, status: Mapping[str, Any]) 
     return validation_errors(status, obj) or [FieldError(path, message[:_MAX_LINE_LENGTH])]
 
 
+def rejection_text(message: str, causes: Sequence[Mapping[str, str]]) -> str:
+    """Return the reason that matters in the message and the causes of a Status, where the manifest is not at hand."""
+    if errors := validation_errors({"details": {"causes": causes}}):
+        return errors[0].text
+    if wrong_type := _WRONG_TYPE.search(message):
+        return f"{as_code(wrong_type['field'])} has a value of the wrong type"
+    if unknown := _UNKNOWN_FIELD.search(message):
+        return f"{as_code(unknown['field'])} is an unknown field"
+    return message
+
+
 def validation_errors(status: Mapping[str, Any], obj: Any = None) -> list[FieldError]:
     """Put the causes of a Status into plain words, one for each field. The manifest *obj* makes some more precise."""
     errors: dict[Path, FieldError] = {}
@@ -94,7 +107,7 @@ def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
     detail = _REGEX_HINT.sub("", (parts["detail"] or "") if parts else cause["message"])[:_MAX_LINE_LENGTH]
     name = as_code(_names(path)[-1] if _names(path) else "")
     written = get_path(obj, path)
-    if limit := re.search(r"memory limit of (\d+m)\b", detail):
+    if "resources" in path and (limit := re.search(r"memory limit of (\d+m)\b", detail)):
         text = f"the memory limit `{limit[1]}` is below the request, because `m` means thousandths of a byte"
         return FieldError((*path[: path.index("resources") + 1], "limits", "memory"), text)
     if "must be of type string" in detail:

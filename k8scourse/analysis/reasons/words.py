@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from k8scourse.analysis.manifests.errors import rejection_text
 from k8scourse.analysis.scheduling.filter_messages import amount_text, expression_text
 from k8scourse.analysis.storage.mismatch_messages import describe_mismatch
 from k8scourse.kube.machinery.text import pluralize
@@ -145,6 +146,7 @@ _FORMATS: Mapping[str, Callable[[Any], str]] = {
     "values": lambda values: enumeration([f"`{value}`" for value in values]),
     "alternatives": lambda values: enumeration([f"`{value}`" for value in values], "or"),
     "message": lambda text: f"{_clause(text)}.",
+    "rejection": lambda error: f"{_clause(rejection_text(*error))}.",
     "sentence": as_sentence,
     "sentences": lambda texts: " ".join(map(as_sentence, texts)),
     "clause": _clause,

@@ -30,7 +30,7 @@ finalizers_remain:
   severity: error
 request_rejected: &rejected
   symptom: The **API server** rejected the request `{request}`.
-  cause: "{error:message}"
+  cause: "{rejection:rejection}"
 request_forbidden: *rejected
 escalation_refused:
   <<: *rejected

@@ -29,9 +29,11 @@ def refusal(info: RequestInfo, status: Object) -> Reason:
     code = Code.REQUEST_FORBIDDEN if _DENIAL.search(error) else Code.REQUEST_REJECTED
     if "permissions not currently held" in error:
         code = Code.ESCALATION_REFUSED
+    causes = tuple((status.get("details") or {}).get("causes") or ())
     # A Secret's values do not belong on the screen.
     if info.resource == "secrets" and "Invalid value" in error:
         error = ""
     resource = f"{info.resource}/{info.subresource}".removesuffix("/")
     request = " ".join(filter(None, [info.verb, resource, info.name]))
-    return Reason(code, ("", info.namespace, info.name), {"request": request, "error": error})
+    facts = {"request": request, "error": error, "rejection": error and (error, causes)}
+    return Reason(code, ("", info.namespace, info.name), facts)

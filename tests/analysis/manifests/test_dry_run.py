@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from k8scourse.analysis.manifests.dry_run import dry_run
 from k8scourse.analysis.manifests.selectors import unmatched_selectors
 from k8scourse.api import Cluster
+from k8scourse.widgets import LivePicture
 
 POD = """apiVersion: v1
 kind: Pod
@@ -77,6 +78,25 @@ def test_a_missing_field_is_marked_at_its_section_and_not_at_the_first_line() ->
     line, underlined, message = marked(SCALER)
     assert (line, underlined) == (4, "spec")
     assert "`triggers`" in message
+
+
+@pytest.mark.parametrize(
+    ("text", "field"),
+    [
+        (SCALER, "triggers"),
+        (POD.replace("NoSchedule", "NoSched"), "effect"),
+        (POD.replace("nginx", "5"), "image"),
+        (POD.replace("image:", "imagee:"), "imagee"),
+    ],
+)
+def test_the_caption_of_a_rejection_leads_with_the_field_that_the_editor_marks(text: str, field: str) -> None:
+    cluster = CLUSTER.fork()
+    picture = LivePicture(cluster, has_history=False)
+    cluster.kubectl("apply -f -", text)
+    picture.refresh()
+    for words in (picture.story[-1]["cause"], marked(text)[2]):
+        assert words.split("`")[1].endswith(field)
+        assert not GO_WORDS.search(words)
 
 
 def test_each_document_is_marked_in_its_own_lines() -> None:

@@ -8,6 +8,8 @@ from functools import partial
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace, widgets
+from k8scourse.analysis.manifests.dry_run import dry_run
+from k8scourse.views.live.preview import preview_of
 from tests.views.live.playing import assert_in_order, play
 
 
@@ -63,7 +65,8 @@ def test_the_preview_of_a_policy_leaves_the_present_alone() -> None:
     picture = example("PolicyGraph")
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, spec: {podSelector: {}}}"
     picture.cluster.workspace.write_text("deny.yaml", policy)
-    picture.show_preview("deny.yaml")
+    run = dry_run(picture.cluster, policy)
+    picture.show_preview(preview_of(picture.cluster, run.fork, policy, run.written))
     assert picture.preview["scene"].count("blocked") > picture.present["scene"].count("blocked")
     assert "blocks" in play(picture, "kubectl apply -f deny.yaml")
 
