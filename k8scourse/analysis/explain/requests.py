@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 _MAX_ATTEMPTS = 12
 _MAX_CLIENTS = 20
-_DEPEND_ON_CLIENT = (Code.POLICY_DROPS, Code.REQUEST_STOPPED)
+_DEPEND_ON_CLIENT = (Code.POLICY_DROPS, Code.POLICY_DROPS_DNS, Code.NAME_NOT_RESOLVED, Code.REQUEST_STOPPED)
 
 
 def service_findings(cluster: BaseCluster, service: Object) -> Iterator[Finding]:
@@ -48,7 +48,9 @@ def _port_findings(cluster: BaseCluster, service: Object, port: Object) -> Itera
     if service["spec"]["clusterIP"] == HEADLESS:
         addresses = [_join(target.address, target.port) for target in targets]
     else:
-        addresses = [_join(service["spec"]["clusterIP"], port["port"])] * max(len(targets), 1)
+        # Clients use the name, so they also depend on DNS.
+        host = f"{service['metadata']['name']}.{service['metadata']['namespace']}.svc.cluster.local"
+        addresses = [_join(host, port["port"])] * max(len(targets), 1)
     backends = {"/".join(target.pod) for target in targets if target.pod}
     results: dict[str, list[Reason | None]] = {}
     for client in _clients(cluster, service, backends):
@@ -85,7 +87,7 @@ def _clients(cluster: BaseCluster, service: Object, backends: set[str]) -> list[
     clients = {}
     for pod in cluster.view.informers.list("pods") if cluster.view.network.policies or is_local else ():
         is_running = any("running" in status["state"] for status in pod["status"].get("containerStatuses", ()))
-        is_other = is_local or key_of(pod) not in backends
+        is_other = is_local or (key_of(pod) not in backends and pod["spec"].get("dnsPolicy") != "Default")
         if is_running and is_other and pod["status"].get("podIP") and not pod["spec"].get("hostNetwork"):
             clients.setdefault((pod["metadata"]["namespace"], workload_name(pod)), key_of(pod))
     return [*sorted(clients.values(), key=_is_own, reverse=True)[:_MAX_CLIENTS], ""]

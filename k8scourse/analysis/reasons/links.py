@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterable, Iterator
+from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.manifests.lineage import pod_templates
@@ -47,7 +48,8 @@ class Finding(NamedTuple):
     def values(self) -> frozenset[str]:
         """The names and values in the facts of its root, or the words of a finding without reasons."""
         facts = self.chain[-1].facts.values() if self.chain else [self.lead]
-        texts = [str(fact) for fact in facts if isinstance(fact, str | int)]
+        items = [item for fact in facts for item in (fact if isinstance(fact, tuple) else [fact])]
+        texts = [str(item) for item in items if isinstance(item, str | int | Enum)]
         return frozenset(token.rstrip(".:") for text in texts for token in re.findall(r"[\w./:-]+", text))
 
     def has(self, *codes: Code) -> bool:

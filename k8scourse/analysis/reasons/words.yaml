@@ -79,7 +79,8 @@ unschedulable:
   flags: [instant]
 scheduler_summary: {cause: "{error:message}"}
 node_cordoned: {cause: "Not {nodes:either}: cordoned, and so unschedulable."}
-node_tainted: {cause: "Not {nodes:either}: no toleration matches the taint `{taint}`."}
+node_tainted:
+  cause: ["Not {nodes:either}: no toleration matches the taint `{taint}`.", "The closest one has {closest:values}."]
 node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}."}
 node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`."}
 node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}."}
@@ -88,7 +89,6 @@ volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the Pod's vo
 node_filtered: {cause: "Not {nodes:either}: {error}."}
 claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace."}
 claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}."}
-claim_unbound: {cause: A PersistentVolumeClaim that it uses is not bound to a volume.}
 awaits_volumes:
   symptom: The **scheduler** picked **{node}** for {subject}, and waits for a volume there.
   severity: waiting
@@ -235,6 +235,7 @@ out_of_memory:
   symptom: The container `{container}` of {subject} ran out of memory, and was `OOMKilled`.
   cause:
     - It needs more than its memory limit of `{limit}`.
+    - "{is_default:if}That limit is the default of a LimitRange."
     - "{fraction:if}The suffix `m` means millibytes, and `Mi` means mebibytes."
   severity: error
   flags: [instant]
@@ -451,7 +452,7 @@ first_run_not_due:
   symptom: The first run of {subject} is not due yet (`{schedule}`, {zone}).
   severity: waiting
   flags: [quiet]
-schedule_followed: {symptom: "{subject} creates its Jobs on schedule.", flags: [quiet]}
+schedule_followed: {symptom: "{subject} has the schedule `{schedule}`.", flags: [quiet]}
 
 budget_exhausted:
   symptom: "{subject} allows no eviction now."
@@ -684,6 +685,10 @@ server_error:
 page_error:
   symptom: "{subject} responds to `{path}` with status {status:status}."
   cause: The request reaches its program, which sends this status itself.
+  severity: error
+dns_unavailable:
+  symptom: The name `{name}` does not resolve.
+  cause: No DNS server is ready in the namespace `kube-system`.
   severity: error
 name_not_resolved:
   symptom: The name `{name}` does not resolve.

@@ -66,7 +66,7 @@ def object_problems(cluster: Cluster, obj: Object, *, has_warnings: bool = True)
     if obj["kind"] == "Pod":
         # Explaining it would also search for edits.
         findings = find_problems(cluster, "pods", current)
-        return [_brief(finding) for finding in findings if finding.severity is Severity.ERROR]
+        return [_brief(finding) for finding in findings if finding.severity >= Severity.WARNING]
     explanation = explain_object(cluster, resource, name, namespace)
     errors = [finding for finding in explanation.findings if finding.severity is Severity.ERROR]
     warnings = [finding for finding in explanation.findings if finding.severity is Severity.WARNING]

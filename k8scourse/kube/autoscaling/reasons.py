@@ -67,12 +67,15 @@ def _limit_facts(result: ReconcileResult) -> dict[str, Any]:
     normalized = result.normalized
     if normalized is None or result.decided == result.desired:
         return {}
-    if not normalized.is_limited:
-        is_down = result.decided > result.desired
-        return {"extreme": "highest" if is_down else "lowest", "window": stabilization_window(result, is_down=is_down)}
-    if normalized.limited in (rates.TOO_MANY, rates.TOO_FEW):
-        return {"bound": "maximum" if normalized.limited == rates.TOO_MANY else "minimum"}
-    return {"rate_limit": "`behavior`" if result.behavior else "rate limit"}
+    facts: dict[str, Any] = {}
+    if normalized.stabilized != result.desired:
+        is_down = normalized.stabilized > result.desired
+        facts = {"extreme": "highest" if is_down else "lowest", "window": stabilization_window(result, is_down=is_down)}
+    if normalized.is_limited and normalized.limited in (rates.TOO_MANY, rates.TOO_FEW):
+        facts["bound"] = "maximum" if normalized.limited == rates.TOO_MANY else "minimum"
+    elif normalized.is_limited:
+        facts["rate_limit"] = "`behavior`" if result.behavior else "rate limit"
+    return facts
 
 
 def stabilization_window(result: ReconcileResult, *, is_down: bool) -> int:

@@ -46,6 +46,9 @@ def _known_errors(processes: Processes, target: Target, error: str) -> Iterator[
             yield f"gets {name}={value} from the Service with that name; set enableServiceLinks to false"
     if "refused" in error and state.probes and (cause := processes.servers.loopback_cause(spec)):
         yield f"listens only on localhost because {cause}"
+    refused = re.search(r":(\d+): connect: connection refused", error) if state.probes else None
+    if refused and (ports := processes.servers.ports(spec)) and int(refused[1]) not in ports:
+        yield f"listens on port {' and '.join(map(str, sorted(ports)))}, and not on {refused[1]}"
     if re.search(r"dial tcp (127\.0\.0\.1|localhost)", error) and state.probes and not pod["spec"].get("hostNetwork"):
         yield "is probed from the node, so 127.0.0.1 is the node; remove the probe's host field"
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from typing import Any
 
 from k8scourse.kube.component_helpers.container_restart import container_should_restart
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
@@ -117,7 +118,13 @@ def exit_reason(tools: Dependencies, target: Target, ending: ProcessExit) -> Rea
     if ending.reason == OOM_KILLED:
         limit = limit_of(pod, container, "memory")
         fraction = str(limit) if str(limit).endswith("m") else ""
-        return reason_for(pod, Code.OUT_OF_MEMORY, container=name, limit=str(limit), fraction=fraction)
+        defaults = pod["metadata"].get("annotations", {}).get("kubernetes.io/limit-ranger", "")
+        facts: dict[str, Any] = {
+            "limit": str(limit),
+            "fraction": fraction,
+            "is_default": f"memory limit for container {name}" in defaults,
+        }
+        return reason_for(pod, Code.OUT_OF_MEMORY, container=name, **facts)
     is_init = state.place == INIT_CONTAINERS and not is_sidecar(container)
     if not ending.code and (is_init or not container_should_restart(container, pod["spec"], 0)):
         return None

@@ -267,7 +267,9 @@ class Tracer:
             stopped.append((hops, reason))
         if not stopped:
             reason = "no DNS server is ready in namespace kube-system"
-            return self._stop(outcomes.DNS, self._url.host, outcomes.NO_DNS, reason)
+            service = ("Service", "kube-system", "kube-dns")
+            why = Reason(Code.DNS_UNAVAILABLE, ("", "", self._url.host), {}, awaits=(service,))
+            return self._stop(outcomes.DNS, self._url.host, outcomes.NO_DNS, reason, why=why)
         # All servers are blocked, so report the first.
         hops, reason = stopped[0]
         return self._dropped(hops, outcomes.NO_DNS, f"cannot resolve {self._url.host}: {reason}")

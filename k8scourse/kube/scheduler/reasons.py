@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from k8scourse.kube.component_helpers.taints import taint_text
@@ -83,7 +83,7 @@ def _obstacles(info: PodInfo, snapshot: Snapshot, nodes: Collection[str], *, lim
     # That applications stay off the control plane is no news, as long as there are other nodes.
     workers = [node for node in findings if not _keeps_off_control_plane(findings[node])]
     for node in workers if len(snapshot.nodes) > len(findings) - len(workers) else findings:
-        for obstacle in [obstacle for finding in findings[node] for obstacle in _in_detail(finding)][:limit]:
+        for obstacle in [obstacle for finding in findings[node] for obstacle in _in_detail(finding, info)][:limit]:
             names = next((names for known, names in grouped if known == obstacle), None)
             if names is None:
                 grouped.append((obstacle, [node]))
@@ -96,14 +96,14 @@ def _keeps_off_control_plane(findings: Collection[Finding]) -> bool:
     return any(taint["key"] == _CONTROL_PLANE for finding in findings for taint in finding.facts.get("taints", ()))
 
 
-def _in_detail(finding: Finding) -> Iterator[tuple[Code, dict[str, Any]]]:
+def _in_detail(finding: Finding, info: PodInfo) -> Iterator[tuple[Code, dict[str, Any]]]:
     facts = finding.facts
     if finding.plugin == "NodeUnschedulable":
         yield Code.NODE_CORDONED, {}
     elif finding.plugin == "TaintToleration":
         # This taint only repeats that the node is cordoned.
-        taints = [taint_text(taint) for taint in facts["taints"] if taint["key"] != "node.kubernetes.io/unschedulable"]
-        yield from ((Code.NODE_TAINTED, {"taint": taint}) for taint in taints[:1])
+        for taint in [taint for taint in facts["taints"] if taint["key"] != "node.kubernetes.io/unschedulable"][:1]:
+            yield Code.NODE_TAINTED, {"taint": taint_text(taint), "closest": _differences(info, taint)}
     elif finding.plugin == "NodeResourcesFit" and facts:
         yield from ((Code.NODE_TOO_FULL, {"shortage": shortage}) for shortage in facts.items())
     elif finding.plugin == "NodeAffinity" and (facts["nodeSelector"] or facts.get("expressions")):
@@ -111,9 +111,20 @@ def _in_detail(finding: Finding) -> Iterator[tuple[Code, dict[str, Any]]]:
         yield from ((Code.NODE_FAILS_AFFINITY, {"expression": unmet}) for unmet in facts.get("expressions", ()))
     elif finding.plugin == "NodePorts" and facts["ports"]:
         yield Code.HOST_PORT_TAKEN, {"port": facts["ports"][0]["port"]}
-    elif messages.UNBOUND_CLAIMS in finding.reasons:
-        yield Code.CLAIM_UNBOUND, {}
     elif messages.VOLUME_NODE_AFFINITY in finding.reasons:
         yield Code.VOLUME_ELSEWHERE, {}
     else:
         yield Code.NODE_FILTERED, {"error": "; ".join(finding.reasons)}
+
+
+def _differences(info: PodInfo, taint: Mapping[str, str]) -> list[str]:
+    """Return the fields in which the pod's toleration for the key of *taint* differs from it, if it has one."""
+    for toleration in info.pod["spec"].get("tolerations") or ():
+        # Every pod has tolerations for the taints of Kubernetes itself, which nobody meant for this one.
+        if toleration.get("key", "").lower() == taint["key"].lower() and "node.kubernetes.io/" not in taint["key"]:
+            fields = ["key"]
+            fields += [] if toleration.get("operator") == "Exists" else ["value"]
+            fields += ["effect"] if toleration.get("effect") else []
+            values = {field: toleration.get(field, "") for field in fields}
+            return [f'{field}: "{value}"' for field, value in values.items() if value != taint.get(field, "")]
+    return []

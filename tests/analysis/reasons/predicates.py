@@ -35,10 +35,15 @@ def is_deleted(obj: Object) -> bool:
 
 
 def has_event(m: Moment, reason: str, text: str = "") -> bool:
-    """Events are aggregated and rate-limited, so any earlier one with the reason counts once there are many."""
+    """Return whether the subject has an Event. None is recorded after many others, or in a terminating namespace."""
     events = [one for one in m.all("Event") if dig(one, "involvedObject.name") == m.reason.subject[2]]
     is_throttled = sum(one.get("count", 1) for one in events) > 20
-    return is_throttled or any(one.get("reason") == reason and text in one.get("message", "") for one in events)
+    is_closed = is_deleted(m.get("Namespace", m.reason.subject[1]))
+    return (
+        is_throttled
+        or is_closed
+        or any(one.get("reason") == reason and text in one.get("message", "") for one in events)
+    )
 
 
 def matches(labels: Object | None, obj: Object) -> bool:
@@ -449,7 +454,6 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     Code.CLAIM_TAKEN: lambda m: (
         m["pods"] and all(set(claims(m.get("Pod", name))) & set(claims(m.obj)) for name in m["pods"])
     ),
-    Code.CLAIM_UNBOUND: lambda m: "unbound" in condition(m.obj, "PodScheduled")["message"],
     Code.AWAITS_VOLUMES: lambda m: (
         is_unbound(m) and all(dig(m.objects[key], "status.phase") != "Bound" for key in m.reason.awaits)
     ),
@@ -720,6 +724,9 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     Code.LISTENS_ON_LOCALHOST: is_running,
     Code.SERVER_ERROR: lambda m: is_running(m) and m["status"] >= 500,
     Code.PAGE_ERROR: lambda m: is_running(m) and m["status"] >= 400,
+    Code.DNS_UNAVAILABLE: lambda m: (
+        not any(is_ready(pod) and matches({"k8s-app": "kube-dns"}, pod) for pod in m.all("Pod"))
+    ),
     Code.NAME_NOT_RESOLVED: quotes("detail"),
     Code.ERROR_RESPONSE: lambda m: m["status"] >= 400,
     Code.REQUEST_STOPPED: lambda m: m["status"] is None,

@@ -44,7 +44,8 @@ def shop() -> Cluster:
 def inject(cluster: Cluster, name: str) -> None:
     fault = FAULTS["faults"][name]
     if fault.get("loses_node"):
-        node = cluster.list("pods", selector=fault["loses_node"])[0]["spec"].get("nodeName", "n1")
+        pods = cluster.list("pods", selector=fault["loses_node"])
+        node = next((pod["spec"]["nodeName"] for pod in pods if "nodeName" in pod["spec"]), "n1")
         cluster.control.power_off(node)
         cluster.stop_kubelet(node)
     cluster.shell(FAULTS["functions"] + fault["script"])
