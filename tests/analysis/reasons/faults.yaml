@@ -19,7 +19,7 @@ start: |
       spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   EOF
   kubectl create configmap settings --from-literal=SHOP_TITLE=Prints
-  kubectl create deployment albums --image=photo-shop:1.0 -- node server.js albums
+  kubectl create deployment albums --image=photo-shop:1.0 -- python -m photo_shop albums
   kubectl expose deployment albums --port=8080
   kubectl create deployment web --image=photo-shop:1.0 --replicas=2
   kubectl set env deployment/web ALBUMS_URL=http://albums:8080 --from=configmap/settings

@@ -422,7 +422,7 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
     # RBAC
     Code.GROUP_NOT_COVERED: has_rule(lambda m, rule: "" in rule["apiGroups"] and m["group"] not in rule["apiGroups"]),
     Code.VERB_NOT_COVERED: has_rule(lambda m, rule: m["verbs"][0] in rule["verbs"] and m["verb"] not in rule["verbs"]),
-    Code.SUBRESOURCE_NOT_COVERED: has_rule(lambda m, rule: {"get", "*"} & set(rule["verbs"])),
+    Code.SUBRESOURCE_NOT_COVERED: has_rule(lambda m, rule: not {"get", "*"}.isdisjoint(rule["verbs"])),
     Code.NAMESPACE_NOT_COVERED: lambda m: m.obj["kind"] == "RoleBinding" and m.reason.subject[1] == m["namespace"],
     Code.ROLE_MISSING: lambda m: not m.get(m.field("roleRef.kind"), m.field("roleRef.name")),
     Code.NAME_NOT_COVERED: lambda m: any(rule.get("resourceNames") == m["names"] for rule in rules_of_roles(m)),

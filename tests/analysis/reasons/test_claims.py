@@ -38,6 +38,7 @@ def shop() -> Cluster:
         {"nodes": 3, "addons": addons, "start_delays": True, "visitors": {"url": "http://web"}}
     )
     assert all(output.ok for _, output in cluster.terminal().transcript(FAULTS["start"]))
+    assert all(pod["status"]["containerStatuses"][0]["ready"] for pod in cluster.list("pods"))
     return cluster
 
 
