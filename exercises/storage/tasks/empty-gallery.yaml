@@ -17,7 +17,7 @@ variables:
     mount: /data
   - name: mount
     plant: kubectl patch deployment albums --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/date"}]'
-    fix: sed -i 's|/date|/data|' albums.yaml; kubectl apply -f albums.yaml
+    fix: kubectl patch deployment albums --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/data"}]'
     mount: /date
 task: >-
   After last night's maintenance, every Pod is ready, but the gallery is empty. One of its seven pictures came from a customer's wedding,
@@ -60,20 +60,26 @@ takeaway: >-
   they have the right data.
 solution: $(fault.fix)
 walkthrough:
+- symptom: "`albums` answers, but it finds no pictures."
+  run: kubectl exec photographer -- curl -sS http://web
+  shows: no pictures
 - when: released
   diagnose: The claim was created again, and got a new disk. The old one was retained.
   run: kubectl get pv
   shows: [Released, Bound]
 - when: released
-  fix: A bound claim keeps its volume, so delete the claim, together with the Deployment that uses it. Then reserve the old volume for the next one.
+  fix: A bound claim keeps its volume, so delete the claim, together with the Deployment that uses it. Then reserve the old volume for the next one. The first line only finds its name, which `cut` takes from the first column.
 - when: mount
   diagnose: The volume is not mounted where `albums` looks for its pictures.
   run: kubectl describe pod -l app=albums
   shows: /date from data
 - when: mount
   fix: Correct the path, and apply the file.
+  edit: albums.yaml
+  replace: {/date: /data}
+  run: kubectl apply -f albums.yaml
 - verify: The gallery has all seven pictures.
-  run: kubectl exec photographer -- curl -s http://web
+  run: kubectl exec photographer -- curl -sS http://web
   shows: wedding
 wrong_answers:
 - answer: kubectl exec photographer -- curl -sS -X POST http://albums/samples

@@ -26,7 +26,8 @@ finalizers_remain:
   symptom: The **API server** keeps {subject} for now.
   cause: It is removed only when no finalizer is left, and it still has {finalizers:values}.
   remedy: >-
-    If the controller for a finalizer no longer runs, remove only that one with `kubectl edit {reference}`, which skips its cleanup.
+    If the controller for {finalizers[0]} no longer runs, remove only that finalizer, which skips its cleanup:
+    `kubectl patch {reference} --type=json -p '[{{"op":"remove","path":"/metadata/finalizers/{position}"}}]'`
   severity: error
 request_rejected: &rejected
   symptom: The **API server** rejected the request `{request}`.

@@ -43,8 +43,11 @@ class RevisionTimes:
             # Open reasons belong to one object, and not to the next one with its name.
             engine.journal.close_all(subject_of(obj), engine.now, engine.revision)
         elif "deletionTimestamp" in new["metadata"]:
-            finalizers = [name for name in new["metadata"].get("finalizers") or () if name not in _EXPLAINED]
-            reasons = [reason_for(new, Code.FINALIZERS_REMAIN, finalizers=finalizers)] if finalizers else []
+            listed = new["metadata"].get("finalizers") or []
+            reasons = []
+            if finalizers := [name for name in listed if name not in _EXPLAINED]:
+                position = listed.index(finalizers[0])
+                reasons.append(reason_for(new, Code.FINALIZERS_REMAIN, finalizers=finalizers, position=position))
             engine.set_open(_API_SERVER, subject_of(new), reasons)
 
     def etcd_changed(self, change: StoreChange) -> None:
