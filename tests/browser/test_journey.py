@@ -278,7 +278,7 @@ def test_opening_runs_no_python_and_edited_files_and_cells_are_kept(page: Page, 
         learner.bar.get_by_role("button", name="Full JupyterLab").click()
         learner.notebook.get_by_role("button", name="Restart the kernel", exact=True).click()
         page.get_by_role("dialog").get_by_role("button", name="Confirm Kernel Restart").click()
-        expect(learner.dock.locator(".xterm-rows")).to_have_text(re.compile(r"its files are kept\.\$\s*$"))
+        expect(learner.dock.locator(".xterm-rows")).to_have_text(re.compile(r"^\$\s*$"))
         expect(learner.run_cell("kubectl apply")).to_contain_text("namespace/mine created")
         expect(learner.notebook).to_contain_text("Kept your changes")
         learner.type("kubectl get namespace mine")

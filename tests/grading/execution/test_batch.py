@@ -295,6 +295,9 @@ def test_nothing_half_written_stays(graded) -> None:
         MANIFEST,
         ".grading.lock",
         "attention.json",
+        "attention.txt",
+        "hand-ins.json",
+        "lost-points.csv",
         "results.db",
         "reports",
     }
