@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
@@ -21,6 +22,9 @@ _PUBLIC_KEYS = (
     *("clock", "panels", "image_tag", "terminal", "diagnosis", "timed", "independent_goals", "max_steps_factor"),
 )
 """Only these keys are handed out, so that a new or misspelled key cannot reveal a solution."""
+
+_PART_NAME = re.compile(r"([A-Za-z0-9][A-Za-z0-9.-]*)?")
+"""A part's name goes into the first line of an answer cell, and into the name of a file."""
 
 
 class Handout(Task):
@@ -76,4 +80,12 @@ def parse_handout(text: str) -> Handout:
     raw = json.loads(text)
     if not isinstance(raw, dict) or not {"id", "variant", "task", "goals"} <= raw.keys():
         raise ValueError("required keys are missing")
-    return Handout(raw["id"], Path(), raw)
+    match raw.get("parts", []):
+        case list(parts) if all(map(_has_valid_name, parts)):
+            return Handout(raw["id"], Path(), raw)
+    raise ValueError("a part has an invalid name")
+
+
+def _has_valid_name(part: Any) -> bool:
+    name = part.get("name", "") if isinstance(part, dict) else None
+    return isinstance(name, str) and bool(_PART_NAME.fullmatch(name))

@@ -149,6 +149,8 @@ def test_a_hostile_file_is_refused_before_anything_is_written() -> None:
     files += [with_exercise(id=name) for name in ("../../x", "/x", "a/nul", "a/b\nimport os", 7)]
     files += [with_exercise(title="\x1b[2J"), with_exercise(points="1"), with_exercise(content="x" * MAX_BYTES)]
     files += [with_handout(id="a/b"), with_handout(goals=[1]), with_handout(parts=[]), with_exercise(kind="notebook")]
+    for name in ("{evil()}", "a\fevil()", "a b", "../a", 7):
+        files.append(with_handout(parts=[{"type": "manifest", "name": name}], starter={}))
     for content in files:
         with pytest.raises(AssignmentError):
             open_assignment(content, "ada", WORK)
@@ -164,6 +166,21 @@ def test_a_file_puts_no_python_into_an_exercise_and_writes_through_no_link() -> 
     Path("linked/assignments").symlink_to(Path("exercises").resolve())
     with pytest.raises(ArchiveError):
         opened("ada", "linked")
+
+
+@pytest.mark.parametrize("fence", ["```mermaid\nTEXT\n```", "~~~ vega\nTEXT\n~~~", "> - ```mermaid\n>   TEXT"])
+def test_no_fence_in_a_file_selects_a_renderer(fence: str) -> None:
+    text = fence.replace("TEXT", 'A@{ img: "//evil" }')
+    assignment = read_assignment_file(with_handout(task=text), "ada")
+    items = (*assignment.items, Item("question", "homework/why", "Why", content=text))
+    assignment = replace(assignment, reading=(Item("page", "notes", "Notes", content=text),), items=items)
+    open_assignment(write_assignment_file([assignment]), "ada", WORK)
+    pages = [cell_sources(path.read_bytes())[0][1] for path in WORK.rglob("*.ipynb")]
+    pages += json.loads((WORK / assignment.folder / "assignment.json").read_bytes())["pages"].values()
+    assert len(pages) == 3
+    for page in pages:
+        html = MarkdownIt().render(page)
+        assert "<code>A@{ img:" in html and "language-" not in html
 
 
 def test_the_file_for_the_class_says_nothing_about_a_person(course) -> None:
