@@ -70,7 +70,11 @@ def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> 
     run_command(page, "kubectl get configmaps first second -o name | xargs", "configmap/first configmap/second")
 
 
-def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(page: Page, course: Lab) -> None:
+def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
+    page: Page, course: Lab, desk: list[Page]
+) -> None:
+    while desk:  # The whole browser goes offline, which would leave a dialog in the page that other tests share.
+        desk.pop().close()
     open_page(page, course, LESSON)
     run_command(page, "echo 'I was' here", "I was here")
     reconnect = page.get_by_role("button", name="Reconnect")
@@ -79,6 +83,7 @@ def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(page
         page.locator(".jp-CodeCell:not(.k8s-task-cell) .cm-content:visible").first.press("Control+End")
         page.keyboard.insert_text(" # typed offline")
         expect(reconnect).to_have_count(1)
+        expect(page.get_by_role("status").get_by_text("Not saved")).to_be_visible()
         page.evaluate("jupyterapp.serviceManager.sessions.refreshRunning().catch(() => {})")
         expect(page.get_by_role("dialog")).to_have_count(0)
     finally:

@@ -150,6 +150,8 @@ def _private_exam_violations(content: Content) -> Iterator[Violation]:
 
 
 def _goal_violations(content: Content) -> Iterator[Violation]:
+    if not any(goal.get("points", 1) for goal in content["goals"]):
+        yield Violation(("goals",), True, "are all worth 0 points; expected at least one goal with points")
     earlier: list[str] = []
     for index, goal in enumerate(content["goals"]):
         path: Path = ("goals", index)

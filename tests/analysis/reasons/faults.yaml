@@ -111,8 +111,6 @@ faults:
   egress-policy:
     {script: "add '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: stay},
        spec: {podSelector: {}, policyTypes: [Egress]}}'", explain: deploy/web, root: policy_drops_dns}
-  no-dns:
-    {script: "kubectl scale deployment coredns -n kube-system --replicas=0; sleep 40", explain: svc/web, root: dns_unavailable}
   dead-node: {loses_node: app=albums, script: sleep 70, explain: svc/web, root: node_powered_off, caption: heartbeat}
   dead-node-of-statefulset:
     {loses_node: app=db, script: sleep 400, explain: statefulset/db, root: node_powered_off, caption: Terminating}

@@ -89,6 +89,13 @@ def test_reasons_are_true_with_several_faults_at_once(shop: Cluster, seed: int) 
     assert not auditor.problems
 
 
+def test_a_service_is_not_healthy_without_dns() -> None:
+    cluster = Cluster.from_config({"nodes": 1, "addons": ["minikube"]})  # Only this addon runs CoreDNS in Pods.
+    cluster.shell("kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80")
+    assert cluster.shell("kubectl scale deployment coredns -n kube-system --replicas=0 && sleep 40").ok
+    assert any(finding.has(Code.DNS_UNAVAILABLE) for finding in cluster.explain("svc/web").findings)
+
+
 def test_a_wrong_reason_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
     def problems() -> list[str]:
         cluster = Cluster(nodes=1)

@@ -275,8 +275,8 @@ def test_reports_run_nothing_load_nothing_and_are_well_formed(graded) -> None:
         assert 'lang="en"' in text
 
 
-def test_the_table_shows_points_and_reasons_and_no_markup_of_learners(graded) -> None:
-    assert "3 of 4" in graded.printed
+def test_the_summary_of_a_large_class_shows_means_and_no_markup_of_learners(graded) -> None:
+    assert re.search(rf"{PLACE_ID} .* [\d.]+ of 3 ", graded.printed)
     assert "<b>bold" in graded.printed
     assert "\x1b" not in graded.printed
     assert f"{len(graded.records)} learners, 2 exercises; digest " in graded.printed
