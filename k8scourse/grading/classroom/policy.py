@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -64,6 +65,11 @@ class GradingPolicy:
         due = self.general.due
         text = extension_of(learner, self.assignment)
         return Deadline(apply_extension(due, text, self.zone) if text and due else due, self.general.late, bool(text))
+
+    def fingerprint(self, learner: Learner) -> str:
+        """Return a digest of the rules that decide the learner's points. Raises InvalidExtensionError."""
+        rules = (self.attempts, self.drop_lowest, sorted(self.extra_credit), self.deadline(learner))
+        return hashlib.sha256(repr(rules).encode()).hexdigest()
 
 
 class InvalidExtensionError(K8sCourseError, ValueError):

@@ -157,6 +157,7 @@ class Gradebook:
             return replace(
                 before,
                 earned=before.earned if earned is None else earned,
+                out_of=before.out_of if earned is None else maximum,
                 extra_credit=before.extra_credit if earned is None else earned > maximum,
                 comment=before.comment if comment is None else printable(comment),
                 deductions=before.deductions if deductions is None else deductions,
@@ -197,7 +198,8 @@ class Gradebook:
             if grade is None or grade["status"] == "written" or mark.earned is not None:
                 continue
             decision = decisions.get((learner, mark.exercise), GradeOverride())
-            if decision.earned is None or decision.fingerprint != grade["fingerprint"]:
+            is_current = decision.fingerprint == grade["fingerprint"] and decision.is_valid_for(mark.points)
+            if decision.earned is None or not is_current:
                 earned = round(mark.points * percent / 100, 2)
                 changes += self.override(learner, mark.exercise, author, earned=earned, comment=comment)
         return changes

@@ -32,6 +32,7 @@ _ENTRY = {
         "exercise": _TEXT,
         "answer": _TEXT,
         "points": {"type": "number", "minimum": 0},
+        "out_of": {"type": "integer", "minimum": 0},
         "extra_credit": {"type": "boolean"},
         "comment": _TEXT,
         "deductions": {"type": "object", "additionalProperties": {"type": "number", "minimum": 0}},
@@ -63,6 +64,7 @@ def read_overrides(path: Path) -> Overrides:
             withdrawn=tuple(entry.get("withdrawn", ())),
             extra_credit=entry.get("extra_credit", False),
             deductions=entry.get("deductions", {}),
+            out_of=entry.get("out_of"),
         )
     return overrides
 
@@ -80,6 +82,8 @@ def _entry(learner: str, exercise: str, override: GradeOverride) -> dict[str, An
     entry: dict[str, Any] = {"learner": learner, "exercise": exercise, "answer": override.fingerprint}
     if override.earned is not None:
         entry["points"] = int(override.earned) if override.earned == int(override.earned) else override.earned
+    if override.out_of is not None:
+        entry["out_of"] = override.out_of
     if override.extra_credit:
         entry["extra_credit"] = True
     if override.comment:

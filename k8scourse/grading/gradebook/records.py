@@ -97,6 +97,7 @@ def override_row(learner: str, exercise: str, override: GradeOverride) -> Row:
         "withdrawn": " ".join(override.withdrawn),
         "extra_credit": override.extra_credit,
         "deductions": json.dumps(override.deductions),
+        "out_of": override.out_of,
     }
 
 
@@ -104,7 +105,9 @@ def override_from_row(row: Mapping[str, Any]) -> GradeOverride:
     """Build an override from a row."""
     withdrawn = tuple(row["withdrawn"].split())
     deductions = json.loads(row["deductions"])
-    return GradeOverride(row["earned"], row["comment"], row["fingerprint"], withdrawn, row["extra_credit"], deductions)
+    return GradeOverride(
+        row["earned"], row["comment"], row["fingerprint"], withdrawn, row["extra_credit"], deductions, row["out_of"]
+    )
 
 
 def final_grade_row(learner: str, mark: FinalGrade) -> Row:
@@ -121,6 +124,7 @@ def final_grade_row(learner: str, mark: FinalGrade) -> Row:
         "attention": printable(mark.attention),
         "extra_credit": mark.extra_credit,
         "submitted": mark.submitted,
+        "rules": mark.rules,
     }
 
 
@@ -138,6 +142,7 @@ def final_grade_from_row(row: Mapping[str, Any]) -> FinalGrade:
         row["attention"],
         row["extra_credit"],
         row["submitted"],
+        row["rules"],
     )
 
 

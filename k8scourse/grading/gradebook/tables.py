@@ -82,6 +82,7 @@ DECISIONS = Table(
     Column("withdrawn", Text, nullable=False, server_default=""),
     Column("extra_credit", Boolean, nullable=False, server_default=false()),
     Column("deductions", Text, nullable=False, server_default="{}"),
+    Column("out_of", Integer),
 )
 """A copy of the overrides file, from which the file is restored and its edits are detected."""
 
@@ -102,6 +103,7 @@ MARKS = Table(
     Column("attention", Text, nullable=False, server_default=""),
     Column("extra_credit", Boolean, nullable=False, server_default=false()),
     Column("submitted", String(_TIME), nullable=False, server_default=""),
+    Column("rules", String(64), nullable=False, server_default=""),
 )
 """Final grades after applying rules and overrides."""
 

@@ -15,10 +15,11 @@ class GradeEntry:
     comment: str = ""
 
     def scale_to(self, maximum: str) -> float | None:
-        """Scale the grade to the maximum from the LMS table. An empty or invalid maximum leaves it unscaled."""
-        limit = parse_number(maximum)
-        if limit is None:
-            limit = self.points
+        """Scale the grade to the maximum from the LMS table. A maximum that is empty, invalid or 0 leaves it unscaled.
+
+        Canvas uses a maximum of 0 for extra credit.
+        """
+        limit = parse_number(maximum) or self.points
         if self.earned is None:
             return None
         return round(self.earned / self.points * limit, 2) if self.points else 0.0

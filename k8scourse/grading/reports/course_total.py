@@ -31,7 +31,7 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
     """Write each learner's percentage for each graded assignment, and the total.
 
     An assignment counts with its weight, or with its points if the course has no weights. The total is empty while a
-    grade that counts is pending.
+    grade that counts is pending, or was computed under other rules or with another deadline.
 
     Returns:
         The pending grades, and the assignments that are left out because they have not been graded.
@@ -44,7 +44,7 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
     graded = [item for item in assignments if gradebook.has_grades(item.graded_ids)]
     learners = course.learners or gradebook.learners()
     marks = gradebook.final_grades([learner.id for learner in learners])
-    results = [[_result(item, own) for item in graded] for own in marks]
+    results = [[_result(item, learner, own) for item in graded] for learner, own in zip(learners, marks, strict=True)]
     header = ["learner", "name", "email", *(f"{item.name} (percent)" for item in graded), "total (percent)"]
     write_csv(path, header, (list(_row(*pair)) for pair in zip(learners, results, strict=True)))
     attention = {
@@ -59,10 +59,12 @@ def write_course_total(path: Path, course: Course, gradebook: Gradebook) -> Atte
     return {problem: items for problem, items in attention.items() if items}
 
 
-def _result(assignment: Assignment, grades: FinalGrades) -> _Result:
+def _result(assignment: Assignment, learner: Learner, grades: FinalGrades) -> _Result:
     ids = assignment.graded_ids
     own = replace(grades, marks=tuple(mark for mark in grades.marks if mark.exercise in ids))
-    is_current = len(own.marks) == len(ids) and all(mark.attention != NOT_APPLIED for mark in own.marks)
+    rules = assignment.policy.fingerprint(learner)
+    is_outdated = any(mark.attention == NOT_APPLIED or mark.rules != rules for mark in own.marks)
+    is_current = len(own.marks) == len(ids) and not is_outdated
     percent = 100 * own.earned / own.points if is_current and own.earned is not None and own.points else None
     return _Result(assignment.name, percent, own.points if assignment.weight is None else assignment.weight)
 

@@ -119,8 +119,8 @@ def _doubts(
             yield "lost points, with no Check to compare with", place
         if HIDDEN_GOAL in reasons and any(claim.build not in ("", build_id()) for claim in claims):
             yield "lost a hidden goal, and worked with another build of k8scourse", place
-        if HIDDEN_GOAL in reasons and _is_reworded(tasks[grade.exercise], grade.variant):
-            yield "lost a hidden goal of a task that was reworded after it was handed out", place
+        if grade.exercise in tasks and _is_reworded(tasks[grade.exercise], grade.variant):
+            yield "lost points in a task that was reworded after it was handed out", place
 
 
 def _is_reworded(task: Task, seed: str) -> bool:

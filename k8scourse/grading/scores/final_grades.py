@@ -32,6 +32,12 @@ class GradeOverride:
     """Whether the points may exceed the maximum."""
     deductions: Mapping[str, float] = field(default_factory=dict)
     """The reusable comments on a written answer, with the points that each takes from `earned`."""
+    out_of: int | None = None
+    """The exercise's maximum when the points were entered, or None if it is unknown."""
+
+    def is_valid_for(self, maximum: int) -> bool:
+        """Return whether the points still mean what they meant when they were entered."""
+        return not self.earned or self.out_of in (None, maximum)
 
     @property
     def full_comment(self) -> str:
@@ -60,6 +66,8 @@ class FinalGrade:
     """Whether the exercise's points are left out of the maximum total."""
     submitted: str = ""
     """The time in UTC on which the late penalty is based, or "" if there is none or it is unknown."""
+    rules: str = field(default="", compare=False)
+    """The fingerprint of the rules under which the grade was computed, including the learner's deadline."""
 
     @property
     def is_late(self) -> bool:
@@ -127,6 +135,8 @@ def compute_final_grades(
         _final_grade(attempts[name], decisions.get(name, GradeOverride()), rules.deadline(learner), rules)
         for name in attempts
     ]
+    fingerprint = rules.fingerprint(learner)
+    marks = [replace(mark, rules=fingerprint) for mark in marks]
     marks = [_as_extra_credit(mark) if mark.exercise in rules.extra_credit else mark for mark in marks]
     seen = [replace(mark, released=mark.exercise in released) for mark in marks] if rules.manual_release else marks
     return FinalGrades(learner.id, tuple(_drop_lowest(seen, rules.drop_lowest)))
@@ -152,6 +162,9 @@ def _final_grade(
         return _pending(mark, "the answer changed after it was graded manually", f"{reason}; {remedy}")
     if decision.earned is None:
         return replace(mark, comment=decision.comment)
+    if not decision.is_valid_for(mark.points):
+        reason = f"you entered {decision.earned:g} of {decision.out_of} points, and the maximum is now {mark.points}"
+        return _pending(mark, "the maximum changed after manual grading", f"{reason}; enter the points again")
     if decision.earned > mark.points and not decision.extra_credit:
         return _pending(
             mark, "the manual grade is invalid", f"the override exceeds the maximum of {mark.points} points"
@@ -178,6 +191,7 @@ def _counted_attempt(
     if counted:
         marks = [_apply_late_penalty(_with_earliest_time(grade, attempts, withdrawn), deadline) for grade in counted]
         mark = marks[-1] if rules.attempts == "last" else _best_attempt(marks)
+        mark = mark if rules.attempts == "last" else _with_better_late_attempt(mark, marks, counted)
         collected = [own for own, grade in zip(marks, counted, strict=True) if grade.is_collected]
         remedy = "restore the file, or run `k8scourse gradebook withdraw`"
         if not collected:
@@ -231,6 +245,17 @@ def _best_attempt(found: Sequence[FinalGrade]) -> FinalGrade:
     return best
 
 
+def _with_better_late_attempt(best: FinalGrade, marks: Sequence[FinalGrade], attempts: Sequence[Grade]) -> FinalGrade:
+    """Say so if another attempt would have counted without its late penalty. *marks* are those of the *attempts*."""
+    if best.earned is None or best.is_late:
+        return best
+    late, attempt = max(zip(marks, attempts, strict=True), key=lambda pair: pair[1].earned or 0)
+    if (attempt.earned or 0) <= best.earned:
+        return best
+    note = f"another attempt scored {points_text(attempt)} before its late penalty"
+    return replace(best, notes=(*best.notes, note), attention=f"{note} ({late.notes[0]}); is there an extension?")
+
+
 def _apply_late_penalty(grade: Grade, deadline: Deadline) -> FinalGrade:
     return _with_late_penalty(FinalGrade(grade.exercise, grade.earned, grade.points), grade, deadline)
 
@@ -269,12 +294,33 @@ def _note(percent: float, why: str) -> str:
 
 
 def _drop_lowest(marks: Sequence[FinalGrade], count: int) -> list[FinalGrade]:
-    """Drop the *count* lowest grades, except pending ones and extra credit. On a tie, drop the one worth the most."""
+    """Drop the *count* grades whose loss gives the best percentage, except pending ones and extra credit."""
     regular = [mark for mark in marks if not mark.extra_credit]
-    graded = [mark for mark in regular if mark.earned is not None]
-    worst = sorted(graded, key=lambda mark: ((mark.earned or 0) / mark.points if mark.points else 1, -mark.points))
-    dropped = {mark.exercise for mark in worst[:count]} if len(regular) > count else set()
+    if not 0 < count < len(regular):
+        return list(marks)
+    dropped = _best_to_drop([mark for mark in marks if mark.earned is not None], count)
     return [
         replace(mark, counts=False, notes=(*mark.notes, _DROPPED)) if mark.exercise in dropped else mark
         for mark in marks
     ]
+
+
+def _best_to_drop(graded: Sequence[FinalGrade], count: int) -> set[str]:
+    """Return the exercises to drop. On a tie, drop the one worth the most.
+
+    Dropping the lowest percentages can put a learner behind one who scored less on every task. See Kane and Kane,
+    "Dropping Lowest Grades" (Mathematics Magazine, 2006): drop what is furthest below the ratio, until it stops rising.
+    """
+    earned = {mark.exercise: Fraction(str(mark.earned)) for mark in graded}
+    points = {mark.exercise: mark.points for mark in graded if not mark.extra_credit}
+    ratio = Fraction(0)
+    while True:
+        order = sorted((earned[name] - ratio * points[name], -points[name], name) for name in points)
+        dropped = {name for *_, name in order[:count]}
+        maximum = sum(points[name] for name in points.keys() - dropped)
+        if not maximum:
+            return dropped
+        better = Fraction(sum(earned[name] for name in earned.keys() - dropped), maximum)
+        if better <= ratio:
+            return dropped
+        ratio = better

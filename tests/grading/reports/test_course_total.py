@@ -60,6 +60,15 @@ def test_there_is_no_total_until_a_new_or_edited_override_is_applied(course) -> 
     assert totals(course)["ada"] == "100"
 
 
+def test_there_is_no_total_until_a_changed_deadline_is_applied(course) -> None:
+    course.submit({"ada/a.ipynb": course.notebook("ada")})
+    course.grade()
+    course.assignment["due"] = "2030-03-01"
+    assert totals(course)["ada"] == ""
+    course.grade()
+    assert totals(course)["ada"] == "100"
+
+
 def test_extra_credit_raises_the_points_but_not_the_maximum(course) -> None:
     course.assignment |= {"exercises": [PLACE_ID, PREDICT_ID], "extra_credit": [PREDICT_ID]}
     course.settings["drop_lowest"] = 1

@@ -1,6 +1,7 @@
 """Final grades are computed from check results and the grading policy."""
 
 from datetime import UTC, datetime
+from itertools import combinations
 from pathlib import Path
 
 import pytest
@@ -178,3 +179,27 @@ def test_the_lowest_is_dropped_for_learners_once_all_is_released() -> None:
     )
     assert (partly.earned, partly.as_released().earned, wholly.as_released().earned) == (9, 4, 9)
     assert partly.as_released().marks[0].notes == ()
+
+
+@settings(deadline=None)
+@given(st.lists(st.integers(1, 20).flatmap(lambda n: st.tuples(st.integers(0, n), st.just(n))), min_size=3, max_size=6))
+def test_no_other_choice_of_dropped_scores_gives_a_better_percentage(scores) -> None:
+    attempts = {f"c/{n}": [grade(earned, name=f"c/{n}", points=points)] for n, (earned, points) in enumerate(scores)}
+    final = compute_final_grades(Learner("ada"), attempts, {}, GradingPolicy(drop_lowest=2))
+    totals = [map(sum, zip(*kept, strict=True)) for kept in combinations(scores, len(scores) - 2)]
+    assert final.earned is not None
+    assert final.earned / final.points == pytest.approx(max(earned / points for earned, points in totals))
+
+
+def test_a_better_attempt_that_lateness_cancels_is_reported(rules) -> None:
+    attempts = {"taints/a": [grade(3, "2026-11-01T12:00:00Z"), grade(10, "2026-12-24T12:00:00Z")]}
+    (found,) = compute_final_grades(Learner("ada"), attempts, {}, rules).marks
+    assert found.earned == 3
+    assert "53 days late" in found.attention
+
+
+@pytest.mark.parametrize(("entered", "out_of", "earned"), [(5, 10, 5), (5, 5, None), (0, 5, 0)])
+def test_points_that_were_entered_for_another_maximum_are_pending(rules, entered, out_of, earned) -> None:
+    decisions = {"taints/a": GradeOverride(entered, out_of=out_of)}
+    (found,) = compute_final_grades(Learner("ada"), {"taints/a": [grade(8)]}, decisions, rules).marks
+    assert found.earned == earned
