@@ -7,6 +7,7 @@ import shlex
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import timedelta
+from enum import Enum
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import format_note
@@ -29,6 +30,16 @@ _WAIT_CHUNK = 60
 
 _NOTE_STYLE = "\x1b[33m{}\x1b[0m\n"
 """Sets the course's own messages apart from the output of commands."""
+
+
+class FileUse(Enum):
+    """What a command does with a file. The value is the label of the editor's button."""
+
+    NONE = ""
+    APPLY = "Apply"
+    BUILD = "Build"
+    PREVIEW = "Preview"
+    RUN = "Run"
 
 
 @dataclass(slots=True)
@@ -117,21 +128,21 @@ class Session:
         self.first_step = self.cluster.view.steps
         self._command = None
 
-    def file_command(self, path: str) -> tuple[str, str]:
-        """Return the label and the command line that use a file, such as "Apply", or empty strings."""
+    def file_command(self, path: str) -> tuple[FileUse, str]:
+        """Return what a file is for, and the command line that uses it, if there is one."""
         if package := self._package_of(path):
             command, folder = package
-            return "Preview", shlex.join([*command, self.relative_path(folder)])
+            return FileUse.PREVIEW, shlex.join([*command, self.relative_path(folder)])
         if path.endswith(_VALUES_FILES):
-            return "", ""
+            return FileUse.NONE, ""
         path = self.relative_path(path)
         folder, name = posixpath.split(path)
         if name.endswith((".yaml", ".yml")):
-            return "Apply", shlex.join(["kubectl", "apply", "-f", path])
+            return FileUse.APPLY, shlex.join(["kubectl", "apply", "-f", path])
         if name == "Dockerfile":
             tag = self.image_tag or posixpath.basename(folder).strip(".") or "app"
-            return "Build", shlex.join(["docker", "build", "-t", tag, folder or "."])
-        return ("Run", shlex.join(["bash", path])) if name.endswith(".sh") else ("", "")
+            return FileUse.BUILD, shlex.join(["docker", "build", "-t", tag, folder or "."])
+        return (FileUse.RUN, shlex.join(["bash", path])) if name.endswith(".sh") else (FileUse.NONE, "")
 
     def relative_path(self, path: str) -> str:
         """Return a path in the workspace as seen from the terminal's directory."""

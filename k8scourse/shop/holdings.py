@@ -25,9 +25,14 @@ class Holdings(NamedTuple):
     def __bool__(self) -> bool:
         return any(self)
 
-    def __str__(self) -> str:
+    @property
+    def phrases(self) -> list[str]:
+        """The words for each kind of thing that is stored, such as "6 pictures"."""
         counts = {"picture": self.pictures, "waiting order": self.waiting, "printed order": self.printed}
-        return ", ".join(pluralize(count, noun) for noun, count in counts.items() if count)
+        return [pluralize(count, noun) for noun, count in counts.items() if count]
+
+    def __str__(self) -> str:
+        return ", ".join(self.phrases)
 
 
 def holdings_of(files: Mapping[str, str]) -> Holdings:

@@ -250,7 +250,7 @@ class LivePicture(CourseWidget):
             "number": self._step_count,
             "caption": caption,
             "cause": cause,
-            "action": caption_html(news.caption) if news.caption.startswith("**You**") else "",
+            "action": caption_html(news.caption) if news.is_command else "",
             "keys": list(news.keys),
             "delay": f"+{human_duration(delay)}" if delay >= _NOTICEABLE_DELAY else "",
             "is_main": news.is_command or bool(cause),

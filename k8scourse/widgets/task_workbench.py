@@ -25,7 +25,7 @@ from k8scourse.kube.autoscaling.load.arrivals import Arrivals, read_arrivals
 from k8scourse.kube.machinery.duration import MINUTE, parse_duration
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.journal import has_work
-from k8scourse.session.session import note
+from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.views.live.scene import News
 from k8scourse.widgets.base import Message
@@ -140,13 +140,13 @@ class TaskWorkbench(BaseWorkbench):
     def _is_paused_by_default(self) -> bool:
         return self._starts_paused
 
-    def _file_command(self, path: str) -> tuple[str, str]:
-        label, command = super()._file_command(path)
+    def _file_command(self, path: str) -> tuple[FileUse, str]:
+        use, command = super()._file_command(path)
         folder = posixpath.dirname(path)
-        if self.attempt.task.project and label == "Apply" and folder:
+        if self.attempt.task.project and use is FileUse.APPLY and folder:
             # A milestone is checked with all its files applied, and the picture should show the same.
-            return label, shlex.join(["kubectl", "apply", "-f", f"{self.attempt.session.relative_path(folder)}/"])
-        return label, command
+            return use, shlex.join(["kubectl", "apply", "-f", f"{self.attempt.session.relative_path(folder)}/"])
+        return use, command
 
     def _companions(self, path: str) -> tuple[str, ...]:
         folder = posixpath.dirname(path)

@@ -15,7 +15,7 @@ from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import Recording, Sandbox
-from k8scourse.session.session import note
+from k8scourse.session.session import FileUse, note
 from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
@@ -225,7 +225,7 @@ class BaseWorkbench(CourseWidget):
 
     def _draft(self) -> Draft | None:
         edited = self._edited_file()
-        if edited is None or self.recording.session.file_command(edited[0])[0] != "Apply":
+        if edited is None or self.recording.session.file_command(edited[0])[0] is not FileUse.APPLY:
             return None
         return Draft(*edited, self._companions(edited[0]))
 
@@ -233,22 +233,23 @@ class BaseWorkbench(CourseWidget):
         """Return the content of the other files that the Apply button of a file applies."""
         return ()
 
-    def _file_command(self, path: str) -> tuple[str, str]:
-        """Return the label and the command line of the editor's button."""
+    def _file_command(self, path: str) -> tuple[FileUse, str]:
+        """Return the purpose and the command line of the editor's button."""
         session = self.recording.session
-        label, command = session.file_command(path)
+        use, command = session.file_command(path)
         dockerfile = posixpath.join(posixpath.dirname(path), "Dockerfile")
-        if not label and dockerfile in session.files.texts():
+        if not command and dockerfile in session.files.texts():
             return session.file_command(dockerfile)  # The file is a part of the build's context.
-        return label, command
+        return use, command
 
     def _files(self) -> list[Message]:
         session = self.recording.session
         files: list[Message] = []
         for path, text in list(session.files.texts().items())[:MAX_LISTED_FILES]:
-            action, command = self._file_command(path)
+            use, command = self._file_command(path)
             original = session.files.original(path)
-            files.append({"path": path, "text": text, "original": original, "action": action, "command": command})
+            button = {"action": use.value, "command": command, "has_preview": use is FileUse.APPLY}
+            files.append({"path": path, "text": text, "original": original, **button})
         return files
 
 

@@ -212,7 +212,7 @@ export class FileEditor {
   /** The marks of a manifest come with its preview, which changes the picture, and so waits for its turn. */
   #ask(tab, kind, request) {
     const content = { ...request, path: tab.path };
-    if (kind !== "lint" || tab.action !== "Apply" || tab !== this.#active) return this.connection.ask(kind, content);
+    if (kind !== "lint" || !tab.has_preview || tab !== this.#active) return this.connection.ask(kind, content);
     // Of several waiting requests, only the last one is still about the text.
     return this.connection.send("draft", () => (tab.view.state.doc.toString() === request.text ? content : null));
   }

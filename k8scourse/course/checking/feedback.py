@@ -99,7 +99,7 @@ def _goal_message(goal: GoalResult) -> str:
 def _rows(goal: GoalResult) -> Iterator[tuple[str, str]]:
     where = format_location(goal.part, goal.line, goal.quoted)
     # The line of a chosen option says nothing that the option's text does not.
-    if where and goal.labels[0] not in ("you predicted", "you chose"):
+    if where and not goal.is_choice:
         yield "location", where
     if goal.expected:
         yield goal.labels[0], goal.expected

@@ -82,6 +82,7 @@ class GoalRunner:
         ignored: The learner's objects that are deleted first, because they were only a test.
         unsimulated: The steps of the Dockerfile that are not simulated.
         failures: The first failure of each goal that is not met, by its ID.
+        timing_dependent: The IDs of the goals that fail only with some timings of the autoscalers.
         ends: The cluster in which the test of each goal ended, by its ID. Do not change it.
     """
 
@@ -91,6 +92,7 @@ class GoalRunner:
     ignored: Sequence[Object]
     unsimulated: list[str] = field(default_factory=list)
     failures: dict[str, Failure] = field(default_factory=dict)
+    timing_dependent: set[str] = field(default_factory=set)
     ends: dict[str, Cluster] = field(default_factory=dict)
     _by_phase: dict[PollingPhase, AnswerBackend] = field(default_factory=dict)
     _after_wait: dict[object, AnswerBackend] = field(default_factory=dict)
@@ -114,6 +116,7 @@ class GoalRunner:
             if (result := self._first_failure(backend, goal)) is not None:
                 if backend is self.final_state:
                     return self._with_repairs(goal, result)
+                self.timing_dependent.add(goal.id)
                 return replace(result, why=f"{result.why}\n{TIMING_NOTE}".strip())
             if not has_load:
                 break
@@ -203,7 +206,7 @@ class GoalRunner:
         """Build the learner's Dockerfile, or apply the objects that they wrote for a part."""
         if part.kind == "dockerfile":
             build = backend.build(self.work.dockerfile)
-            self.unsimulated += [text.removeprefix("not simulated: ") for text in build.warnings]
+            self.unsimulated += build.warnings
             if not build.ok:
                 raise UncheckableError(AnswerProblem("not built", build.combined_output, part.name, build.code))
         elif objects := self._objects(part):

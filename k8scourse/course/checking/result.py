@@ -16,7 +16,7 @@ only the instructor can check the goal."""
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "text", "diagnosis")
+_UNREPORTED = ("sentence", "cause", "source", "field", "text", "diagnosis", "is_choice")
 
 Way = Literal["", "apply", "replace", "undo"]
 """Correct the work as it is, delete an object and create it again, or go back to before the mistake."""
@@ -130,6 +130,8 @@ class GoalResult:
     repaired: str = ""
     """Which faults of an exam's failed goal are repaired."""
     partial_points: int = 0
+    is_choice: bool = False
+    """Whether `expected` is the option that the learner chose."""
 
     @property
     def earned(self) -> int:

@@ -82,7 +82,7 @@ def _changed_fields(old: object, new: object) -> str:
     if is_shifted or not 0 < sum(map(len, changes.values())) <= 3:
         return ""
     clauses = [f"{verb} {enumeration([f'`{text}`' for text in texts])}" for verb, texts in changes.items() if texts]
-    preposition = {"set": "in", "added": "to", "removed": "from"}[clauses[-1].partition(" ")[0]]
+    preposition = "from" if changes["removed"] else "to" if changes["added"] else "in"
     return f"{enumeration(clauses)} {preposition} ".replace("{}", "{ }")
 
 

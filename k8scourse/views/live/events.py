@@ -135,7 +135,7 @@ def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects
     size = pluralize(replicas, "Pod")
     subject = f"**{owner.rpartition('/')[2]}**"
     if old is None and others:
-        return Event(f"{actor} created a new ReplicaSet of {size} for {{}}.", subject, owner)
+        return Event(f"{actor} created a new ReplicaSet of {size} for {{}}.", subject, owner, topic="revision")
     if old is None:
         return Event(f"{actor} created a ReplicaSet of {size} for {{}}.", subject, owner) if replicas else None
     if replicas == old["spec"]["replicas"]:
@@ -144,10 +144,12 @@ def _rollout_event(actor: str, old: Object | None, new: Object, objects: Objects
         new["spec"]["template"], objects[owner]["spec"]["template"]
     )
     if is_current and not any(obj["spec"]["replicas"] for obj in others):
-        return Event(f"{actor} scaled the {'current ' * bool(others)}ReplicaSet of {{}} to {size}.", subject, owner, 1)
+        sentence = f"{actor} scaled the {'current ' * bool(others)}ReplicaSet of {{}} to {size}."
+        return Event(sentence, subject, owner, 1, topic="scale")
     age = "the new" if is_current else "an old"
-    direction = "up" if replicas > old["spec"]["replicas"] else "down"
-    return Event(f"{actor} scaled {age} ReplicaSet of {{}} {direction} to {size}.", subject, owner)
+    is_growing = replicas > old["spec"]["replicas"]
+    sentence = f"{actor} scaled {age} ReplicaSet of {{}} {'up' if is_growing else 'down'} to {size}."
+    return Event(sentence, subject, owner, topic=(is_current, is_growing))
 
 
 def _pod_event(author: str, actor: str, old: Object | None, new: Object | None, objects: Objects) -> Event | None:

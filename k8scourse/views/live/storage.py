@@ -118,7 +118,7 @@ class StorageStage(Stage):
 
     def _tags(self, obj: Object) -> list[str]:
         store = self._stores.get(obj["metadata"]["uid"])
-        return str(store.holdings).split(", ") if store else []
+        return store.holdings.phrases if store else []
 
     def _in_classes(self, volumes: list[Card], classes: list[Object], objects: Objects) -> list[Card]:
         """Put each volume into the card of its class, if that exists. The order of the volumes decides theirs."""

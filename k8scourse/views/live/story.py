@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
@@ -276,7 +275,7 @@ def _shortened(groups: list[_Group], told: int) -> list[_Group]:
         if len(groups) > max(MAX_STEPS - 2 * told, 2):
             groups = _without_details(groups, rank, len(groups))
     if len(groups) > MAX_STEPS:
-        groups = _without_repetitions(groups, lambda group: re.sub(r"\d+ Pods?", "", group.events[0].sentence))
+        groups = _without_repetitions(groups, lambda group: group.events[0].topic or group.events[0].sentence)
     # A long command begins with its preparations, and ends with its result.
     groups = [*_without_details(groups[:-3], 2, len(groups) - MAX_STEPS), *groups[-3:]]
     if len(groups) <= MAX_STEPS:
@@ -308,9 +307,9 @@ def _without_details(groups: list[_Group], rank: int, limit: int) -> list[_Group
     return kept
 
 
-def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], str]) -> list[_Group]:
+def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], Hashable]) -> list[_Group]:
     """Make one step of each run of steps that were told since the last command. The last step stays, as the result."""
-    seen: set[str] = set()
+    seen: set[Hashable] = set()
     marked = []
     for group in groups[:-1]:
         if group.is_command:

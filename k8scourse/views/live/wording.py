@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
 from typing import NamedTuple
 
 from k8scourse.analysis.reasons.words import Severity, enumeration, has_flag, subject_phrase, table, with_causes, word
@@ -26,6 +27,8 @@ class Event(NamedTuple):
     cause: str = ""
     """A second sentence, which is left out where the learner is to find the cause."""
     is_failure: bool = False
+    topic: Hashable = None
+    """What an event shares with those that differ only in a number of Pods."""
 
 
 def about(obj: Object, sentence: str, rank: int = 2, cause: str = "") -> Event:

@@ -89,11 +89,11 @@ def _is_stated(case: Case, change: Change) -> bool:
     return change.target.kind == "lines" or get_path(case.version(change.target).stated, change.path) is not MISSING
 
 
-def advice(case: Case, correction: Correction) -> Diagnosis:
-    """Return the place of the mistake, and the remedy if it breaks no rule. The cause is left empty."""
+def advice(case: Case, correction: Correction) -> Diagnosis | None:
+    """Return the place of the mistake, if one may be named, and the remedy if it breaks no rule, without a cause."""
     guesses = shown_guesses(case, correction)
     if not guesses:
-        return Diagnosis("")
+        return None
     located = locate(case, guesses[0].changes[0])
     followers = [guess for guess in guesses[1:] if guess.changes[0].target.kind == "before" and guess.is_own]
     guesses = [guess for guess in guesses if guess not in followers]
@@ -105,7 +105,7 @@ def advice(case: Case, correction: Correction) -> Diagnosis:
     is_partial = len(guesses) + len(followers) < len(correction.guesses)
     named = [guess for guess in guesses if not (is_partial and _needs_the_rest(case, guess))]
     if not (named or correction.trial.undone):
-        return Diagnosis("", case.goal.feedback)
+        return None
     edits = ", and ".join(dict.fromkeys(filter(None, (edit_clause(case, guess) for guess in named))))
     remedy = _with_way(case, correction.trial, edits, located, guesses[0])
     remedy += "".join(f" After that, run {code(guess.changes[0].new)}." for guess in followers)
@@ -198,10 +198,10 @@ def edit_clause(case: Case, guess: Guess) -> str:
     if not change.path:
         return _object_clause(case, change)
     written = case.written(change.target.key) if change.target.kind == "object" else None
-    owner = f" of the {title(written.latest)}" if written and not written.source else ""
+    holder = f"the {title(written.latest)}" if written and not written.source else ""
     if change.new is MISSING and len(guess.changes) > 1 and guess.changes[1].new is not MISSING:
-        return _move_clause(case, change, guess.changes[1], owner)
-    return _field_clause(case, change, owner)
+        return _move_clause(case, change, guess.changes[1], holder and f" of {holder}")
+    return _field_clause(case, change, holder)
 
 
 def _object_clause(case: Case, change: Change) -> str:
@@ -215,8 +215,9 @@ def _object_clause(case: Case, change: Change) -> str:
     return f"use {f'a {kind}' if kind in case.visible_text else 'another kind'} in place of the {title(change.old)}"
 
 
-def _field_clause(case: Case, change: Change, owner: str) -> str:
+def _field_clause(case: Case, change: Change, holder: str) -> str:
     path = change.path
+    owner = holder and f" of {holder}"
     version = case.version(change.target)
     if path == NAMESPACE:
         is_known = change.new in case.visible_text or not case.hides_faults
@@ -238,7 +239,7 @@ def _field_clause(case: Case, change: Change, owner: str) -> str:
     if get_path(version.value, "kind") == "Secret" and path[0] == "data":
         stated, new = (value and b64decode(value).decode(errors="replace") for value in (change.old, new))
     if new is MISSING:
-        return f"remove {setting(path, stated)}{owner.replace(' of ', ' from ', 1)}"
+        return f"remove {setting(path, stated)}{holder and f' from {holder}'}"
     return _replacement(case, setting(path, stated) + owner, "".join(field_names(path)[-1:]), stated, new)
 
 

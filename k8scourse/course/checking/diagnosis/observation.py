@@ -18,7 +18,7 @@ _REVEALING = ("field", "connect", "connections", "permissions", "provisioned", "
 
 def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     """Return what was observed, unless that would reveal a fault, or is about steps that the learner cannot see."""
-    if TIMING_NOTE in case.result.why:
+    if case.goal.id in case.runner.timing_dependent:
         return TIMING_NOTE
     if saved := _saved_output(case):
         return saved

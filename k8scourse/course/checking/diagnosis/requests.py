@@ -33,6 +33,7 @@ from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, ge
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 from k8scourse.session.actions import Action
+from k8scourse.session.session import FileUse
 
 _MAX_ERROR_LENGTH = 350
 _NOISE = re.compile(r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: ")
@@ -211,20 +212,20 @@ def _misnamed(case: Case, path: str) -> Diagnosis | None:
 
 def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
     answer = case.answer
-    label = answer.file_commands[path][0]
+    use = answer.file_commands[path][0]
     is_needed = case.reference is not None and case.reference.last_use(path) is not None
     is_read_by_goal = path in case.goal_words or not case.runner.work.checkpoint.stages
     writer = answer.command_at(answer.saved_at.get(path))
     is_export = writer is not None and command_name(writer.text) in ("kubectl get", *FIELD_EDITORS)
-    is_left_alone = (is_read_by_goal or is_export) and not (is_needed and label != "Run")
+    is_left_alone = (is_read_by_goal or is_export) and not (is_needed and use is not FileUse.RUN)
     if is_left_alone or not answer.files[path].strip():
         return None
     if diagnosis := _unreadable(case, path):
         return diagnosis
-    if label == "Build" or path.endswith(".dockerignore"):
+    if use is FileUse.BUILD or path.endswith(".dockerignore"):
         return Diagnosis(f"You changed {code(path)}, but have not built the image since.", file=path)
     diagnosis = Diagnosis(f"Your changes to {code(path)} have not been applied, so they are not in the cluster yet.")
-    if label != "Apply":
+    if use is not FileUse.APPLY:
         return replace(diagnosis, file=path) if is_needed or answer.last_use(path) else None
     if not manifest_objects(answer.files[path]) or answer.cluster.fork().kubectl("diff -f -", answer.files[path]).ok:
         return None

@@ -13,13 +13,13 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import islice
+from itertools import islice, pairwise
 
 from k8scourse.analysis.reasons.links import describe, open_findings
 from k8scourse.course.checking.diagnosis.advice import advice, locate, shown_guesses, undo_clause
 from k8scourse.course.checking.diagnosis.causes import why
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, scalars
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
+from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
 from k8scourse.course.checking.diagnosis.object_differences import near_misses, object_guesses
 from k8scourse.course.checking.diagnosis.observation import observation, revealing_command
 from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
@@ -87,10 +87,10 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
     correction = yield from _first_correction(case, trials, [compare(case, case.reference)])
     if correction is None or not any(guess.is_own for guess in correction.guesses):
         return diagnosis
-    advised = advice(case, correction)
-    if "{" in advised.remedy and correction.guesses[0].changes[0].target == Target("command", command.start):
+    change = correction.guesses[0].changes[0]
+    if change.target == Target("command", command.start) and "{" in str(change.old):
         return diagnosis  # Repeating a whole patch adds nothing to its error.
-    return replace(advised, cause=diagnosis.cause)
+    return replace(advice(case, correction) or diagnosis, cause=diagnosis.cause)
 
 
 # Locating the mistake
@@ -235,21 +235,23 @@ def _closest_reference(case: Case) -> Snapshot | None:
 
 
 def _explained(case: Case, correction: Correction | None) -> Diagnosis:
-    if correction and (step := _next_step(correction)):
-        diagnosis = Diagnosis("") if correction.breaks_rule else Diagnosis("", step, "apply")
-    elif correction and (shown := shown_guesses(case, correction)) and (shown[0].is_own or not _overruled(case)):
-        diagnosis = advice(case, correction)
-    else:
-        futile = _overruled(case) or _lost_evidence(case) or _unnecessary(case, correction)
-        diagnosis = replace(futile, remedy=f"{futile.remedy} {case.goal.feedback}".strip())
     is_own_mistake = correction is not None and all(guess.is_own for guess in correction.guesses)
     reason = why(case, correction)
     observed = observation(case, is_own_mistake=is_own_mistake)
     # A long observation would bury the reason, which begins with its own symptom.
-    cause = reason.cause if reason.cause and len(observed) > _MAX_OBSERVATION_LENGTH else f"{observed} {reason.cause}"
-    cause = cause.strip() or case.goal.feedback
-    diagnosis = replace(diagnosis, remedy=diagnosis.remedy.removesuffix(cause).strip())
-    return replace(diagnosis, cause=cause or UNKNOWN, command=revealing_command(case) or reason.command)
+    parts = [reason.cause] if reason.cause and len(observed) > _MAX_OBSERVATION_LENGTH else [observed, reason.cause]
+    cause = " ".join(filter(None, parts))
+    # The task's own feedback stands in for the cause if none is known, and otherwise for a missing remedy.
+    feedback = case.goal.feedback if cause else ""
+    if correction and (step := _next_step(correction)):
+        diagnosis = Diagnosis("") if correction.breaks_rule else Diagnosis("", step, "apply")
+    elif correction and (shown := shown_guesses(case, correction)) and (shown[0].is_own or not _overruled(case)):
+        diagnosis = advice(case, correction) or Diagnosis("", feedback)
+    else:
+        futile = _overruled(case) or _lost_evidence(case) or _unnecessary(case, correction)
+        diagnosis = replace(futile, remedy=f"{futile.remedy} {feedback}".strip())
+    cause = cause or case.goal.feedback or UNKNOWN
+    return replace(diagnosis, cause=cause, command=revealing_command(case) or reason.command)
 
 
 def _overruled(case: Case) -> Diagnosis | None:
@@ -269,11 +271,16 @@ def _overruled(case: Case) -> Diagnosis | None:
 
 
 def _lost_evidence(case: Case) -> Diagnosis | None:
-    """Say how to get back a deleted object at which the goal's feedback tells the learner to look."""
+    """Say how to get back a deleted object that the walkthrough examines before it changes anything."""
+    solution = case.answer.task.solution
+    looks = (
+        [split_words(step.get("run", "")) for step in solution.walkthrough if "diagnose" in step] if solution else []
+    )
     for key, written in case.objects.items():
         kind, _, name = subject_of(written.latest)
         command = case.command_for(key)
-        if written.given and key not in case.stored and command and f"{kind.lower()} {name}`" in case.goal.feedback:
+        is_examined = any((kind.lower(), name) in pairwise(words) for words in looks)
+        if written.given and key not in case.stored and command and is_examined:
             located = at_command(command)
             remedy = f"To look at the {title(written.given)} again, {undo_clause(case, command, located)}."
             return replace(located, remedy=remedy)

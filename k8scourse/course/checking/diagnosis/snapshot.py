@@ -28,6 +28,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.scenario.findings import FailedExpectation
 from k8scourse.scenario.outcome import Failure
+from k8scourse.session.session import FileUse
 
 YAML_SUFFIXES = (".yaml", ".yml")
 
@@ -118,7 +119,7 @@ class Snapshot:
 
     def is_manifest(self, path: str) -> bool:
         """Return whether a file is one for `kubectl apply -f`."""
-        return path in self.files and self.file_commands[path][0] == "Apply"
+        return path in self.files and self.file_commands[path][0] is FileUse.APPLY
 
     def last_use(self, path: str) -> CommandRecord | None:
         """Return the last command that tried to apply, build or run a file."""

@@ -364,9 +364,8 @@ class _Edits:
 
     def _use_of(self, path: str) -> str:
         answer = self._case.answer
-        label, text = answer.file_commands[path]
-        if label == "Apply":
-            return text
+        if answer.is_manifest(path):
+            return answer.file_commands[path][1]
         use = answer.last_use(path)
         return use.text.rpartition("&&")[2] if use else ""
 

@@ -171,7 +171,7 @@ class _BuildExecutor:
             return CompletedStep(known._replace(step=step), cached=True)
         target, outcome = Snapshot(root), RunOutcome(SIMULATED, unknown_paths=unknown)
         if isinstance(step, CopyFiles) and (urls := [one.path for one in step.sources if one.download is not None]):
-            outcome = RunOutcome(OPAQUE, tuple(f"not simulated: the content of {url}" for url in urls), unknown)
+            outcome = RunOutcome(OPAQUE, tuple(f"the content of {url}" for url in urls), unknown)
         if isinstance(step, RunCommand):
             mounts = mount(target, mounts)
             outcome = run(step, target, base, self.builder.effects or ())

@@ -38,6 +38,7 @@ class RunOutcome(NamedTuple):
     kind: str
     """SIMULATED, DECLARED, or OPAQUE if its effect on files is unknown."""
     notes: tuple[str, ...] = ()
+    """What was not simulated, estimated or declared."""
     unknown_paths: tuple[str, ...] = ()
     """Where a COPY may have put files whose names are unknown."""
 
@@ -58,7 +59,7 @@ def run(step: RunCommand, target: Snapshot, base: BaseImage, effects: Effects) -
     script = Script(step, target, base)
     code = script.run()
     if code and _may_be_unlisted(script.log, step, base, ran_unknown=bool(script.unknown)):
-        return RunOutcome(OPAQUE, (*script.notes, "not simulated: it uses files that are assumed to exist"))
+        return RunOutcome(OPAQUE, (*script.notes, "it uses files that are assumed to exist"))
     if code:
         raise _process_error(step, code, script.log)
     return RunOutcome(OPAQUE if script.unknown else SIMULATED, tuple(script.notes))

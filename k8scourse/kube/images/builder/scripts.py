@@ -127,7 +127,7 @@ class Script(Kernel):
     def _assume_success(self, command: str, machine: Machine) -> ProgramResult:
         if command not in self.unknown:
             self.unknown.append(command)
-            self.notes.append(f"not simulated: {command}")
+            self.notes.append(command)
         # The command may have created any file or directory.
         machine.listed, machine.files.creates_parents = False, True
         return ProgramResult()

@@ -82,7 +82,7 @@ def test_copying_from_an_unsimulated_step_leaves_the_destination_unknown():
     assert contents(found) == {}
     assert found.unknown_paths == ("/",)
     assert contents(build(text.replace("/out/app", "/out/app.jar"), builder=Builder())) == {"app.jar": None}
-    assert found.steps[0].layer.outcome == RunOutcome("opaque", ("not simulated: ./build.sh",))
+    assert found.steps[0].layer.outcome == RunOutcome("opaque", ("./build.sh",))
     assert '"/out/app": not found' in failure(build(text))[1]
 
 
