@@ -1,15 +1,17 @@
 title: An image for albums
 variables:
   tag: ["1.0", "1.4", "3.2"]
+  folder: [photo_shop, photo_shop/styles, photo_shop/pictures]
 task: >-
   The gallery is down, because `albums` waits for the image `my-albums:$(tag)`, which nobody has built. Its manifest has no `args`, and belongs to
-  another team, so leave it as it is. Write `app/Dockerfile`, and select **Build**. After each build, delete the Pod of `albums`, so that a new one tries your image.
+  another team, so leave it as it is. That team also keeps a test password somewhere in `app`, and needs it there. Write the two empty files
+  in the editor, and select **Build**. After each build, delete the waiting Pod, so that a new one tries your image.
 stage: built-gallery
 cluster: {nodes: 1, images: {my-albums: {pull: fails}}}
 panels: [Cluster, Layers]
 image_tag: my-albums:$(tag)
 changes:
-  app/.env: "STAFF_PASSWORD=tulip-42\n"
+  app/$(folder)/.env: "STAFF_PASSWORD=tulip-42\n"
 setup:
 - shell: |
     kubectl scale deployment albums --replicas=0
@@ -20,6 +22,7 @@ setup:
 wait: 20s
 files:
   app/Dockerfile: ""
+  app/.dockerignore: ""
 opening: [kubectl get pods, ls -A app]
 rules:
   allow: [{kind: Pod}]
@@ -30,29 +33,47 @@ goals:
   hints:
   - The program is the same as for `web`, and needs the same files and libraries. Its argument selects the part of the shop.
   - Without `args` in the manifest, the image's `CMD` is the argument. It must be `albums`.
-- goal: Someone who gets the image finds the password from `app/.env` in none of its layers.
+- goal: Someone who gets the image finds the password in none of its layers.
   after: [1]
   feedback: Select **Layers**, and look at what each `COPY` has added.
   expect: [{not_in_layers: tulip-42}]
-  hints: ["Deleting the file in a later layer does not help. Copy only `requirements.txt` and `photo_shop`."]
+  hints:
+  - Deleting the file in a later layer does not help. It lies among files that the program needs, so hide it from the build.
+  - Write `$(folder)/.env` into `.dockerignore`, and build again.
+- goal: The team still has the password in its place.
+  after: [1]
+  feedback: Hide the file from the build, and do not move or change it. **Undo** brings it back.
+  do: [{shell: cat app/$(folder)/.env 2>&1 || true}]
+  expect: [{output: {contains: tulip-42}}]
+  hints: ["A file that `.dockerignore` lists stays on your computer."]
 takeaway: >-
   The gallery is open, from an image that you wrote. With no `args` in the manifest, your `CMD` made the program start as `albums`, and the
-  password stayed out because no `COPY` included it.
+  password stayed out because the build never saw it.
 solution:
   files:
     app/Dockerfile: {'CMD ["web"]': 'CMD ["albums"]'}
+    app/.dockerignore: |
+      $(folder)/.env
   run: |
     docker build -t my-albums:$(tag) app
     kubectl delete pods -l app=albums
 walkthrough:
-- fix: The image gets the libraries and the program, and nothing else from the folder. Its default argument is `albums`.
+- diagnose: The password lies inside the program's folder, so `COPY photo_shop photo_shop` would include it.
+  run: find app -name .env
+  shows: app/$(folder)/.env
+- fix: The image gets the libraries and the program, and `.dockerignore` hides the password. The default argument is `albums`.
 - verify: The new Pod has found the image.
   run: kubectl get deployment albums
   shows: 1/1
+unsafe_detours:
+  wrong answer 3: It deletes the only copy of the password.
 wrong_answers:
 - replace: ['CMD ["albums"]', 'CMD ["web"]']
   fails: [1]
   misconception: The name of the Deployment selects what the program does.
-- replace: ["COPY photo_shop photo_shop", "COPY . .\nRUN rm .env"]
+- replace: ["$(folder)/.env", ".env"]
   fails: [2]
-  misconception: A later layer can remove a file from the image.
+  misconception: A name in `.dockerignore` matches in every folder, as it does in `.gitignore`.
+- replace: ["docker build", "rm app/$(folder)/.env\ndocker build"]
+  fails: [3]
+  misconception: A file can be kept out of an image only by deleting it.

@@ -847,6 +847,7 @@ cordon_effect: {cause: "That keeps new Pods away, unless they tolerate it."}
 no_schedule_effect: {cause: "`NoSchedule` keeps only new Pods away, so running Pods stay."}
 api_down: {cause: "Nothing can be recorded, so each object keeps its last known status."}
 throttled: {cause: "It has more work than its CPU limit of `{limit}m` allows."}
+above_request: {cause: "It gets the rest only while its node has CPU to spare."}
 policies_ignored: {cause: It ignores NetworkPolicies.}
 no_policy_left: {cause: No policy applies any more.}
 rule_allows: {cause: "**{policy}** allows {direction} {rule}."}

@@ -110,6 +110,7 @@ class Drawing:
             data_uid=card.uid,
             data_key=card.key,
             data_state=card.state,
+            data_strained="true" if card.is_strained else None,
             data_links=json.dumps(card.links) if card.links and self.is_interactive else None,
             data_preview="true" if card.key in self.previewed else None,
         )

@@ -58,6 +58,11 @@ DATA_REFERENCES: dict[Path, str] = {
 State = Literal["plain", "ready", "pending", "starting", "unready", "failing", "terminating", "done"]
 Objects = Mapping[str, Object]
 """Objects by `key_of`."""
+_Strain = Literal["throttled", "above_request"]
+_STRAIN_CAPTIONS = {
+    "throttled": "The **node** slows **{}** down.",
+    "above_request": "**{}** uses more CPU than is reserved for it.",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,6 +95,8 @@ class Card:
     tags: Sequence[str] = ()
     meter: float | None = None
     """The length of a bar, from 0 to 1."""
+    is_strained: bool = False
+    """Whether a Pod needs more CPU than it can count on."""
     details: Sequence[str] = ()
     command: str = ""
     """What a click shows, after `details`, if the card is not one Kubernetes object."""
@@ -236,7 +243,7 @@ class Stage:
     _colors: dict[str, int] = field(default_factory=dict)
     _taints: Sequence[Object] = ()
     _busy: Mapping[str, int] = field(default_factory=dict)
-    _throttled: frozenset[str] = frozenset()
+    _strained: Mapping[str, _Strain] = field(default_factory=dict)
     _is_api_down: bool = False
 
     def needs(self, kind: str) -> bool:
@@ -257,17 +264,20 @@ class Stage:
         kubelet = cluster.view.find_component(Kubelet)
         pods = [pod for pod in cluster.view.informers.list("pods") if not is_system(pod)]
         if kubelet is None or self.hides_causes or len(pods) > MAX_PODS:
-            self._busy = {}
+            self._busy, self._strained = {}, {}
             return
         sample = UsageSample(kubelet.tools)
         used = {key_of(pod): sum(usage.cpu for usage in sample(pod).values()) for pod in pods}
         self._busy = {key: cpu for key, cpu in used.items() if cpu >= _BUSY_MILLICORES}
-        throttled = [pod for pod in pods if key_of(pod) in self._busy and used[key_of(pod)] == _cpu_limit(pod)]
-        newly = [pod for pod in throttled if key_of(pod) not in self._throttled]
-        self._throttled = frozenset(map(key_of, throttled))
-        if newly:
-            cause = statement("throttled", limit=_cpu_limit(newly[0]))
-            yield News(f"The **node** slows **{label_of(newly[0])}** down.", [key_of(newly[0])], cause=cause)
+        before, self._strained = self._strained, {}
+        for pod in pods:
+            if key_of(pod) in self._busy and (strain := _strain(pod, used[key_of(pod)])):
+                self._strained[key_of(pod)] = strain
+        newly = [pod for pod in pods if self._strained.get(key_of(pod)) not in (None, before.get(key_of(pod)))]
+        for pod in newly[:1]:
+            strain = self._strained[key_of(pod)]
+            caption = _STRAIN_CAPTIONS[strain].format(label_of(pod))
+            yield News(caption, [key_of(pod)], cause=statement(strain, limit=_cpu_limit(pod)))
 
     def fork(self) -> Self:
         """Return a copy, whose Pods take no places or colors from this stage."""
@@ -401,9 +411,8 @@ class Stage:
         cpu = pod_requests(pod).get("cpu")
         if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes or is_terminal(pod)):
             notes.append(f"requests {cpu.as_float():g} CPU")
-        return replace(
-            card_of(pod, state, status or pod_status(pod) or "Pending"), notes=notes, badges=badges, links=links
-        )
+        card = card_of(pod, state, status or pod_status(pod) or "Pending")
+        return replace(card, notes=notes, badges=badges, links=links, is_strained=key_of(pod) in self._strained)
 
     def _node(self, node: Object, pods: list[Object], system: list[Object]) -> Card:
         status = node_status(node)
@@ -485,6 +494,14 @@ def _image_legend(pods: list[Object]) -> dict[str, str]:
     if len(names) > _MAX_LEGEND_LENGTH:
         return {"container": "Container, with the version of its image"}
     return {"container": f"Container of {names}"} if names else {}
+
+
+def _strain(pod: Object, millicores: int) -> _Strain | None:
+    """Return whether a Pod has reached its CPU limit or exceeds its request, or None if it has room."""
+    if millicores == _cpu_limit(pod):
+        return "throttled"
+    request = pod_requests(pod).get("cpu")
+    return "above_request" if request is None or millicores > request.milli_value() else None
 
 
 def _cpu_limit(pod: Object) -> int:

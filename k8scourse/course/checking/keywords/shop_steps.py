@@ -91,11 +91,10 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     used = 0
     most = 0
     while elapsed < 3600:
-        step = 5 if elapsed < 600 else 300  # By then, the autoscalers have reacted to the last order.
         pods = cluster.view.informers.list("pods")
         workers = sum(get_path(pod, "metadata.labels.app") == "worker" for pod in pods)
-        if most and not workers:
-            break  # The last worker has gone, and nobody orders again.
+        is_settled = elapsed >= 600 or (most and not workers)  # The autoscalers have reacted to the last order.
+        step = min(300 if is_settled else 5, 3600 - elapsed)
         used += workers * step
         most = max(most, workers)
         cluster.run(f"{step}s")
