@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+import uuid
 import weakref
 from collections.abc import Callable
 from contextlib import nullcontext
@@ -33,6 +34,7 @@ class CourseWidget(anywidget.AnyWidget):
     _esm = loader()
     _renderer = traitlets.Unicode("").tag(sync=True)
     _bundle = traitlets.Unicode("").tag(sync=True)
+    _id = traitlets.Unicode("").tag(sync=True)
     html = traitlets.Unicode("").tag(sync=True)
 
     def __init__(self, cluster: Cluster | None, **traits: Any) -> None:
@@ -41,7 +43,8 @@ class CourseWidget(anywidget.AnyWidget):
             self.cluster = cluster
             _watch_external_writes(cluster)
         self._rendered_state: object = None
-        super().__init__(_bundle=bundle_id(), **traits)
+        model_id = uuid.uuid4().hex  # anywidget does not tell the loader which model it has.
+        super().__init__(model_id=model_id, _id=model_id, _bundle=bundle_id(), **traits)
         self.on_msg(self._receive)
         _OPEN_WIDGETS.add(self)
         _register_cell_hook()

@@ -59,7 +59,17 @@ function plain(model, el) {
   };
 }
 
+// anywidget drops all messages for a model that needs two seconds to load, as it can on a busy computer.
+async function revive(proxy) {
+  const model = await proxy.widget_manager.get_model(proxy.get("_id"));
+  await model._handle_comm_msg({ content: { data: {} } }).catch(() => {
+    model.comm.on_msg(Object.getPrototypeOf(model.constructor.prototype)._handle_comm_msg.bind(model));
+    model.comm.send({ method: "request_state" });
+  });
+}
+
 export default {
+  initialize: ({ model }) => void revive(model).catch(() => {}),
   async render({ model, el }) {
     let clean;
     const timer = setTimeout(() => (clean = plain(model, el)), 3000);

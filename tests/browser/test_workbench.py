@@ -267,3 +267,14 @@ def test_a_workbench_starts_although_its_first_request_is_lost(lab: Lab, page: P
     lab.open(page, "lossy.ipynb")
     lab.run_all(page)
     WorkbenchPage(page).reveal().run("kubectl get nodes", "Ready")
+
+
+def test_a_workbench_and_its_picture_work_although_their_models_load_slowly(lab: Lab, page: Page) -> None:
+    page.add_init_script("const {timeout} = AbortSignal; AbortSignal.timeout = (ms) => timeout(ms === 2000 ? 0 : ms)")
+    imports = "from k8scourse import Cluster\nfrom k8scourse.widgets import Workbench"
+    lab.write_notebook("slow.ipynb", [f"{imports}\nWorkbench(Cluster(nodes=1), 'pod.yaml')"])
+    lab.open(page, "slow.ipynb")
+    lab.run_all(page)
+    bench = WorkbenchPage(page).reveal()
+    bench.run("kubectl run late --image=nginx", "pod/late created")
+    expect(bench.root.locator(".k8s-live")).to_contain_text("late")

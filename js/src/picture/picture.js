@@ -169,6 +169,7 @@ export class Picture {
     const index = this.#index;
     const step = this.#story[index];
     const present = this.model.get("present");
+    if (!present.scene) return; // The kernel sends the first scene after the model.
     const preview = this.model.get("preview");
     const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
     const isPast = !isPreview && Boolean(step && (this.#timer || this.#isHeld));
