@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from k8scourse.course.content import content_dir
+from k8scourse.course.loader import TaskNotFoundError, find_task
 from k8scourse.course.outline import OutlineError, Page, course_outline, outline_data, read_outline
 
 CHAPTER = {"number": 1, "title": "Basics", "about": "Pods", "exercises": "basics"}
@@ -61,3 +62,11 @@ def test_every_entry_of_the_course_panel_has_a_notebook() -> None:
     paths = [entry["path"] for chapter in chapters for entry in (*chapter["pages"], *chapter["exercises"])]
     assert paths
     assert [path for path in paths if not (content_dir("notebooks").parent / path).is_file()] == []
+
+
+def test_no_replaced_task_is_still_in_the_course() -> None:
+    replaced = outline_data(course_outline())["replaced"]
+    assert "project/backup" in replaced
+    for task in replaced:
+        with pytest.raises(TaskNotFoundError):
+            find_task(task)

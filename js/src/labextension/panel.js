@@ -90,6 +90,7 @@ export class CoursePanel extends Widget {
       "div",
       { class: "k8s-course-list" },
       this.#course.assignments.map((assignment) => this.#assignment(assignment)),
+      this.#replacedTasks(),
       outline.start && h("ul", {}, this.#page(outline.start, "Start here")),
       review && h("ul", {}, this.#page({ ...review, note: due > 0 && `${due} due` })),
       sandbox && h("ul", {}, this.#page(sandbox)),
@@ -165,6 +166,22 @@ export class CoursePanel extends Widget {
 
   #folded(key, label, ...content) {
     return this.#details(key, "k8s-course-folded", h("summary", { "data-key": key }, label), ...content);
+  }
+
+  #replacedTasks() {
+    const tasks = this.#course.replacedTasks;
+    if (tasks.length === 0) return null;
+    const titles = tasks.map(({ title }) => title).join("; ");
+    return this.#folded(
+      "replaced",
+      `An update has replaced ${tasks.length} of your tasks`,
+      h(
+        "p",
+        {},
+        "Their lessons have new tasks, so these no longer count. Your work on them stays in the folder my-work.",
+      ),
+      h("p", {}, `${titles}.`),
+    );
   }
 
   #assignment(assignment) {

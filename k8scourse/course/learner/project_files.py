@@ -6,21 +6,28 @@ import json
 import shutil
 import tempfile
 from collections.abc import Mapping
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
 
 from k8scourse.course.learner.manifest_text import MARK
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_merge import Merged, merge_files
+from k8scourse.course.loader import TaskNotFoundError, find_task
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
 from k8scourse.host.filenames import is_portable
+from k8scourse.session.journal import Journal
 from k8scourse.shop.packages import Package
 from k8scourse.shop.repository import SHOP, program_repository, shop_repository
 
 FILES_SUFFIX = ".files.json"
 """The suffix of the copy of an attempt's files."""
 
+_FROM_EARLIER_VERSION = (
+    "These are your files from an earlier version of the course, whose milestones asked for other things. If Check "
+    "reports an earlier goal, add what it asks for, or take the course's files with `course import --reference`."
+)
 UNPORTABLE = "Its name is not valid on every operating system. Rename it with `mv`, to a name such as `web.yaml`."
 
 
@@ -79,11 +86,13 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     after: dict[str, str] = {}
     skipped: list[str] = []
     left_out: list[str] = []
+    latest = ""
     for name, reference in project.reference.items():
         after |= reference
         saved = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
         if kept := project_files(task, saved):
             own = kept
+            latest = name
             before = dict(after)
             left_out = unportable_files(task, saved)
             skipped = []
@@ -91,6 +100,8 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
             skipped.append(name)
 
     notices = [f"The file {path} of your earlier milestone is left out. {UNPORTABLE}" for path in left_out]
+    if latest and _has_changed(latest, progress):
+        notices.append(_FROM_EARLIER_VERSION)
     files = own or after
     if skipped and own:
         merged = merge_files(own, before, after)
@@ -102,6 +113,14 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     first, *others = task.raw["files"]
     own_names = [path for path in own if path not in after]
     return with_starters(files, project.starters, [first, *own_names, *others]), notices
+
+
+def _has_changed(milestone: str, progress: Progress) -> bool:
+    """Return whether the learner's attempt at a milestone was begun on another version of it."""
+    with suppress(OSError, TaskNotFoundError):
+        recorded = Journal(progress.folder / f"{milestone}.jsonl").settings.get("version")
+        return isinstance(recorded, str) and not recorded.startswith(find_task(milestone).version)
+    return False
 
 
 def _merge_notice(additions: list[str], own: Mapping[str, str], merged: Merged) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from itertools import count, zip_longest
@@ -66,8 +67,12 @@ class Review:
 def todays_review(progress: Progress, today: date | None = None) -> Review:
     """Return about five minutes of due items, alternating between chapters. There is at least one if any is due."""
     by_chapter: dict[str, list[Item]] = {}
-    for item in _items(due_items(progress, today)):
+    due_entries = due_items(progress, today)
+    for item in list(_items(due_entries)):
         by_chapter.setdefault(item.chapter, []).append(item)
+        del due_entries[item.key]
+    with suppress(OSError):  # The menu would count what an update has removed as due forever.
+        progress.merge({key: {"due": date.max.isoformat()} for key in due_entries})
     due = [item for row in zip_longest(*by_chapter.values()) for item in row if item]
     chosen: list[Item] = []
     for item in due:

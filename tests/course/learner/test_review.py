@@ -65,6 +65,7 @@ def test_a_review_takes_five_minutes_mixes_chapters_and_skips_what_no_longer_exi
     review = todays_review(progress, LATER)
     assert len({item.chapter for item in review.items}) == len(review.items) == 5
     assert review.left == len(course_predictions()) - 5
+    assert due_items(progress, LATER).keys() == course_predictions().keys()
 
 
 def test_the_exam_covers_the_finished_chapters(tmp_path: Path) -> None:

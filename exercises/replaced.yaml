@@ -1,0 +1,65 @@
+# The titles of the tasks that earlier releases had. The Course menu tells a learner which of theirs are gone.
+annotations/annotate-the-pods: Get the metrics collected
+annotations/find-by-annotation: Find the Pods of a bad build
+annotations/find-the-public-page: Find the page that lost its password
+annotations/fix-keys-and-values: Get a release note accepted
+annotations/hand-over-a-service: Take over an incident
+annotations/roll-back-by-cause: Use the history, and keep it useful
+annotations/sort-the-metadata: Record three facts in the right place
+concepts/add-a-readiness-probe: Add a readiness probe
+concepts/complete-a-deployment: Complete a Deployment
+concepts/create-a-service: Give the catalog an address
+concepts/delete-by-selector: Delete the test servers
+concepts/find-a-lost-pod: Find a misplaced Pod
+concepts/find-the-control-plane: Find the control plane
+concepts/fix-a-manifest: Correct a manifest
+concepts/fix-an-image: Repair a Pod that does not start
+concepts/fix-resources: Diagnose two workloads
+concepts/isolate-a-pod: Keep a faulty Pod for examination
+concepts/limit-a-namespace: Limit a namespace
+concepts/mount-a-configmap: Serve a page from a ConfigMap
+concepts/open-a-node-port: Open a node port
+concepts/protect-a-slow-start: Protect a slow start
+concepts/read-a-container: Look inside a container
+concepts/relabel-a-pod: Promote a Pod
+concepts/release-a-version: Release without losing capacity
+concepts/remove-an-application: Remove an application
+concepts/repair-a-service: Repair a Service
+concepts/roll-back: Roll back two bad releases
+concepts/set-resources: Reserve CPU and memory
+concepts/start-a-deployment: Start the gallery
+concepts/start-without-a-scheduler: Work around a missing component
+concepts/use-a-secret: Move a password into a Secret
+concepts/write-a-pod: Write a Pod with two containers
+concepts/write-an-ingress: Route two paths
+distroless-images/add-a-final-stage: Complete a multi-stage build
+distroless-images/meet-the-restricted-standard: Meet the restricted standard
+distroless-images/read-without-a-shell: Read a file without a shell
+distroless-images/write-a-dockerfile: Build your first image
+etcd/find-a-key: Find a Secret in etcd
+etcd/finish-a-restore: Finish a colleague's restore
+etcd/regain-a-quorum: Regain the quorum
+event-driven-scaling/prepare-for-autoscaling: Prepare a Deployment for its HPA
+event-driven-scaling/write-a-scaledobject: Scale a worker on its queue
+garbage-collection/delete-the-owner: Find the owner
+garbage-collection/job-time-to-live: Let a Job clean up after itself
+garbage-collection/trim-the-history: Shorten a revision history
+network-policies/find-the-open-door: Find the open door
+network-policies/protect-the-api: Protect the API
+network-policies/stop-exfiltration: Keep the data in the cluster
+project/backup: Back up and restore
+project/face-search: Run the face search on the GPU node
+project/orders: Keep the orders
+project/prints: Build the print service
+project/staff-login: Add a staff entrance
+rbac/extend-a-role: Let a colleague restart Pods
+rbac/give-a-pod-an-identity: Give the monitoring its own identity
+rbac/narrow-a-secret-reader: Take back the keys to every Secret
+rbac/onboard-a-team: Give a new team its namespace
+storage/claim-both-classes: Put the archive on cheap disks
+storage/finish-a-stuck-update: Finish an update that waits forever
+storage/mount-a-claim: Stop losing the uploads
+storage/protect-before-deleting: Retire a namespace, but keep the invoices
+taints/clear-the-gpu-node: Clear the GPU node
+taints/fail-over-faster: Bring the checkout back sooner
+taints/spread-replicas: Survive the loss of a zone
