@@ -221,6 +221,8 @@ class TaskWorkbench(BaseWorkbench):
         picture = self.panels.widget
         if not isinstance(picture, LivePicture) or self._is_timed or not (test := self.attempt.record_test()):
             return
+        if occasion == "opened" and test.goal.only_looks:
+            return
         verdict = News("**This goal is met.**", cause=test.goal.text)
         if test.result.verdict == "failed":
             verdict = News("**The test failed.**", cause=as_sentence(test.result.found))

@@ -3,18 +3,19 @@ variables:
   nodes: [[n1, n2], [worker-a, worker-b], [east, west]]
 task: >-
   One program of the control plane is down, and its repair will take hours. The shop's Pods exist, but they are `Pending` without a single
-  event. Work out which step is missing, and take it yourself. `kubectl explain pod.spec.nodeName` describes a field that may help.
+  event. Work out which step is missing, and take it yourself. `kubectl explain pod.spec.nodeName` describes a field that may help. In
+  `web.yaml`, the Pods' `spec` is the inner one, under `template`.
 stage: front-page
 cluster: {nodes: $(nodes), components: [etcd, kube-apiserver, kube-controller-manager, kubelet]}
 prepare: [sleep 30]
 files:
   web.yaml: {}
-opening: [kubectl get pods -o wide]
+opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery.
-  feedback: The column `NODE` is empty. Which program fills it in, and what exactly does it write?
+  feedback: In `kubectl describe pods`, the line `Node` is empty. Which program fills it in, and what exactly does it write?
   do: [{show: Visitors ask for the gallery.}]
   expect: [{gallery: 6}]
   hints:

@@ -1,7 +1,7 @@
 title: Open your photo shop
 minutes: 5
 task: |
-  Your shop is a folder of files. `shop/services.yaml` gives it an address, but nothing answers there yet. This command writes a Deployment to a file instead of creating it:
+  Your shop is a folder of files. `shop/services.yaml` describes its address, and `shop/web.yaml` is still empty. This command writes a Deployment to a file instead of creating it:
 
   `kubectl create deployment web --image=photo-shop:1.0 --dry-run=client -o yaml > shop/web.yaml`
 

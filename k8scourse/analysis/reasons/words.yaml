@@ -685,7 +685,7 @@ headless_port:
   severity: error
 endpoint_stale:
   symptom: Some requests to {subject} go to an address at which no server is running.
-  cause: The Pod has stopped, but its removal has not reached the proxy yet.
+  cause: The Pod has stopped, and the nodes need a moment to learn that.
   severity: waiting
 policy_drops:
   symptom: The **network** drops requests to `{name}`, so they time out.

@@ -141,6 +141,18 @@ class Goal:
         """Whether the picture can play the test."""
         return any("show" in action.value for action in self.do)
 
+    @property
+    def only_looks(self) -> bool:
+        """Whether the test changes nothing, so that the present state already shows its result."""
+        return all("show" in action.value for action in self.do)
+
+    @property
+    def tested_event(self) -> str:
+        """The caption of what the test has done last, or "" if it only looks or can fail before that."""
+        captions = [action.value["show"] for action in self.do if "show" in action.value]
+        can_fail_earlier = any("check" in action.value for action in self.do)
+        return captions[-1] if captions and not (self.only_looks or can_fail_earlier) else ""
+
 
 @dataclass(frozen=True, slots=True)
 class TaskInstance:

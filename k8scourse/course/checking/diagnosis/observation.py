@@ -37,7 +37,9 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
             text += f", but there is one in {code(obj['metadata'].get('namespace'))}"
     # The expectation of an output quotes the last command.
     steps = case.goal.do[:-1] if word == "output" else case.goal.do
-    if any("run" not in step.value for step in steps):
+    if event := case.goal.tested_event:
+        return f"Test on a copy of your cluster: {event} {sentence(text)}"
+    if any("run" not in step.value and "show" not in step.value for step in steps):
         return sentence(f"In a test on a copy of your cluster, {text}")
     return sentence(text)
 

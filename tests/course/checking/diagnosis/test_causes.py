@@ -279,3 +279,10 @@ def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monke
 def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: Path) -> None:
     result = Attempt.open("project/safe-updates", tmp_path).check(diagnoses=True)
     assert "500" in diagnosis_of(result).cause
+
+
+def test_the_observation_follows_what_the_test_has_done() -> None:
+    task = find_task("concepts/one-pod-does-the-work")
+    diagnosis = diagnose(task, "kubectl label pod web-3 tier-")
+    assert task.instance(task.variant(SELF_STUDY)).goals[1].tested_event in said(diagnosis)
+    assert "web-1" in said(diagnosis)
