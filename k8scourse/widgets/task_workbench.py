@@ -77,6 +77,7 @@ class TaskWorkbench(BaseWorkbench):
         self._starts_paused = attempt.task.starts_paused
         self._has_feedback = False
         self._search: Steps[TaskResult] | None = None
+        self._observations: dict[str, str] = {}
         self._live_check: Steps[TaskResult] | None = None
         self._checked_work: object = None
         self._check_seconds = 0.0
@@ -272,6 +273,7 @@ class TaskWorkbench(BaseWorkbench):
         if not self._is_timed and any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
             # The search for the cause runs between the learner's requests, so that the terminal stays usable.
             self._live_check = self._search = self.attempt.check_in_steps(diagnoses=True)
+            self._observations = self.attempt.observations()
         self._show_result()
 
     def _check_for_terminal(self) -> TaskResult | None:
@@ -357,7 +359,10 @@ class TaskWorkbench(BaseWorkbench):
         if self._finale and attempt.result is not None and not attempt.result.complete:
             result = attempt.result  # The learner needs the feedback while editing.
         goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
+        is_searching = self._search is not None and self._search is self._live_check
         for goal, check in zip(goals, instance.goals, strict=False):
+            if is_searching and goal["verdict"] == "failed" and (observed := self._observations.get(goal["id"])):
+                goal["feedback"] = (*goal["feedback"], observed)
             if check.question:
                 goal["options"] = [{"name": option.name, "label": option.text} for option in check.options]
                 goal["chosen"] = attempt.session.choices.get(check.id)
@@ -374,7 +379,7 @@ class TaskWorkbench(BaseWorkbench):
             "summary": "" if result is None else summary_of(attempt.instance, result),
             "solved": is_solved,
             "is_test_due": self._is_test_due(),
-            "is_searching": self._search is not None and self._search is self._live_check,
+            "is_searching": is_searching,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
             "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],
             "warnings": self._warnings(),

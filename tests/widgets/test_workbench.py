@@ -122,9 +122,15 @@ def test_goals_are_checked_between_commands_and_never_during_one(tmp_path: Path)
     assert verdicts(view.run("kubectl run hello --image=nginx:1.277")["task"]) == ["open", "waiting"]
     assert verdicts(view.wait_until_current()) == ["passed", "open"]
     # The verdict comes at once, and the terminal is served while the cause is being searched for.
-    assert verdicts(view.send("check")["task"]) == ["passed", "failed"]
+    task = view.send("check")["task"]
+    assert verdicts(task) == ["passed", "failed"]
+    assert task["is_searching"]
+    [observed] = task["goals"][1]["feedback"]
     assert "hello" in view.run("kubectl get pods")["output"]
-    assert "nginx:1.277" in view.wait_until_current()["goals"][1]["diagnosis"]["cause"]
+    goal = view.wait_until_current()["goals"][1]
+    assert "nginx:1.277" in goal["diagnosis"]["cause"]
+    assert observed in goal["diagnosis"]["cause"]
+    assert not goal["feedback"]
     view.send("undo")
     view.run("kubectl run hello --image=nginx:1.27")
     assert view.wait_until_current()["solved"]

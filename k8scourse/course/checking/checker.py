@@ -17,6 +17,7 @@ from typing import TypeVar
 from k8scourse.course.checking.answer_log import ParsedAnswer, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
 from k8scourse.course.checking.assumed_programs import own_assumptions, unsimulated_static_pods, without_images
+from k8scourse.course.checking.diagnosis.observation import observation
 from k8scourse.course.checking.diagnosis.search import diagnose
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.evaluation_cache import cached_evaluation
@@ -191,26 +192,34 @@ def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
 
 
 def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
-    """Add a diagnosis to the first failed goal, or to each one if they are independent.
-
-    *known* spares the search while only time passes.
-    """
+    """Add the diagnoses to an evaluation. *known* spares the search while only time passes."""
     work = len(snapshot.commands), snapshot.is_editing, tuple(snapshot.files.items())
     if work not in known:
         known.clear()
     diagnoses = known.setdefault(work, {})
-    results = list(checked.evaluation.goals)
-    goals = checked.runner.instance.goals
-    met = [goal for goal, result in zip(goals, results, strict=True) if result.verdict == "passed"]
-    for index, goal in enumerate(goals):
-        if results[index].verdict == "failed" and not goal.question:
-            if goal.id not in diagnoses:
-                case = Case(snapshot, checked.runner, goal, results[index], met)
-                diagnoses[goal.id] = yield from diagnose(case)
-            results[index] = replace(results[index], diagnosis=diagnoses[goal.id])
+    explained = {}
+    for case in _cases(snapshot, checked):
+        if case.goal.id not in diagnoses:
+            diagnoses[case.goal.id] = yield from diagnose(case)
+        explained[case.goal.id] = diagnoses[case.goal.id]
+    results = (replace(result, diagnosis=explained.get(result.id)) for result in checked.evaluation.goals)
+    return replace(checked.evaluation, goals=tuple(results))
+
+
+def observations(session: TaskSession, checked: CheckedWork) -> dict[str, str]:
+    """Return what was observed for each goal that would get a diagnosis, by its ID. This takes no trials."""
+    return {case.goal.id: observation(case) for case in _cases(Snapshot(session), checked)}
+
+
+def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
+    """Yield the first failed goal, or each one if they are independent."""
+    results = list(zip(checked.runner.instance.goals, checked.evaluation.goals, strict=True))
+    met = [goal for goal, result in results if result.verdict == "passed"]
+    for goal, result in results:
+        if result.verdict == "failed" and not goal.question:
+            yield Case(snapshot, checked.runner, goal, result, met)
             if not (snapshot.task.has_independent_goals or snapshot.task.is_finale):
                 break
-    return replace(checked.evaluation, goals=tuple(results))
 
 
 def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunner, Evaluation]]:

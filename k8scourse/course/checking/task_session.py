@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from k8scourse.course.checking.answer_cluster import AnswerBackend
 from k8scourse.course.checking.answers import may_work_elsewhere
 from k8scourse.course.checking.guard import AnswerGuard
-from k8scourse.course.checking.objects import manifest_objects, object_title
+from k8scourse.course.checking.objects import manifest_objects, object_title, pod_spec
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.exemptions import command_violations
 from k8scourse.course.checking.rules.writes import Edit
@@ -22,7 +22,7 @@ from k8scourse.course.tasks.restrictions import Restrictions, combined
 from k8scourse.course.tasks.stages import Stage, stages_of
 from k8scourse.course.tasks.variants import Variant
 from k8scourse.kube.kubectl.output import Output, format_note
-from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.shell.kernel import FailureNote
 from k8scourse.kube.shell.machine import ProgramResult
 from k8scourse.session.actions import Action
@@ -255,15 +255,16 @@ class TaskSession(Session):
     def changes_outside(self, *paths: str) -> list[tuple[str, str]]:
         """Return the objects that were last changed without one of the files, with the command.
 
-        Pods and Jobs are left out, because they are how a learner tries something.
+        What no file could describe is left out: a controller's dependents, and workloads that only try something.
         """
         commands = {command.start: command for command in self.commands}
+        tests = list(filter(pod_spec, self._last_change.evidence.unnamed))
         changes = []
         for edit in self._guard.tracker.edits():
             obj = edit.remaining
             command = commands.get(edit.writes[-1].step)
             is_reverted = edit.original is not None and not any(edit.own_changes())
-            if obj is None or obj["kind"] in ("Pod", "Job") or command is None or is_reverted:
+            if obj is None or command is None or is_reverted or obj in tests or controller_of(obj):
                 continue
             if command.used_files.keys().isdisjoint(paths):
                 changes.append((object_title(obj), command.text.partition("\n")[0]))

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from k8scourse import __version__
 from k8scourse.course.checking.answer_cluster import Moment
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
-from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of
+from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of, observations
 from k8scourse.course.checking.goal_runner import Work
 from k8scourse.course.checking.result import GoalResult, TaskResult
 from k8scourse.course.checking.task_session import TaskSession
@@ -287,6 +287,16 @@ class Attempt(Recording):
         self._result_signature = signature
         self._record(result, work)
         return result
+
+    def observations(self) -> dict[str, str]:
+        """Return what the latest check observed, which is known before a diagnosis.
+
+        Returns:
+            A sentence, or "", by the ID of each failed goal that would get a diagnosis.
+        """
+        if self.task.is_timed or not self._evaluations:
+            return {}
+        return observations(self.session, best_work(self._evaluations.values()))
 
     def record_test(self) -> RecordedTest | None:
         """Run the test of one goal again for the picture: the first that failed at the latest check, or else passed.

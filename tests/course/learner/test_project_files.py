@@ -52,6 +52,14 @@ def test_a_skipped_milestone_adds_reference_files_and_work_fixes_the_starting_fi
     assert (files["shop/web.yaml"], files["shop/settings.yaml"]) == (own, "# Mine\n")
 
 
+def test_a_workload_that_only_tries_something_is_not_expected_in_a_file(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/front-page", tmp_path)
+    attempt.run("kubectl run probe --image=nginx:1.27; kubectl create deployment trial --image=nginx:1.27")
+    assert not attempt.session.changes_outside()
+    attempt.run("kubectl run web --image=nginx:1.27")
+    assert [command for _, command in attempt.session.changes_outside()] == ["kubectl run web --image=nginx:1.27"]
+
+
 def test_a_change_that_is_not_in_a_file_does_not_count_and_the_check_says_so(tmp_path: Path) -> None:
     attempt = Attempt.open("project/staff-page", tmp_path)
     attempt.run("kubectl annotate deployment web shop.example/on-call=ada@shop.example")

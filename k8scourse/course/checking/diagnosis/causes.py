@@ -56,7 +56,7 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
         if not case.hides_faults or _is_own(case, finding, obj, correction):
             # A test with steps of its own, or a milestone's files, are not what the learner's cluster shows.
             is_visible = obj and object_id(obj) in case.stored and not (case.goal.do or case.answer.task.project)
-            command = inspect_command(obj) if obj and is_visible else ""
+            command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
             return Diagnosis(shorten(finding.text, _MAX_LENGTH), command=command)
     return Diagnosis("")
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from itertools import pairwise
 
+from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.objects import WORKLOADS
 from k8scourse.course.wording.expectations import describe_observation
+from k8scourse.kube.machinery.reasons import subject_of
 
 _MAX_LENGTH = 330
 _REVEALING = ("field", "connect", "connections", "permissions", "provisioned", "same_application")
@@ -32,9 +34,9 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     text = shorten(describe_observation(case.failure, case.result.expected, _shown_command(case)), _MAX_LENGTH)
     if not text:
         return ""
-    for obj in case.stored.values() if case.result.source not in case.stored else ():
-        if (obj["kind"], obj["metadata"]["name"]) == (kind, argument.get("name")):
-            text += f", but there is one in {code(obj['metadata'].get('namespace'))}"
+    namesakes = [obj for obj in case.stored.values() if subject_of(obj)[::2] == (kind, argument.get("name"))]
+    if namesakes and case.result.source not in case.stored:
+        text += f", but there is one in {enumeration([code(subject_of(obj)[1]) for obj in namesakes])}"
     # The expectation of an output quotes the last command.
     steps = case.goal.do[:-1] if word == "output" else case.goal.do
     if event := case.goal.tested_event:

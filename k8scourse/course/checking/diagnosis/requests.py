@@ -94,7 +94,23 @@ def _rejected(case: Case, trials: Trials, path: str, use: CommandRecord) -> Diag
 
 
 def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Diagnosis:
-    """Add the way in which the server accepts a file as it is, if there is one that breaks no further rule."""
+    """Add the way in which a file, as it is, meets the goal, or else the first that changes the goal's result."""
+    fallback = None
+    for trial in _ways(case, trials, path):
+        with suppress(K8sCourseError):
+            if (result := trials.outcome(trial)) is None:
+                continue
+            advised = replace(diagnosis, remedy=way_to_apply(case, trial, diagnosis), way=trial.way)
+            # A mere Apply loses nothing, and the next check explains what remains.
+            if result.verdict == "passed" or trial.way == "apply":
+                return advised
+            if result.found != case.result.found:
+                fallback = fallback or advised
+    return fallback or diagnosis
+
+
+def _ways(case: Case, trials: Trials, path: str) -> Iterator[Trial]:
+    """Yield the trials in which the server accepts a file: at once, without its earlier objects, and after Undo."""
     answer = case.answer
     text = answer.files[path]
     commands = []
@@ -115,9 +131,7 @@ def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Di
             for obj in deleted:
                 trial.put(object_id(obj), MISSING)
             trial.use(path, answer.file_commands[path][1])
-            if trials.broken_rules(trial) <= trials.broken_rules(Trial(answer.session)) and trials.keeps_goals(trial):
-                return replace(diagnosis, remedy=way_to_apply(case, trial, diagnosis), way=trial.way)
-    return diagnosis
+            yield trial
 
 
 def _undeployable(case: Case, path: str) -> Diagnosis | None:
@@ -155,7 +169,7 @@ def _rejection(case: Case, path: str, result: Output) -> Diagnosis | None:
     status = result.status or {}
     lead = f"The server rejected {code(path)}:" if status or result.failures else f"Applying {code(path)} failed:"
     if not any(isinstance(source.document.value, dict) for source in sources):
-        return at_line(answer, path, 1, f"{code(path)} is not a manifest: {_error_text(result)}")
+        return at_line(answer, path, 1, f"{code(path)} is not a manifest, because it has no fields such as `kind`.")
     for source in sources if status.get("code") in _SCHEMA_ERRORS else ():
         if error := field_error(case.cluster, source.document.value):
             kind = str(get_path(source.document.value, "kind")).lower()
@@ -302,8 +316,6 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
 
 
 def _command_error(case: Case, command: CommandRecord) -> str:
-    if command.text.startswith("$ "):
-        return "Your command begins with `$`, which is the shell's prompt. Type it without the `$`."
     subject = f"Your {code(command_name(command.text) or command.text)} command"
     if any(word == "&&" or word.endswith(";") for word in split_words(command.text)):
         subject = "One of the commands in your line"

@@ -16,7 +16,7 @@ from dataclasses import replace
 from itertools import islice, pairwise
 
 from k8scourse.analysis.reasons.links import describe, open_findings
-from k8scourse.course.checking.diagnosis.advice import advice, locate, shown_guesses, undo_clause
+from k8scourse.course.checking.diagnosis.advice import advice, shown_guesses, undo_clause
 from k8scourse.course.checking.diagnosis.causes import why
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, scalars
 from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
@@ -26,7 +26,7 @@ from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.text_differences import command_guesses, file_guesses
 from k8scourse.course.checking.diagnosis.trials import Correction, Trials
-from k8scourse.course.checking.diagnosis.wording import at_command, code, setting, title
+from k8scourse.course.checking.diagnosis.wording import at_command, code, title
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.objects import WORKLOADS, object_id, pod_spec
 from k8scourse.course.checking.result import Diagnosis
@@ -204,15 +204,6 @@ def _restarts(case: Case) -> list[Guess]:
     return [_step(case, text) for text in dict.fromkeys(commands)]
 
 
-def _next_step(correction: Correction) -> str:
-    """Return the remedy if a correction comes from `_next_steps`, and otherwise ""."""
-    guess = correction.guesses[0]
-    change = guess.changes[0]
-    if change.target.kind != "before" or not guess.is_own:
-        return ""
-    return "Let more time pass." if command_name(change.new) in _WAITS else f"Run {code(change.new)}."
-
-
 def _closest_reference(case: Case) -> Snapshot | None:
     """Return the solution, unless an alternative has more of the fields and objects that the learner chose."""
     closest = None
@@ -241,20 +232,34 @@ def _explained(case: Case, correction: Correction | None) -> Diagnosis:
     # A long observation would bury the reason, which begins with its own symptom.
     parts = [reason.cause] if reason.cause and len(observed) > _MAX_OBSERVATION_LENGTH else [observed, reason.cause]
     cause = " ".join(filter(None, parts))
-    # The task's own feedback stands in for the cause if none is known, and otherwise for a missing remedy.
-    feedback = case.goal.feedback if cause else ""
-    if correction and (step := _next_step(correction)):
-        diagnosis = Diagnosis("") if correction.breaks_rule else Diagnosis("", step, "apply")
-    elif correction and (shown := shown_guesses(case, correction)) and (shown[0].is_own or not _overruled(case)):
-        diagnosis = advice(case, correction) or Diagnosis("", feedback)
-    else:
-        futile = _overruled(case) or _lost_evidence(case) or _unnecessary(case, correction)
-        diagnosis = replace(futile, remedy=f"{futile.remedy} {feedback}".strip())
+    rules = (_next_step, _own_edit, _overruled, _remaining_edit, _lost_evidence)
+    diagnosis = next(filter(None, (rule(case, correction) for rule in rules)), Diagnosis(""))
+    # The task's own feedback stands in for the cause if none is known, and otherwise for a tested remedy.
+    if cause and not diagnosis.way:
+        diagnosis = replace(diagnosis, remedy=f"{diagnosis.remedy} {case.goal.feedback}".strip())
     cause = cause or case.goal.feedback or UNKNOWN
     return replace(diagnosis, cause=cause, command=revealing_command(case) or reason.command)
 
 
-def _overruled(case: Case) -> Diagnosis | None:
+def _next_step(_case: Case, correction: Correction | None) -> Diagnosis | None:
+    """Word a correction that comes from `_next_steps`."""
+    if correction is None:
+        return None
+    guess = correction.guesses[0]
+    change = guess.changes[0]
+    if change.target.kind != "before" or not guess.is_own:
+        return None
+    remedy = "Let more time pass." if command_name(change.new) in _WAITS else f"Run {code(change.new)}."
+    return Diagnosis("") if correction.breaks_rule else Diagnosis("", remedy, "apply")
+
+
+def _own_edit(case: Case, correction: Correction | None) -> Diagnosis | None:
+    """Word the correction of something that the learner wrote."""
+    shown = shown_guesses(case, correction) if correction else []
+    return advice(case, correction) if correction and shown and shown[0].is_own else None
+
+
+def _overruled(case: Case, _correction: Correction | None) -> Diagnosis | None:
     """Describe a deletion or a change of the learner that the cluster has not followed."""
     uids = {obj["metadata"].get("uid") for obj in case.stored.values()}
     for key, written in reversed(case.objects.items()):
@@ -270,12 +275,16 @@ def _overruled(case: Case) -> Diagnosis | None:
     return None
 
 
-def _lost_evidence(case: Case) -> Diagnosis | None:
+def _remaining_edit(case: Case, correction: Correction | None) -> Diagnosis | None:
+    """Word the correction of a value that the learner has left as it was."""
+    return advice(case, correction) if correction else None
+
+
+def _lost_evidence(case: Case, _correction: Correction | None) -> Diagnosis | None:
     """Say how to get back a deleted object that the walkthrough examines before it changes anything."""
     solution = case.answer.task.solution
-    looks = (
-        [split_words(step.get("run", "")) for step in solution.walkthrough if "diagnose" in step] if solution else []
-    )
+    steps = solution.walkthrough if solution else ()
+    looks = [split_words(step.get("run", "")) for step in steps if "diagnose" in step]
     for key, written in case.objects.items():
         kind, _, name = subject_of(written.latest)
         command = case.command_for(key)
@@ -285,14 +294,3 @@ def _lost_evidence(case: Case) -> Diagnosis | None:
             remedy = f"To look at the {title(written.given)} again, {undo_clause(case, command, located)}."
             return replace(located, remedy=remedy)
     return None
-
-
-def _unnecessary(case: Case, correction: Correction | None) -> Diagnosis:
-    """Point to something that the learner has added, if the solution meets the goal without it."""
-    guesses = object_guesses(case, case.reference) if correction and case.reference and not case.met_goals else ()
-    for guess in guesses:
-        change = guess.changes[0]
-        if guess.rank is Rank.SURPLUS and change.new is MISSING and change.old not in case.runner.ignored:
-            added = setting(change.path, change.old) if change.path else f"the {title(change.old)}"
-            return replace(locate(case, change), remedy=f"This goal can be met without {added}.")
-    return Diagnosis("")

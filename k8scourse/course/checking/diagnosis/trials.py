@@ -20,7 +20,7 @@ from k8scourse.course.checking.diagnosis.command_lines import split_words
 from k8scourse.course.checking.diagnosis.snapshot import Case, documents_of
 from k8scourse.course.checking.goal_runner import GoalRunner, Steps, Work, works_of
 from k8scourse.course.checking.objects import as_manifest, is_gone, object_id, stored_objects
-from k8scourse.course.checking.result import Way
+from k8scourse.course.checking.result import GoalResult, Way
 from k8scourse.course.checking.rules.exemptions import outcome_violations
 from k8scourse.course.checking.task_session import CommandRecord, TaskSession
 from k8scourse.course.tasks.project import EARLIER
@@ -269,7 +269,7 @@ class Trials:
             return False
         return True
 
-    def broken_rules(self, trial: Trial) -> set[str]:
+    def _broken_rules(self, trial: Trial) -> set[str]:
         """Return the keys of a trial's violations. One that deletes must lose nothing that the solution keeps."""
         keys = {violation.key for violation in trial.work.checkpoint.violations if not violation.is_harmless}
         if (trial.deleted or trial.replacement) and trial.losses:
@@ -277,9 +277,14 @@ class Trials:
             keys |= trial.losses - (Trial(reference.session).losses if reference else set())
         return keys
 
-    def keeps_goals(self, trial: Trial, runner: GoalRunner | None = None) -> bool:
-        """Return whether the goals that the learner has met are still met."""
-        runner = runner or self._runner(trial, ())
+    def outcome(self, trial: Trial) -> GoalResult | None:
+        """Return the goal's result after a trial, or None if that has broken a further rule or lost another goal."""
+        if not self._broken_rules(trial) <= self._broken_rules(Trial(self._case.answer.session)):
+            return None
+        runner = self._runner(trial, ())
+        return runner.check(self._case.goal) if self._keeps_goals(runner) else None
+
+    def _keeps_goals(self, runner: GoalRunner) -> bool:
         goals = [goal for goal in self._case.met_goals if not goal.question and not goal.id.startswith(EARLIER)]
         return all(runner.check(goal).verdict == "passed" for goal in goals)
 
@@ -292,11 +297,11 @@ class Trials:
     def _judge(self, guesses: Sequence[Guess], trial: Trial) -> Correction | None:
         case = self._case
         runner = self._runner(trial, guesses)
-        is_met = runner.check(case.goal).verdict == "passed" and self.keeps_goals(trial, runner)
+        is_met = runner.check(case.goal).verdict == "passed" and self._keeps_goals(runner)
         end = runner.ends.get(case.goal.id, runner.final_state.cluster)
         start = trial.session.first_step if trial.undone else case.answer.cluster.view.steps
         self._steps += max(0, end.view.steps - start)
-        return Correction(guesses, trial, end, bool(self.broken_rules(trial))) if is_met else None
+        return Correction(guesses, trial, end, bool(self._broken_rules(trial))) if is_met else None
 
 
 class _Edits:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Container
 from dataclasses import replace
 from typing import Any
 
@@ -40,13 +41,14 @@ def at_command(command: CommandRecord | None, cause: str = "") -> Diagnosis:
     return Diagnosis(cause, quoted=shorten(command.text.partition("\n")[0]) if command else "")
 
 
-def inspect_command(obj: Object) -> str:
-    """Return the kubectl command that describes an object, or the Pods of a workload."""
+def inspect_command(obj: Object, subject_kinds: Container[str]) -> str:
+    """Return the kubectl command that describes an object, or those of its dependents that a problem is about."""
     namespace = get_path(obj, "metadata.namespace") or "default"
     option = "" if namespace == "default" else f" -n {namespace}"
     labels = get_path(obj, "spec.selector.matchLabels")
-    if labels and obj["kind"] in WORKLOADS:
-        return f"kubectl describe pods -l {'='.join(next(iter(labels.items())))}{option}"
+    dependent = next((kind for kind in ("Pod", "ReplicaSet") if kind in subject_kinds), "")
+    if labels and dependent and obj["kind"] in WORKLOADS:
+        return f"kubectl describe {dependent.lower()}s -l {'='.join(next(iter(labels.items())))}{option}"
     return f"kubectl describe {obj['kind'].lower()} {obj['metadata']['name']}{option}"
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from itertools import islice
+from itertools import islice, pairwise
 from pathlib import Path
 
 import pytest
@@ -68,9 +68,11 @@ def follow(attempt: Attempt, diagnosis: Diagnosis, solved: Attempt) -> bool:
         attempt.run(text)
     done = [command.text for command in attempt.session.commands if not command.has_failed]
     files = {path: text for path, text in solved.session.files.texts().items() if path in solved.session.saved_at}
-    for command in solved.session.commands:
-        if command.text in done and not command.used_files:
+    for previous, command in pairwise([None, *solved.session.commands]):
+        if command is None or (command.text in done and not command.used_files):
             continue
+        if previous and previous.needs_replace and not attempt.session.needs_replace:
+            continue  # The solution replaces its objects only because the server has rejected the update.
         for path in command.used_files.keys() & files:
             attempt.write(path, command.used_files[path])
         attempt.run(command.text)

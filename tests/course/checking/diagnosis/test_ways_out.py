@@ -89,6 +89,15 @@ def test_the_advice_for_a_bound_claim_leads_to_a_solution(claim_attempt: Attempt
     assert attempt.check().complete
 
 
+def test_replacing_an_object_is_not_advised_if_that_leaves_its_effect(tmp_path: Path) -> None:
+    attempt = Attempt.open("storage/cheap-disks", tmp_path)
+    apply_solution(attempt, "$(plan.cheap)", "gp3")
+    apply_solution(attempt)
+    diagnosis = advice_for(attempt)
+    assert diagnosis.way == "undo"
+    assert "replace" not in diagnosis.remedy
+
+
 def test_a_copied_claim_needs_a_new_name_and_must_not_replace_the_original(claim_attempt: Attempt) -> None:
     attempt = claim_attempt
     apply_solution(attempt, "photos", "orders-data")
