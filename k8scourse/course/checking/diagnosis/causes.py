@@ -132,7 +132,10 @@ def _dependencies(case: Case, correction: Correction | None, stored: Mapping[str
     """Return the IDs of the objects that the correction changes, that the test names, and that decide its result."""
     named = set(re.findall(r"[\w-]+", " ".join(case.goal_words)))
     kinds = next((kinds for words, kinds in _DECIDING_KINDS.items() if case.expectation.word in words.split()), ())
-    targets = [change.target for guess in correction.guesses for change in guess.changes] if correction else []
+    guesses = correction.guesses if correction else []
+    # Beside a mistake of the learner, the remaining steps may be needed only to keep another goal.
+    guesses = [guess for guess in guesses if guess.is_own] or guesses
+    targets = [change.target for guess in guesses for change in guess.changes]
     keys = [target.key for target in targets if target.kind == "object"]
     keys.append(case.result.source)
     for key, written in case.objects.items():

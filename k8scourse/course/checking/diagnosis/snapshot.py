@@ -303,7 +303,7 @@ class Case:
         for edit in self.answer.edits:
             obj = edit.writes[-1].new or edit.writes[-1].old
             if obj and object_id(obj) == key:
-                return self.answer.command_at(edit.step_of(path))
+                return self.answer.command_at(edit.step_of(path) if path else edit.writes[-1].step)
         return None
 
 
