@@ -20,6 +20,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_comment
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
+from k8scourse.course.loader import exercise_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import AnswerPart, Task
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -94,12 +95,12 @@ from benchmarks import grading
 from k8scourse.course import loader
 find = getattr(loader, "find_task", None) or loader.find_exercise
 with tempfile.TemporaryDirectory() as folder:
-    exercises = [find(name) for name in loader.exercise_ids()[: grading.EXERCISES]]
+    exercises = [find(name) for name in sys.argv[2:]]
     figures = grading.whole_class(pathlib.Path(folder), exercises)
 pathlib.Path(sys.argv[1], pathlib.Path.cwd().name).write_text(json.dumps(figures))
 print(figures[0])
 """
-"""Runs in both checkouts, each with its own version of the exercises."""
+"""Runs in both checkouts, each with its own version of the same exercises."""
 
 
 def _environment() -> dict[str, str]:
@@ -109,7 +110,8 @@ def _environment() -> dict[str, str]:
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
     with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as results:
-        _, before = side_by_side([sys.executable, "-c", _PROGRAM, results], (ROOT, baseline))
+        names = [name for name in exercise_ids() if (baseline / "exercises" / name).is_dir()][:EXERCISES]
+        _, before = side_by_side([sys.executable, "-c", _PROGRAM, results, *names], (ROOT, baseline))
         first, second, memory = json.loads(Path(results, ROOT.name).read_text("utf-8"))
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(

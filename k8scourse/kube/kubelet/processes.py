@@ -13,6 +13,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import takewhile
 from posixpath import basename, join
+from typing import NamedTuple
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
@@ -94,6 +95,15 @@ _SYSTEM_FOLDERS = ("/bin/", "/sbin/", "/usr/")
 _MAX_SERVER_MACHINES = 32
 
 
+class _ServerMachine(NamedTuple):
+    """A server's environment without its disks, which change far more often, and its files with their `contents`."""
+
+    inputs: object
+    machine: Machine
+    contents: Mapping[str, Files] | None
+    files: FileSystem
+
+
 class Processes:
     """Simulates the processes that run in containers."""
 
@@ -113,7 +123,7 @@ class Processes:
         self.applications = Applications(self, context)
         self.stale_endpoints = StaleEndpoints(context)
         self.updates = FileUpdates(self, context)
-        self._server_machines: dict[tuple[str, str], tuple[object, Machine]] = {}
+        self._server_machines: dict[tuple[str, str], _ServerMachine] = {}
         """The latest result of `server_machine` for each container, with its inputs. Every request needs one."""
         self._serves = False
         """A reentrancy guard for serving a page: flushing other containers' writes can trigger more requests."""
@@ -286,17 +296,20 @@ class Processes:
             finally:
                 self._serves = False
         contents = {mount.disk: self._disks.read(mount.disk) for mount in mounts}
-        inputs = pod, state.serial, contents, self.projected_files(pod, container, runtime, state)
+        inputs = pod, state.serial, mounted_files(pod, container, runtime, state, self._informers, self._engine)
         key = runtime.uid, container["name"]
-        if key not in self._server_machines or self._server_machines[key][0] != inputs:
+        known = self._server_machines.get(key)
+        if known is None or known.inputs != inputs:
             current = replace(state, found=None, replaced_files=None)
             machine = self.machine(pod, container, runtime, current, self._engine.now)
-            machine.files.overlay(container_files(mounts, contents))
+            known = _ServerMachine(inputs, machine, None, machine.files)
             if len(self._server_machines) > _MAX_SERVER_MACHINES:
                 self._server_machines.clear()
-            self._server_machines[key] = inputs, machine
-        machine = self._server_machines[key][1]
-        return replace(machine, files=machine.files.copy(), now=self._engine.now, demands=list(state.demands))
+        if known.contents != contents:
+            files = known.machine.files.copy()
+            files.overlay(container_files(mounts, contents))
+            known = self._server_machines[key] = known._replace(contents=contents, files=files)
+        return replace(known.machine, files=known.files.copy(), now=self._engine.now, demands=list(state.demands))
 
     def lacks_document(self, pod: Object, container: Object, path: str) -> bool:
         """Return whether a real container certainly lacks *path* if `served_files` does."""

@@ -8,6 +8,7 @@ Sources: pkg/kubelet/token/token_manager.go, pkg/volume/projected/projected.go c
 
 from __future__ import annotations
 
+from functools import lru_cache
 from hashlib import sha256
 
 from k8scourse.kube.apiserver.tokens.claims import AUDIENCES, bound_claims, validity
@@ -23,19 +24,33 @@ SECOND = 1_000_000_000
 DAY = 24 * 3600
 DEFAULT_SECONDS = 3600
 
+_Identity = tuple[tuple[str, str], ...]
+
 
 def token_of(pod: Object, source: Object, runtime: PodRuntime, informers: Informers, engine: Engine) -> str:
     """Return the current token for a projected volume's serviceAccountToken *source*."""
     seconds = source.get("expirationSeconds") or DEFAULT_SECONDS
     issued = _issued_at(runtime.started_at // SECOND, seconds, engine.now // SECOND)
-    audiences = [source["audience"]] if source.get("audience") else list(AUDIENCES)
+    audiences = (source["audience"],) if source.get("audience") else tuple(AUDIENCES)
     account = _account(pod, runtime, informers, issued)
     node = informers.get("nodes", runtime.node) or {"metadata": {"name": runtime.node}}
+    identities = _identity(account), _identity(pod), _identity(node)
+    return _token(identities, f"{runtime.uid}/{source['path']}", audiences, issued, seconds, engine.secret)
+
+
+def _identity(obj: Object) -> _Identity:
+    return tuple((key, obj["metadata"][key]) for key in ("name", "namespace", "uid") if key in obj["metadata"])
+
+
+@lru_cache(maxsize=256)  # Every request to a container reads its token.
+def _token(
+    identities: tuple[_Identity, ...], place: str, audiences: tuple[str, ...], issued: int, seconds: int, secret: str
+) -> str:
+    account, pod, node = ({"metadata": dict(identity)} for identity in identities)
     # Derive the ID deterministically so that repeated reads return the same token.
-    seed = sha256(f"{runtime.uid}/{source['path']}/{audiences[0]}/{issued}".encode()).digest()
+    identifier = format_uuid(sha256(f"{place}/{audiences[0]}/{issued}".encode()).digest())
     period = validity(issued, seconds, audiences, is_for_pod=True)
-    identifier = format_uuid(seed)
-    return sign(bound_claims(account, {"pod": pod, "node": node}, period, audiences, identifier), engine.secret)
+    return sign(bound_claims(account, {"pod": pod, "node": node}, period, audiences, identifier), secret)
 
 
 def _issued_at(first: int, seconds: int, now: int) -> int:

@@ -267,8 +267,6 @@ def _move_clause(case: Case, surplus: Change, needed: Change, owner: str) -> str
     if surplus.path[:-1] == needed.path[:-1] and isinstance(key, str):
         if isinstance(surplus.old, dict) != isinstance(needed.new, dict):
             return f"use another field in place of {quoted}{owner}"
-        if isinstance(surplus.old, dict) and surplus.old == needed.new and not is_misspelling(key, wanted):
-            return f"use another field in place of {code(key)}{owner}"
         is_key = surplus.old == needed.new or not isinstance(surplus.old, dict)
         return _replacement(case, f"{'the key in ' if is_key else ''}{quoted}{owner}", "name", key, wanted)
     depth = next((depth for depth, part in enumerate(surplus.path) if (part,) != needed.path[depth : depth + 1]), 0)

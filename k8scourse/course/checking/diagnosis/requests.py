@@ -38,7 +38,6 @@ from k8scourse.session.session import FileUse
 _MAX_ERROR_LENGTH = 350
 _NOISE = re.compile(r"^.*unable to start container process: |failed to compute cache key: .*? ref \w+: ")
 _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.INTERNAL_SERVER_ERROR)
-_SINGLE_FLAGS = ("--namespace", "--selector", "--role", "--clusterrole")
 
 
 class Obstacle(NamedTuple):
@@ -281,9 +280,6 @@ def _ignored_part(case: Case, command: CommandRecord, *, is_last: bool) -> str:
     if "--dry-run" in command.text:
         is_meant = is_last and not re.search("[>|]", command.text)
         return "Your command has `--dry-run`, so it changed nothing." if is_meant else ""
-    flags = [flag_and_value(word)[0] for word in split_words(re.split(r"[;|&]| -- ", command.text)[0])]
-    if repeated := next((flag for flag in _SINGLE_FLAGS if flags.count(flag) > 1), ""):
-        return f"Your {code(name)} command has `{repeated}` twice, and only the last one counts."
     obj = command.result.object
     for warning in command.result.warnings:
         for field in invalid_fields(obj, warning) if is_object(obj) else ():

@@ -292,7 +292,10 @@ class Trials:
         case = self._case
         edited = {change.target.key for guess in guesses for change in guess.changes}
         ignored = [obj for obj in case.runner.ignored if object_id(obj) not in edited]
-        return GoalRunner(case.answer.task, trial.work, case.runner.effort, ignored)
+        effort = case.runner.effort
+        if case.goal.id not in case.runner.timing_dependent:
+            effort = effort._replace(phases=effort.phases[:1])  # This is the timing with which the goal has failed.
+        return GoalRunner(case.answer.task, trial.work, effort, ignored)
 
     def _judge(self, guesses: Sequence[Guess], trial: Trial) -> Correction | None:
         case = self._case
