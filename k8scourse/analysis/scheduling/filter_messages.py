@@ -25,10 +25,10 @@ def expression_text(expression: Mapping[str, Any]) -> str:
 
 
 def amount_text(name: str, row: Mapping[str, int]) -> str:
-    """Describe a resource shortage, for example ``2 requested, 500m of 1 free``."""
+    """Describe a resource shortage, for example ``2 requested, 500m free of 1``."""
     free = row["capacity"] - row["used"]
     requested, left, offered = (_amount(name, number) for number in (row["requested"], free, row["capacity"]))
-    return f"{requested} requested, {left} of {offered} free"
+    return f"{requested} requested, {left} free of {offered}"
 
 
 def port_text(port: Mapping[str, Any]) -> str:

@@ -320,7 +320,7 @@ class Stage:
             system = [pod for pod in system_pods if pod["spec"].get("nodeName") == node["metadata"]["name"]]
             seated = self._seat(self._pod_cards(pods, is_grouped), places)
             self._room[key_of(node)] = max(len(seated), self._room.get(key_of(node), 0))
-            scene.nodes.append(replace(self._node(node, pods, system), members=seated))
+            scene.nodes.append(replace(self._node(node, pods, system, pods_by_node.get("", [])), members=seated))
         self._places = places
         for kind in (*ROUTES, "Service", *OWNERS, *SCALERS, *DATA):
             for obj in sorted(by_kind[kind], key=key_of):
@@ -414,10 +414,10 @@ class Stage:
         card = card_of(pod, state, status or pod_status(pod) or "Pending")
         return replace(card, notes=notes, badges=badges, links=links, is_strained=key_of(pod) in self._strained)
 
-    def _node(self, node: Object, pods: list[Object], system: list[Object]) -> Card:
+    def _node(self, node: Object, pods: list[Object], system: list[Object], waiting: list[Object]) -> Card:
         status = node_status(node)
         facts = [] if status == "Ready" else [status.removeprefix("Ready,")]
-        if any(map(pod_requests, pods)) and not self.hides_causes:
+        if any(map(pod_requests, (*pods, *waiting))) and not self.hides_causes:
             facts.append(_free_capacity(node, [*pods, *system]))
         if system:
             facts.append(pluralize(len(system), "system Pod"))

@@ -27,7 +27,7 @@ def asked(cpu: str) -> dict[str, Any]:
         ),
         (
             {"container": asked("3"), "tolerations": [{"operator": "Exists"}]},
-            "Insufficient cpu: 3 requested, 500m of 2 free",
+            "Insufficient cpu: 3 requested, 500m free of 2",
         ),
     ],
 )
@@ -55,7 +55,7 @@ def test_a_node_that_is_full_of_pods_says_how_many_it_takes() -> None:
     cluster = Cluster(nodes=[{"name": "n1", "allocatable": {"cpu": "2", "memory": "4Gi", "pods": "1"}}])
     cluster.apply(pod("first"))
     cluster.apply(pod())
-    assert filter_reasons_by_node(cluster, "default/report") == {"n1": ["Too many pods: 1 requested, 0 of 1 free"]}
+    assert filter_reasons_by_node(cluster, "default/report") == {"n1": ["Too many pods: 1 requested, 0 free of 1"]}
 
 
 def test_a_node_without_objections_has_none_and_a_pod_that_is_not_there_no_verdict() -> None:
