@@ -6,8 +6,6 @@ Kinds with their own rules are listed here. All others are only stored (`stored_
 from collections.abc import Mapping
 from types import MappingProxyType
 
-from k8scourse.kube.kinds.admission.validating_admission_policy import VALIDATING_ADMISSION_POLICY
-from k8scourse.kube.kinds.admission.validating_admission_policy_binding import VALIDATING_ADMISSION_POLICY_BINDING
 from k8scourse.kube.kinds.admission.webhook_configurations import (
     MUTATING_WEBHOOK_CONFIGURATION,
     VALIDATING_WEBHOOK_CONFIGURATION,
@@ -37,8 +35,6 @@ from k8scourse.kube.kinds.core.secret import SECRET
 from k8scourse.kube.kinds.core.service.service import SERVICE
 from k8scourse.kube.kinds.core.service_account import SERVICE_ACCOUNT
 from k8scourse.kube.kinds.discovery.endpoint_slice import ENDPOINT_SLICE
-from k8scourse.kube.kinds.flowcontrol.flow_schema import FLOW_SCHEMA
-from k8scourse.kube.kinds.flowcontrol.priority_level_configuration import PRIORITY_LEVEL_CONFIGURATION
 from k8scourse.kube.kinds.kind import Kind
 from k8scourse.kube.kinds.networking.ingress import INGRESS
 from k8scourse.kube.kinds.networking.ingress_class import INGRESS_CLASS
@@ -60,8 +56,6 @@ from k8scourse.kube.kinds.strategy import Strategy
 from k8scourse.kube.machinery.objects import Object
 
 _KINDS = (
-    VALIDATING_ADMISSION_POLICY,
-    VALIDATING_ADMISSION_POLICY_BINDING,
     MUTATING_WEBHOOK_CONFIGURATION,
     VALIDATING_WEBHOOK_CONFIGURATION,
     CUSTOM_RESOURCE_DEFINITION,
@@ -90,8 +84,6 @@ _KINDS = (
     SERVICE,
     SERVICE_ACCOUNT,
     ENDPOINT_SLICE,
-    FLOW_SCHEMA,
-    PRIORITY_LEVEL_CONFIGURATION,
     INGRESS,
     INGRESS_CLASS,
     NETWORK_POLICY,

@@ -8,7 +8,6 @@ pkg/registry/apiservice/etcd/etcd.go.
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.kube.kinds.admission.validating_admission_policy import policy_warnings
 from k8scourse.kube.kinds.cells import NONE, container_cells, creation_age, label_map
 from k8scourse.kube.kinds.generation import bump_generation, init_generation
 from k8scourse.kube.kinds.kind import Row
@@ -26,7 +25,11 @@ _KINDS_WITH_GENERATION = frozenset(
         ("", "PodTemplate"),
         ("admissionregistration.k8s.io", "MutatingAdmissionPolicy"),
         ("admissionregistration.k8s.io", "MutatingAdmissionPolicyBinding"),
+        ("admissionregistration.k8s.io", "ValidatingAdmissionPolicy"),
+        ("admissionregistration.k8s.io", "ValidatingAdmissionPolicyBinding"),
         ("apiextensions.k8s.io", "CustomResourceDefinition"),
+        ("flowcontrol.apiserver.k8s.io", "FlowSchema"),
+        ("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration"),
         ("networking.k8s.io", "NetworkPolicy"),
         ("resource.k8s.io", "DeviceClass"),
         ("resource.k8s.io", "DeviceTaintRule"),
@@ -40,7 +43,6 @@ _SPEC_FIELDS = {
 """The spec fields available to field selectors."""
 _ANY_FINALIZER = frozenset({"admissionregistration.k8s.io", "apiregistration.k8s.io", "node.k8s.io"})
 """The API groups that allow unqualified finalizer names."""
-_MUTATING_POLICY_KINDS = frozenset({"MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding"})
 _NON_CONTENT_FIELDS = ("apiVersion", "kind", "metadata", "status")
 _SECOND = 1_000_000_000
 
@@ -82,7 +84,6 @@ def generic_strategy(resource: ResourceInfo, *, any_finalizer: bool = False) -> 
         return {**(object_fields(obj) if resource.namespaced else cluster_object_fields(obj)), **own}
 
     return Strategy(
-        warnings_on_create=policy_warnings if resource.kind in _MUTATING_POLICY_KINDS else lambda obj: [],
         prepare_for_create=prepare_for_create,
         prepare_for_update=prepare_for_update,
         prepare_for_status_update=prepare_for_status_update,

@@ -7,6 +7,7 @@ from functools import cache
 from typing import Any
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo
+from k8scourse.kube.component_helpers.keda_scalers import FULLY_VALIDATED
 from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.kinds.apiextensions.structural_schema import EMBEDDED
 from k8scourse.kube.kinds.catalog import stored_only
@@ -17,7 +18,7 @@ _SYSTEM_NAMESPACE = "kube-system"
 _SYSTEM_NOTE = "a real cluster has more objects in kube-system; only some of its components are simulated as objects."
 _WITHOUT_CONTROLLER = ("apiservices", "podtemplates")
 """Stored resources that need no note: built-in APIServices are computed, and nothing acts on a real PodTemplate."""
-_CREATED_BY_CLUSTER = ("csinodes", "flowschemas", "prioritylevelconfigurations")
+_CREATED_BY_CLUSTER = ("csinodes",)
 _CLUSTER_RBAC = ("clusterroles", "clusterrolebindings")
 _COMPONENT_ROLES = ("system:controller:", "system:coredns", "system:kube-", "system:node", "system:volume-scheduler")
 _DEFAULT_AFFINITY_SECONDS = 10800
@@ -40,10 +41,7 @@ _IGNORED_ANNOTATIONS = (
 )
 _WORKLOAD_GROUPS = ("", "apps", "batch", "keda.sh")
 _USER_KEYED_FIELDS = ("labels", "matchLabels", "nodeSelector", "options", "selector", "volumeAttributes")
-_FLOW_CONTROL_NOTE = "API Priority and Fairness is not simulated; no request is queued or rejected."
 _WRITE_NOTES = {
-    "flowschemas": _FLOW_CONTROL_NOTE,
-    "prioritylevelconfigurations": _FLOW_CONTROL_NOTE,
     "ingressclasses": "an Ingress controller is assumed to run; only the ingress-nginx addon publishes an address.",
     "mutatingwebhookconfigurations": "mutating webhooks are not simulated; they are never called.",
     "validatingwebhookconfigurations": "your own webhooks are not called; they are assumed to allow every request.",
@@ -77,6 +75,10 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
             yield from _definition_notes(body, is_changed=is_changed)
         if info.resource == "gateways" and body.get("spec", {}).get("infrastructure"):
             yield "the field infrastructure is not simulated; no objects are created for a Gateway."
+        if info.group == "keda.sh":
+            scalers = {trigger["type"] for trigger in body.get("spec", {}).get("triggers") or ()}
+            for scaler in sorted(scalers - FULLY_VALIDATED):
+                yield f"the parameters of a {scaler} trigger are checked one by one; they are assumed to fit together."
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
                 yield f"{name} is not simulated; it is stored but has no effect."

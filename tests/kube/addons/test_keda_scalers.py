@@ -107,6 +107,7 @@ def test_a_window_opens_and_closes_on_time_also_over_midnight(at: str, is_open: 
     assert is_in_cron_window(night, parse_time(at)) is not is_open
 
 
+PROMETHEUS = {"serverAddress": "http://p", "query": "up", "threshold": "5"}
 QUEUE = "https://sqs.eu-west-1.amazonaws.com/1234/orders"
 
 
@@ -121,107 +122,15 @@ QUEUE = "https://sqs.eu-west-1.amazonaws.com/1234/orders"
         ),
         ("redis", {"listName": "jobs"}, "no addresses or hosts given"),
         ("redis", {"listName": "jobs", "hosts": "a,b", "ports": "1"}, "not enough hosts or ports given"),
-        ("postgresql", {"query": "select 1", "targetQueryValue": "1"}, "no host given"),
-        ("metrics-api", {"url": "http://a", "valueLocation": "b"}, "no targetValue given in metadata"),
-        ("azure-queue", {"queueName": "orders"}, "no connection setting given"),
         ("aws-sqs-queue", {"queueURL": QUEUE, "awsRegion": "eu-west-1"}, "awsAccessKeyID not found"),
         ("aws-sqs-queue", {"queueURL": "https://a.example/x", "awsRegion": "eu-west-1"}, "cannot get queueName"),
-        ("gcp-pubsub", {"subscriptionName": "a", "topicName": "b"}, "exactly one of subscription or topic"),
         ("rabbitmq", {"host": BROKER, "queueName": "q", "pageSize": "0"}, "pageSize should be 1 or greater"),
+        ("prometheus", {**PROMETHEUS, "authModes": "basic,bearer"}, "must contain only one of [bearer basic oauth]"),
+        ("prometheus", {**PROMETHEUS, "authModes": "tls"}, "cert=<empty> and key=<empty> are required when"),
     ],
 )
 def test_parameters_that_do_not_fit_together(kind: str, metadata: dict[str, str], said: str) -> None:
     assert said in refusal(kind, metadata)
-
-
-PLACE = {"tenantId": "t", "subscriptionId": "s", "resourceGroupName": "g", "metricName": "m", "targetValue": "5"}
-OF_MONITOR = {**PLACE, "resourceURI": "a/b/c", "metricAggregationType": "Total"}
-DYNATRACE = {"host": "h", "token": "t", "threshold": "5"}
-WATCH = {"namespace": "a", "metricName": "b", "dimensionName": "c;d", "dimensionValue": "e;f", "awsRegion": "eu"}
-CLOUDWATCH = {**WATCH, "targetMetricValue": "5", "minMetricValue": "0"}
-SWIFT = {"containerName": "c", "authURL": "http://a"}
-SOLACE = {"username": "u", "password": "p", "messageVpn": "v", "solaceSempBaseURL": "http://solace:8080"}
-METRICS = {"accessID": "a", "accessKey": "b", "host": "h", "queryType": "metrics", "timerange": "5m", "threshold": "1"}
-PROMETHEUS = {"serverAddress": "http://p", "query": "up", "threshold": "5"}
-
-
-@pytest.mark.parametrize(
-    ("kind", "given", "said"),
-    [
-        (
-            "aws-cloudwatch",
-            {**CLOUDWATCH, "dimensionValue": "e"},
-            "error parsing cloudwatch metadata: error parsing prometheus metadata: "
-            "dimensionName and dimensionValue are not matching in size",
-        ),
-        (
-            "aws-cloudwatch",
-            {**CLOUDWATCH, "metricStatPeriod": "90"},
-            "metricStatPeriod >= 60 has to be a multiple of 60, however, 90 is provided",
-        ),
-        (
-            "aws-cloudwatch",
-            {**CLOUDWATCH, "metricCollectionTime": "100"},
-            "a multiple of metricStatPeriod(300), 100 is given",
-        ),
-        ("azure-monitor", {**OF_MONITOR, "resourceURI": "a"}, "Should be namespace/resource_type/resource_name"),
-        ("azure-monitor", OF_MONITOR, "error parsing azure monitor metadata: no activeDirectoryClientId given"),
-        ("azure-monitor", {**OF_MONITOR, "cloud": "mine"}, "there is no cloud environment matching the name mine"),
-        (
-            "azure-pipelines",
-            {"jobsToFetch": "5", "parent": "a"},
-            "error parsing azure Pipelines metadata: cannot specify both jobsToFetch and parent at the same time",
-        ),
-        ("dynatrace", DYNATRACE, "either 'metricSelector' or 'query' must be provided"),
-        ("dynatrace", {**DYNATRACE, "query": "q", "from": "now-1h"}, "'from' can't be used with query"),
-        ("etcd", {"endpoints": "e", "watchKey": "k", "value": "5", "username": "u"}, "password must be provided with"),
-        ("openstack-swift", SWIFT, "either userID or appCredentialID must be specified"),
-        ("openstack-swift", {**SWIFT, "userID": "u", "password": "p"}, "projectID must be specified when using userID"),
-        ("solace-direct-messaging", {**SOLACE, "clientNamePattern": "a"}, "no target value found in the scaler"),
-        ("solace-direct-messaging", {**SOLACE, "clientNamePattern": "a*"}, "should not contain '*'"),
-        ("sumologic", METRICS, "either of query or query.<RowId> must be defined for metrics queryType"),
-        (
-            "sumologic",
-            {**METRICS, "query.A": "q", "resultQueryRowID": "B"},
-            "resultQueryRowID 'B' not found",
-        ),
-        ("prometheus", {**PROMETHEUS, "authModes": "basic,bearer"}, "must contain only one of [bearer basic oauth]"),
-        (
-            "prometheus",
-            {**PROMETHEUS, "authModes": "tls"},
-            "cert=<empty> and key=<empty> are required when",
-        ),
-        (
-            "gcp-pubsub",
-            {"subscriptionName": "orders"},
-            "error parsing PubSub metadata: google application credentials not found",
-        ),
-        ("datadog", {"query": "a{*}", "apiKey": "k"}, "error parsing Datadog metadata: missing AppKey"),
-    ],
-)
-def test_rarer_scalers_refuse_what_does_not_fit_together(kind: str, given: dict[str, str], said: str) -> None:
-    parameters = scaler_types()[kind].parameters
-    secret = {
-        one.name: given[one.name] for one in parameters if one.name in given and "triggerMetadata" not in one.order
-    }
-    metadata = {name: value for name, value in given.items() if name not in secret}
-    with pytest.raises(ScalerError) as caught:
-        build({"type": kind, "metadata": metadata}, 0, "shop", secret, {})
-    assert said in str(caught.value)
-
-
-@pytest.mark.parametrize(
-    ("kind", "metadata", "secret"),
-    [
-        ("prometheus", {**PROMETHEUS, "authModes": "basic"}, {"username": "u", "password": "p"}),
-        ("gcp-pubsub", {"subscriptionName": "orders"}, {"podIdentity": "gcp"}),
-        ("aws-cloudwatch", CLOUDWATCH, {"podIdentity": "aws"}),
-        ("azure-monitor", OF_MONITOR, {"podIdentity": "azure-workload"}),
-        ("dynatrace", {"host": "h", "threshold": "5", "metricSelector": "m"}, {"token": "t"}),
-    ],
-)
-def test_rarer_scalers_take_what_fits(kind: str, metadata: dict[str, str], secret: dict[str, str]) -> None:
-    assert build({"type": kind, "metadata": metadata}, 0, "shop", secret, {}).metric
 
 
 def test_credentials_come_from_keys_or_an_identity() -> None:

@@ -27,7 +27,7 @@ def deployed() -> Cluster:
         ("""kubectl patch svc app -p '{"spec":{"trafficDistribution":"PreferSameNode"}}'""", "trafficDistribution"),
         ("kubectl annotate svc app service.kubernetes.io/topology-mode=Auto", "topology-mode"),
         ("kubectl get servicecidrs", "ServiceCIDR"),
-        ("kubectl get flowschemas", "flowschemas"),
+        ("kubectl get flowschemas", "FlowSchema"),
         ("kubectl get pods -A", "kube-system"),
         ("kubectl logs -n kube-system -l k8s-app=kube-dns", "kube-system"),
         ("kubectl get configmap coredns -n kube-system", "kube-system"),
@@ -115,3 +115,14 @@ def test_an_unchanged_label_still_checks_the_resource_version(deployed: Cluster)
 @pytest.mark.parametrize("flags", ["", "-o yaml", "-A"])
 def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster, flags: str):
     assert deployed.fork().kubectl(f"cluster-info dump {flags}").missing
+
+
+@pytest.mark.parametrize(("scaler", "has_note"), [("postgresql", True), ("redis", False)])
+def test_a_scaler_whose_parameters_are_only_partly_checked_gets_a_note(scaler: str, has_note: bool):
+    cluster = Cluster(nodes=1)
+    cluster.install("keda")
+    cluster.shell("kubectl create deployment app --image=nginx; sleep 30")
+    spec = {"scaleTargetRef": {"name": "app"}, "triggers": [{"type": scaler, "metadata": {}}]}
+    manifest = {"apiVersion": "keda.sh/v1alpha1", "kind": "ScaledObject", "metadata": {"name": "app"}, "spec": spec}
+    notes = cluster.shell(f"echo '{json.dumps(manifest)}' | kubectl apply -f -").notes
+    assert any(scaler in note for note in notes) == has_note

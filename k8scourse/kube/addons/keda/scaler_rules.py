@@ -1,9 +1,10 @@
 """Cross-field validation of scaler parameters. scalers.py validates individual parameters.
 
 As in KEDA, there are two stages. `cross_field_errors` runs during parsing (Validate). If it passes, `post_parse_error`
-checks for a missing target or credentials.
+checks for missing credentials. Only the most common scalers have these rules here.
 
-Sources: kedacore/keda pkg/scalers/*_scaler.go, pkg/scalers/aws/aws_common.go
+Sources: kedacore/keda pkg/scalers/*_scaler.go, pkg/scalers/aws/aws_common.go,
+pkg/scalers/authentication/authentication_types.go
 """
 
 from __future__ import annotations
@@ -11,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from urllib.parse import urlsplit
 
-from k8scourse.kube.addons.keda.extra_scaler_validation import PARSE_VALIDATORS, POST_PARSE_VALIDATORS
 from k8scourse.kube.addons.keda.trigger_parameters import TriggerParameters, ValidationRule, Values
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
@@ -25,30 +25,14 @@ RABBITMQ_MODES = (
 )
 
 
-def _required_rules(texts: Mapping[str, str], unless: str = "") -> list[ValidationRule]:
-    """Return rules that require each parameter in *texts*, unless the parameter *unless* is set."""
-
-    def rule(name: str) -> Callable[[TriggerParameters], bool]:
-        return lambda given: not given[name] and not (unless and given[unless])
-
-    return [(text, rule(name)) for name, text in texts.items()]
-
-
 def _minimum_rule(name: str, text: str, minimum: float = 1e-12) -> ValidationRule:
     return text, lambda given: given.number(name) < minimum
 
 
-_TLS_PAIR_RULE: ValidationRule = (
-    "both cert and key must be provided when using TLS",
-    lambda given: given.is_partially_set("cert", "key"),
-)
-_BROKER = {"managementEndpoint": "no management endpoint given"}
-_HOST_PORT_ERRORS = {"host": "no host given", "port": "no port given"}
 _LOGIN = {"username": "no username given", "password": "no password given"}
-_APP = ("applicationID", "installationID", "appKey")
-"""The GitHub App credentials."""
 _PASSWORD_SASL_TYPES = ("plaintext", "scram_sha256", "scram_sha512")
-_SOLACE = ("messageCountTarget", "messageSpoolUsageTarget", "messageReceiveRateTarget")
+_MODES = ("apiKey", "basic", "tls", "bearer", "custom", "oauth")
+_EXCLUSIVE = ("bearer", "basic", "oauth")
 _KAFKA: list[ValidationRule] = [
     (
         "allowIdleConsumers and limitToPartitionsWithLag cannot be set simultaneously",
@@ -77,13 +61,6 @@ _REDIS: list[ValidationRule] = [
         ),
     ),
 ]
-_SEARCH: list[ValidationRule] = [
-    (
-        "either searchTemplateName or query must be provided",
-        lambda given: not given["searchTemplateName"] and not given["query"],
-    ),
-    ("cannot provide both searchTemplateName and query", lambda given: given.has("searchTemplateName", "query")),
-]
 
 
 def _have_equal_counts(given: TriggerParameters, one: str, other: str) -> bool:
@@ -92,99 +69,11 @@ def _have_equal_counts(given: TriggerParameters, one: str, other: str) -> bool:
 
 
 _RULES: Mapping[str, Sequence[ValidationRule]] = {
-    "activemq": _required_rules(
-        {**_BROKER, "destinationName": "no destination name given", "brokerName": "no broker name given"},
-        unless="restAPITemplate",
-    ),
     "apache-kafka": [
         _minimum_rule("lagThreshold", "lagThreshold must be a positive number"),
         _minimum_rule("activationLagThreshold", "activationLagThreshold must be a positive number", 0),
         *_KAFKA,
         ("can't set only one of cert or key when using TLS", lambda given: given.is_partially_set("cert", "key")),
-    ],
-    "artemis-queue": [
-        *_required_rules(
-            {
-                **_BROKER,
-                "queueName": "no queue name given",
-                "brokerName": "no broker name given",
-                "brokerAddress": "no broker address given",
-            },
-            unless="restApiTemplate",
-        ),
-        ("both cert and key must be provided", lambda given: given.is_partially_set("cert", "key")),
-    ],
-    "azure-eventhub": [
-        _minimum_rule("unprocessedEventThreshold", '"unprocessedEventThreshold" must be a positive number')
-    ],
-    "azure-servicebus": [
-        ("subscription name provided with queue name", lambda given: given.has("queueName", "subscriptionName")),
-        ("both topic and queue name metadata provided", lambda given: given.has("queueName", "topicName")),
-        (
-            "no subscription name provided with topic name",
-            lambda given: bool(given["topicName"]) and not given["subscriptionName"],
-        ),
-        ("no service bus entity type set", lambda given: not given.has_any("queueName", "topicName")),
-    ],
-    "couchdb": _required_rules({**_HOST_PORT_ERRORS, **_LOGIN, "dbName": "no dbName given"}, unless="connectionString"),
-    "elasticsearch": [
-        (
-            "can't provide both cloud config and endpoint addresses",
-            lambda given: given.has_any("cloudID", "apiKey") and given.has_any("addresses", "username", "password"),
-        ),
-        (
-            "must provide either cloud config or endpoint addresses",
-            lambda given: not given.has_any("cloudID", "apiKey", "addresses", "username", "password"),
-        ),
-        (
-            "both cloudID and apiKey must be provided when cloudID or apiKey is used",
-            lambda given: given.is_partially_set("cloudID", "apiKey"),
-        ),
-        (
-            "both username and password must be provided when addresses is used",
-            lambda given: bool(given["addresses"]) and not given.has("username", "password"),
-        ),
-        *_SEARCH,
-    ],
-    "gcp-pubsub": [
-        (
-            "exactly one of subscription or topic name must be given",
-            lambda given: not given.is_partially_set("subscriptionName", "topicName"),
-        )
-    ],
-    "gcp-storage": [
-        _minimum_rule("targetObjectCount", "targetObjectCount must be a positive number"),
-        _minimum_rule("activationTargetObjectCount", "activationTargetObjectCount must be a positive number", 0),
-        _minimum_rule("maxBucketItemsToScan", "maxBucketItemsToScan must be a positive number"),
-    ],
-    "github-runner": [
-        ("no personalAccessToken or appKey given", lambda given: not given.has_any("appKey", "personalAccessToken")),
-        *(
-            (text, lambda given, name=name: given.has_any(*_APP) and not given[name])
-            for name, text in zip(
-                _APP, ("no applicationID given", "no installationID given", "no appKey given"), strict=True
-            )
-        ),
-    ],
-    "graphite": [
-        (
-            "username is required when authMode is 'basic'",
-            lambda given: given["authMode"] == "basic" and not given["username"],
-        )
-    ],
-    "ibmmq": [_TLS_PAIR_RULE],
-    "influxdb": [
-        (
-            "organizationName is required if influxVersion is 2",
-            lambda given: given["influxVersion"] == "2" and not given["organizationName"],
-        ),
-        *(
-            (
-                f"{name} is required if influxVersion is 3",
-                lambda given, name=name: given["influxVersion"] == "3" and not given[name],
-            )
-            for name in ("database", "metricKey")
-        ),
     ],
     "kafka": [
         _minimum_rule("lagThreshold", '"lagThreshold" must be positive number'),
@@ -211,41 +100,6 @@ _RULES: Mapping[str, Sequence[ValidationRule]] = {
             for name, text in _LOGIN.items()
         ),
     ],
-    "mongodb": [
-        ("no host given", lambda given: not given.has_any("connectionString", "host")),
-        (
-            "no port given",
-            lambda given: not given.has_any("connectionString", "port") and given["scheme"] != "mongodb+srv",
-        ),
-        *_required_rules(_LOGIN, unless="connectionString"),
-    ],
-    "mssql": [
-        ("must provide either connectionstring or host", lambda given: not given.has_any("connectionString", "host"))
-    ],
-    "nsq": [
-        _minimum_rule("depthThreshold", "depthThreshold must be a positive integer"),
-        _minimum_rule("activationDepthThreshold", "activationDepthThreshold must be greater than or equal to 0", 0),
-    ],
-    "opensearch": [
-        (
-            "both clientCert and clientKey must be provided when enableTLS is true",
-            lambda given: given.is_enabled("enableTLS") and not given.has("clientCert", "clientKey"),
-        ),
-        (
-            "both username and password must be provided for basic auth",
-            lambda given: not given.is_enabled("enableTLS") and not given.has("username", "password"),
-        ),
-        *_SEARCH,
-    ],
-    "postgresql": _required_rules(
-        {
-            **_HOST_PORT_ERRORS,
-            "userName": "no userName given",
-            "dbName": "no dbName given",
-            "sslmode": "no sslmode given",
-        },
-        unless="connection",
-    ),
     "rabbitmq": [
         (
             "both key and certificate must be provided",
@@ -260,17 +114,6 @@ _RULES: Mapping[str, Sequence[ValidationRule]] = {
     "redis-sentinel": _REDIS,
     "redis-sentinel-streams": _REDIS,
     "redis-streams": _REDIS,
-    "solace-event-queue": [
-        (
-            "no target value found in the scaler configuration",
-            lambda given: not given.has_any(*_SOLACE),
-        )
-    ],
-    "temporal": [
-        _minimum_rule("targetQueueSize", "targetQueueSize must be a positive number", 0),
-        _minimum_rule("activationTargetQueueSize", "activationTargetQueueSize must be a positive number", 0),
-        _TLS_PAIR_RULE,
-    ],
 }
 
 
@@ -343,8 +186,46 @@ def _validate_resource(given: TriggerParameters) -> Iterator[str]:
         yield f"valueLocation is required for {shape} format"
 
 
+def _modes_of(given: TriggerParameters) -> str:
+    """Return the scaler's authentication modes, or "" if it has none."""
+    places = given.metadata, given.authentication
+    return next((one[name] for one in places for name in ("authModes", "authMode") if one.get(name)), "")
+
+
+def _validate_auth_modes(given: TriggerParameters) -> Iterator[str]:
+    """Validate the HTTP authentication modes (authentication.Config)."""
+    secret, text = given.authentication, _modes_of(given)
+    if not text:
+        return
+    modes, name = [mode.strip() for mode in text.split(",")], 'parameter "authModes,authMode"'
+    if not set(modes) <= set(_MODES):
+        yield f'{name} value "{text}" must be one of [{" ".join(_MODES)}]'
+        return
+    if sum(mode in _EXCLUSIVE for mode in modes) > 1:
+        yield f'{name} value "{text}" must contain only one of [{" ".join(_EXCLUSIVE)}]'
+        return
+
+    def shown(key: str) -> str:
+        return f"{key}={'<present>' if secret.get(key) else '<empty>'}"
+
+    for mode, keys, words in (
+        ("bearer", ("bearerToken",), "bearer auth is"),
+        ("basic", ("username",), "basic auth is"),
+        ("tls", ("cert", "key"), "tls auth is"),
+        ("oauth", ("oauthTokenURI", "clientID"), "oauth is"),
+        ("custom", ("customAuthHeader", "customAuthValue"), "custom auth is"),
+    ):
+        is_there = all(secret.get(key) for key in keys) or (mode == "bearer" and secret.get("token"))
+        if mode in modes and not is_there:
+            found = "bearer token=<empty>" if mode == "bearer" else " and ".join(map(shown, keys))
+            yield f"{found} {'are' if len(keys) > 1 else 'is'} required when {words} enabled"
+    if "apiKey" in modes and not (given.metadata.get("apiKey") or secret.get("apiKey")):
+        yield "apiKey is required when apiKey auth is enabled"
+
+
 _CUSTOM_VALIDATORS: Mapping[str, Callable[[TriggerParameters], Iterator[str]]] = {
     "cron": _validate_cron,
+    "prometheus": _validate_auth_modes,
     "rabbitmq": _validate_rabbitmq,
     "kubernetes-workload": _validate_workload,
     "kubernetes-resource": _validate_resource,
@@ -358,61 +239,28 @@ def cross_field_errors(kind: str, given: TriggerParameters, *, is_source: bool) 
     for text, is_due in _RULES.get(kind, ()):
         if is_due(given):
             return [text]
-    own = _CUSTOM_VALIDATORS.get(kind) or PARSE_VALIDATORS.get(kind)
+    own = _CUSTOM_VALIDATORS.get(kind)
     found = () if own is None else (text for text in own(given) if not (is_source and text in _MISSING_TARGET_ERRORS))
     return list(found)[:1]
 
 
-_TARGETS = {
-    "arangodb": ("queryValue", "no QueryValue given"),
-    "azure-app-insights": ("targetValue", "no targetValue given"),
-    "azure-monitor": ("targetValue", "no targetValue given"),
-    "clickhouse": ("targetQueryValue", "targetQueryValue is required when not using scaler as metric source"),
-    "couchdb": ("queryValue", "no queryValue given"),
-    "influxdb": ("thresholdValue", "no threshold value given"),
-    "metrics-api": ("targetValue", "no targetValue given in metadata"),
-    "mssql": ("targetValue", "no targetValue given"),
-    "postgresql": ("targetQueryValue", "no targetQueryValue given"),
-    "predictkube": ("threshold", "no threshold given"),
-    "solr": ("targetQueryValue", "no targetQueryValue given"),
-}
-_AMAZON = ("aws-cloudwatch", "aws-dynamodb", "aws-dynamodb-streams", "aws-kinesis-stream", "aws-sqs-queue")
-_AZURE = {
-    "azure-blob": ("connection string is required when not using pod identity)", "accountName"),
-    "azure-queue": ("no connection setting given", "accountName"),
-    "azure-servicebus": ("no connection setting given", "namespace"),
-}
-
-
-def post_parse_error(kind: str, given: TriggerParameters, environment: Values, *, is_source: bool) -> str:
-    """Return the error for a missing target or missing credentials, or ""."""
-    target, identity = _TARGETS.get(kind), given.identity
-    if target is not None and not is_source and not given.number(target[0]):
-        return target[1]
+def post_parse_error(kind: str, given: TriggerParameters, environment: Values) -> str:
+    """Return the error that KEDA finds after all parameters have been parsed, or ""."""
     if kind == "kubernetes-workload":
         try:
             parse_selector(given["podSelector"])
         except SelectorError as error:
             return f"error parsing pod selector: {error}"
-    if kind == "nats-jetstream" and not given.has_any("account", "accountID"):
-        return "no account name or id given"
+    if kind == "prometheus" and _modes_of(given) and given.identity:
+        return "pod identity cannot be enabled with other auth types"
     if kind == "aws-sqs-queue":
         url = urlsplit(given["queueURL"])
         parts = url.path.split("/")
         if url.scheme and (len(parts) != 3 or not parts[2]):
             return "cannot get queueName from queueURL"
-    if kind in _AMAZON and not identity.startswith("aws"):
-        return _aws_auth_error(given.metadata, given.authentication, environment)
-    if kind in _AZURE:
-        missing, place = _AZURE[kind]
-        if not identity:
-            return "" if given["connection"] else missing
-        if identity == "azure-workload" and not given[place]:
-            return {
-                "azure-blob": "accountName is required when using Azure Workload Identity",
-                "azure-queue": "no accountName given",
-            }.get(kind, "namespace are required when using pod identity")
-    return next(POST_PARSE_VALIDATORS[kind](given), "") if kind in POST_PARSE_VALIDATORS else ""
+        if not given.identity.startswith("aws"):
+            return _aws_auth_error(given.metadata, given.authentication, environment)
+    return ""
 
 
 def _aws_auth_error(trigger: Values, authentication: Values, environment: Values) -> str:

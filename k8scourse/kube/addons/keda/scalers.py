@@ -14,7 +14,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.kube.addons.keda.extra_scaler_validation import pre_parse_error
 from k8scourse.kube.addons.keda.scaler_rules import cross_field_errors, post_parse_error
 from k8scourse.kube.addons.keda.scaler_types import RESOURCES, Parameter, metric_name, scaler_types
 from k8scourse.kube.addons.keda.trigger_parameters import TriggerParameters, Values
@@ -31,8 +30,6 @@ from k8scourse.kube.machinery.quantity import Quantity, QuantityError, canonical
 from k8scourse.kube.machinery.time_zones import TimeZoneError
 from k8scourse.kube.machinery.yaml import read_documents
 
-_POST_PARSE_PREFIXES = {"openstack-metric": "error parsing openstack metric authentication metadata"}
-"""Overrides of the error prefix for post-parse validation."""
 _PARAMETER_SOURCES = ("triggerMetadata", "authParams", "resolvedEnv")
 _INTEGERS = ("int", "int64", "uint32")
 _BOOLEANS = ("1", "t", "T", "TRUE", "true", "True", "0", "f", "F", "FALSE", "false", "False")
@@ -95,17 +92,14 @@ def build(
     if metric_type == "Utilization":
         raise ScalerError(f"error getting scaler metric type: {UTILIZATION}")
     found = {"triggerMetadata": metadata, "authParams": authentication, "resolvedEnv": environment}
-    before = pre_parse_error(kind, metadata)
-    if before:
-        raise ScalerError(f"{known.errors}: {before}")
     values, errors = _parse_parameters(known.parameters, found, kind)
     given = TriggerParameters(values, metadata, authentication)
     errors += cross_field_errors(kind, given, is_source=is_source)
     if errors:
         raise ScalerError(": ".join(filter(None, (known.errors, known.reading, "\n".join(errors)))))
-    later = post_parse_error(kind, given, environment, is_source=is_source)
+    later = post_parse_error(kind, given, environment)
     if later:
-        raise ScalerError(": ".join(filter(None, (_POST_PARSE_PREFIXES.get(kind, known.errors), later))))
+        raise ScalerError(": ".join(filter(None, (known.errors, later))))
     name = metric_name(kind, index, {"namespace": namespace, **metadata, **values})
     target, activation = _thresholds(kind, values)
     type_of_target = metric_type or "AverageValue"

@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from k8scourse.kube.kinds.admission.match_conditions import check_match_conditions
-from k8scourse.kube.kinds.admission.match_resources import check_rule, default_scopes
+from k8scourse.kube.kinds.admission.rules import check_rule, default_scopes
 from k8scourse.kube.kinds.cells import creation_age
 from k8scourse.kube.kinds.generation import bump_generation, init_generation
 from k8scourse.kube.kinds.kind import Kind

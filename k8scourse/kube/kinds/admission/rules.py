@@ -1,7 +1,7 @@
-"""Defaults and validation for MatchResources, which selects the requests that a policy or binding applies to.
+"""Defaults and validation for the rules that select the requests to which a webhook applies.
 
-Sources: kubernetes pkg/apis/admissionregistration/v1/defaults.go (SetDefaults_MatchResources, SetDefaults_Rule) and
-validation/validation.go (validateMatchResources, validateRule, validateResources).
+Sources: kubernetes pkg/apis/admissionregistration/v1/defaults.go (SetDefaults_Rule) and
+validation/validation.go (validateRule, validateResources).
 """
 
 from __future__ import annotations
@@ -9,31 +9,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from k8scourse.kube.kinds.validation.label_selector import check_label_selector
-from k8scourse.kube.kinds.validation.support import Errors, check, check_choice
-from k8scourse.kube.machinery.field import duplicate, invalid, not_supported, required
-from k8scourse.kube.machinery.names import is_path_segment_name
+from k8scourse.kube.kinds.validation.support import Errors
+from k8scourse.kube.machinery.field import invalid, not_supported, required
 
 _OPERATIONS = ("*", "CONNECT", "CREATE", "DELETE", "UPDATE")
 _SCOPES = ("*", "Cluster", "Namespaced")
-_RULES = ("resourceRules", "excludeResourceRules")
-_SELECTORS = ("namespaceSelector", "objectSelector")
-
-
-def default_match(match: dict[str, Any] | None) -> None:
-    """Apply the MatchResources defaults, which match all objects in all API versions."""
-    if match is None:
-        return
-    # Store the defaults explicitly so that `get -o yaml` shows what a policy covers.
-    if match.get("matchPolicy") is None:
-        # With Equivalent, a policy for apps/v1 also matches requests made through other versions.
-        match["matchPolicy"] = "Equivalent"
-    for name in _SELECTORS:
-        if match.get(name) is None:
-            match[name] = {}
-    # Rules that exclude have a scope as well.
-    for name in _RULES:
-        default_scopes(match.get(name) or ())
 
 
 def default_scopes(rules: Sequence[dict[str, Any]]) -> None:
@@ -41,29 +21,6 @@ def default_scopes(rules: Sequence[dict[str, Any]]) -> None:
     for rule in rules:
         if rule.get("scope") is None:
             rule["scope"] = "*"
-
-
-def check_match(errors: Errors, match: Mapping[str, Any] | None, path: str) -> None:
-    """Validate a MatchResources, if present."""
-    if match is None:
-        return
-    check_choice(errors, f"{path}.matchPolicy", match.get("matchPolicy"), ("Equivalent", "Exact"))
-    for name in _SELECTORS:
-        check_label_selector(errors, match.get(name), f"{path}.{name}")
-    for name in _RULES:
-        for index, rule in enumerate(match.get(name) or ()):
-            _check_named_rule(errors, rule, f"{path}.{name}[{index}]")
-
-
-def _check_named_rule(errors: Errors, rule: Mapping[str, Any], path: str) -> None:
-    # Duplicates are reported at their later occurrence.
-    names: set[str] = set()
-    for index, name in enumerate(rule.get("resourceNames") or ()):
-        check(errors, f"{path}.resourceNames[{index}]", name, is_path_segment_name)
-        if name in names:
-            errors.append(duplicate(f"{path}.resourceNames[{index}]", name))
-        names.add(name)
-    check_rule(errors, rule, path)
 
 
 def check_rule(errors: Errors, rule: Mapping[str, Any], path: str) -> None:
