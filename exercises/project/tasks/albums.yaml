@@ -1,7 +1,7 @@
 title: Add the album service
 minutes: 10
 task: |
-  So far, the pictures are part of the image. With `args: [albums]`, the same image runs a service that stores pictures, on port 8080. `web` uses it if the variable `ALBUMS_URL` has its URL. The gallery is then empty, until your photographer uploads the pictures:
+  So far, the pictures are part of the image. With `args: [albums]`, the same image runs a service on port 8080 that stores pictures in its own container. `web` uses it if the variable `ALBUMS_URL` has its URL. The gallery is then empty, until your photographer uploads the pictures:
 
   `kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples`
 files:
@@ -21,15 +21,20 @@ goals:
 - goal: Every uploaded picture appears in the gallery.
   after: [2]
   feedback: "`kubectl exec -n default visitor -- curl -s http://web.shop` lists the pictures. Each Pod of `albums` has only those that were uploaded to it."
+  causes:
+  - when: [{field: {kind: Deployment, namespace: shop, name: albums, path: spec.replicas, greater_than: 1}}]
+    text: Each Pod of `albums` has its own files, and the Service spreads the uploads over the Pods. So no Pod has all the pictures.
   do:
   - start_visitors: http://web.shop
   # A Service spreads these requests, so that no Pod has both pictures if there are several.
   - *upload
   - kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -X PUT -d '<svg/>' http://albums.shop/pictures/yak.svg", may_fail: true}
-  - show: The photographer uploads **two pictures**.
+  - show: The photographer uploads **two pictures**, `zebra` and `yak`.
   expect: [{page: {contains: yak}}, {page: {contains: zebra}}]
   hints: ["Within a namespace, the name of a Service is a host name.", "In `shop/web.yaml`, set `ALBUMS_URL` to `http://albums` under `env`."]
-takeaway: One service now calls another. Delete the Pod of `albums` to see why a later chapter gives it a volume.
+takeaway: >-
+  One service now calls another. Run the photographer's command, if you have not yet, and the gallery fills. Then delete the Pod of `albums`
+  to see why a later chapter gives it a volume.
 solution:
   files:
     shop/web.yaml: |
