@@ -8,7 +8,7 @@ setup:
 - run: 1m
 goals:
 - goal: The file `address.txt` contains the IP address of `$(name)`, and nothing else.
-  feedback: Compare `cat address.txt` with the column `IP` of the wide output.
+  feedback: A Pod's status has its own address and that of its node. Compare `cat address.txt` with the column `IP` of the wide output.
   do:
   - shell: |
       address=$(cat address.txt 2>/dev/null)

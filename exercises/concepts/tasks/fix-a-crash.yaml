@@ -41,6 +41,7 @@ goals:
     $(name).yaml`.
 - goal: It still runs the database of `$(fault.image)`.
   after: [1]
+  feedback: Nothing answers on the database's port. Another image, or a `command`, replaces the database instead of repairing it.
   do:
   - shell: |
       kubectl exec $(name) -- bash -c 'echo > /dev/tcp/localhost/$(fault.port)' 2>/dev/null && echo a database || echo nothing on port $(fault.port)

@@ -30,12 +30,14 @@ rules:
 wait: 2m
 goals:
 - goal: A Secret has the login for the registry.
-  feedback: "`kubectl get secrets` shows the type of each Secret."
+  feedback: >-
+    The kubelet uses only a Secret of the type `kubernetes.io/dockerconfigjson`, and only for the server that it names. The default server is
+    Docker Hub.
   do:
   - shell: |
-      for login in $(kubectl get secrets -o jsonpath='{.items[*].data.\.dockerconfigjson}'); do
-        echo $login | base64 -d | jq -r '.auths[] | if .auth then .auth | @base64d else .username + ":" + .password end'
-      done | grep -qx 'shop:$(password)' && echo your login || echo no registry Secret with your user name and password
+      for login in $(kubectl get secrets -o jsonpath='{.items[?(@.type=="kubernetes.io/dockerconfigjson")].data.\.dockerconfigjson}'); do
+        echo $login | base64 -d | jq -r '.auths | to_entries[] | select(.key | contains("registry.example")) | .value | if .auth then .auth | @base64d else .username + ":" + .password end'
+      done | grep -qx 'shop:$(password)' && echo your login || echo no registry Secret with this server, user name and password
   expect:
   - output: {stdout: your login}
   hints:

@@ -35,7 +35,7 @@ goals:
   - Without `args` in the manifest, the image's `CMD` is the argument. It must be `albums`.
 - goal: Someone who gets the image finds the password in none of its layers.
   after: [1]
-  feedback: Select **Layers**, and look at what each `COPY` has added.
+  feedback: A later layer cannot remove a file, and a line of `.dockerignore` is a path from the top of `app`. **Layers** shows what each `COPY` has added.
   expect: [{not_in_layers: tulip-42}]
   hints:
   - Deleting the file in a later layer does not help. It lies among files that the program needs, so hide it from the build.

@@ -23,7 +23,7 @@ rules:
   allow: [{kind: Pod}, {rule: data}]
 goals:
 - goal: Visitors no longer see the red picture, and still see the seven others.
-  feedback: Each picture is a file in `/data`. If you have lost the others, select **Undo**.
+  feedback: Each picture is a file in `/data` of the shop's container. A debug container has its own files, also at that path. If you have lost the others, select **Undo**.
   do:
   - show: Visitors ask for the gallery.
   - kubectl: {command: "exec photographer -- curl -s -m 3 http://web", may_fail: true}

@@ -11,7 +11,9 @@ setup:
 opening: [etcdctl alarm list]
 goals:
 - goal: etcd accepts writes again, also several large ones.
-  feedback: If the file is still too large, the alarm returns.
+  feedback: >-
+    etcd refuses writes while its alarm is set, even if there is room again. A cleared alarm returns if the file is still too large.
+    `etcdctl endpoint status` shows both.
   do: [{etcd.fill: {key: next, bytes: 14000, max: 3, as: to three large writes}}]
   expect: [{etcd.ok: {of: to three large writes}}]
   hints:

@@ -11,7 +11,7 @@ setup:
 opening: [etcdctl get /shop/$(key)]
 goals:
 - goal: The file `first.txt` contains the first value that the key had, and no later one.
-  feedback: At which revision was the key created?
+  feedback: A revision counts the changes to all keys, and a key has no value before its `create_revision`. Save the value of that one revision.
   do: [{shell: cat first.txt 2>&1 || true}]
   expect:
   - output: {contains: fifteen-percent}

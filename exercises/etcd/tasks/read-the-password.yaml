@@ -27,7 +27,9 @@ rules:
   apis: [kubernetes, etcd]
 goals:
 - goal: The password in `password.txt` lets the auditor into the staff page.
-  feedback: The file must contain only the password. List the keys under `/registry/secrets`, because there may be more than one Secret.
+  feedback: >-
+    The staff page needs the exact password. etcd stores a Secret without separators, so its type, `Opaque`, directly follows the value. There
+    are also several Secrets, and the key of the Deployment `web` says which one the shop uses.
   do:
   - shell: |
       password=$(cat password.txt 2> /dev/null | head -1)

@@ -53,7 +53,9 @@ files:
 opening: [kubectl apply -f etcd-backup.yaml]
 goals:
 - goal: A Job of the CronJob leaves a valid snapshot at `/var/backups/etcd.db` on the node.
-  feedback: Follow the path of the snapshot from the command to the mount, and from there to the volume.
+  feedback: >-
+    A path in a container is not a path on the node. Follow the snapshot from the command to the mount, and from there to the volume.
+    The logs of a Job show whether it could be written.
   do:
   - shell: |
       rm -f /var/backups/etcd.db
@@ -128,3 +130,7 @@ walkthrough:
     sleep 30
     ls /var/backups
   shows: .db
+wrong_answers:
+- replace: ["mountPath: /backup\n", "mountPath: /backup\n                  readOnly: true\n"]
+  fails: [1]
+  misconception: Every directory of the node should be mounted read-only.

@@ -14,7 +14,9 @@ rules:
   allow: [{kind: Secret, name: preview-tls, fields: [metadata.finalizers]}]
 goals:
 - goal: The Secret waits only for the controller that will return.
-  feedback: Read the list `metadata.finalizers` first. If you removed too much, select Undo.
+  feedback: >-
+    Without any finalizer, the Secret vanishes at once. The default type of patch adds to this list, and never removes from it.
+    If you removed too much, select Undo.
   expect:
   - field: {kind: Secret, name: preview-tls, path: metadata.finalizers, equals: [example.com/revoke-certificate]}
   - field: {kind: Secret, name: preview-tls, path: metadata.creationTimestamp, equals: "2026-01-01T00:00:00Z"}

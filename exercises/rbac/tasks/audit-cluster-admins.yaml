@@ -59,7 +59,7 @@ rules:
   - {kind: ClusterRole, name: metrics-helper}
 goals:
 - goal: No other subject is bound to `cluster-admin`.
-  feedback: Trust the column `ROLE`, not the name of a binding.
+  feedback: Trust the column `ROLE`, not the name of a binding. A binding also outlives its subject, and applies to the next one of that name.
   do:
   - shell: |
       ! kubectl auth can-i get secrets -n kube-system --as=system:serviceaccount:shop:dashboard > /dev/null && echo nobody else || echo somebody else

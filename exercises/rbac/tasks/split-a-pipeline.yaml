@@ -45,7 +45,7 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: "`test` can list the Pods in `shop` and read their logs, but can change nothing and read no Secrets."
-  feedback: Look up `kubectl logs POD` in the table.
+  feedback: "`kubectl logs` gets the Pod, and then its subresource `pods/log`."
   expect:
   - can_i: {user: "system:serviceaccount:$(namespace):test", verb: get, resource: pods, namespace: shop, allowed: true}
   - can_i: {user: "system:serviceaccount:$(namespace):test", verb: list, resource: pods, namespace: shop, allowed: true}
@@ -79,7 +79,7 @@ goals:
   - Each stage needs a Role and a RoleBinding in `shop`. `kubectl create role` accepts `--resource=pods,pods/log`.
   - Name the subject as `--serviceaccount=$(namespace):test`.
 - goal: "`deploy` can run `kubectl set image` on `web`, but cannot create or delete Deployments, or request Secrets."
-  feedback: Look up `kubectl set image` in the table.
+  feedback: "`kubectl set image` only gets and patches the Deployment. A built-in role such as `edit` allows far more."
   expect:
   - can_i:
       user: system:serviceaccount:$(namespace):deploy

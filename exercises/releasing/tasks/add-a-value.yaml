@@ -43,6 +43,7 @@ goals:
   - Choose `gallery/values.yaml` from the list above the editor to add the default.
 - goal: The chart is installed as the release `photos`, with three ready Pods.
   after: [2]
+  feedback: The release itself must have the value, or the next upgrade would take the Pods away again. See `helm get values photos --all`.
   do: [{shell: "helm get values photos --all -o json | jq .replicaCount; true"}]
   expect:
   - field: {kind: Deployment, name: photos, path: status.readyReplicas, equals: 3}

@@ -47,7 +47,7 @@ rules:
   allow: [{kind: Deployment, namespace: staging, name: web}]
 goals:
 - goal: In the staging Pod, `GREETING` is `$(greeting)`, and `CURRENCY` is still `EUR`.
-  feedback: Compare the ConfigMap in `kubectl kustomize overlays/staging` with that of the base.
+  feedback: A generator either replaces all keys of the base, or merges with them. Look at the ConfigMap in `kubectl kustomize overlays/staging`.
   do: [{kubectl: {command: "exec -n staging deployment/web -- sh -c 'echo $GREETING $CURRENCY'", may_fail: true}}]
   expect: [{output: {stdout: $(greeting) EUR}}]
   hints:
@@ -68,7 +68,7 @@ goals:
   - Run that command. Put each difference into the overlay, and apply it.
 - goal: Production keeps the greeting `Hello`, and applying its overlay would change nothing.
   after: [2]
-  feedback: Compare the output of `kubectl kustomize` for both overlays.
+  feedback: Both overlays build on the base, so a change there reaches production too.
   do:
   - shell: |
       before=$(kubectl get deployment web -n production -o jsonpath='{.spec}')

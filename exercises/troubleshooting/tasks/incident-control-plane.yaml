@@ -12,6 +12,9 @@ opening: [kubectl get pods]
 goals:
 - goal: Both Pods of `web` are ready.
   feedback: The Pods have no events at all. Which component should have reported first?
+  causes:
+  - when: [{field: {kind: Pod, namespace: kube-system, name: kube-scheduler, path: status.phase, equals: Pending}}]
+    text: A Pod that you apply needs a scheduler itself. The control plane runs as static Pods, which the kubelet reads from a folder.
   expect: [{field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 2}}]
   hints: &hints
   - Count the control plane's components in `kubectl get pods -n kube-system`.

@@ -15,6 +15,7 @@ from k8scourse.kube.shell.words import UnsupportedScriptError
 
 SNAPSHOT = "etcd://"
 """The URL scheme for these programs. The query contains the command line, and a snapshot's path and TLS flags."""
+_INTERRUPTED = 5
 _FLAGS = {"endpoints": "127.0.0.1:2379", "cacert": "", "cert": "", "key": ""}
 
 
@@ -26,6 +27,9 @@ def run_tool(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResu
     query = {"command": json.dumps([*settings, name, *argv[1:]])}
     if [name, *words[:-1]] == ["etcdctl", "snapshot", "save"]:
         query |= {**flags, "file": absolute(words[-1], machine.directory)}
+        if reason := machine.write_error(query["file"], replaces=True):
+            part = f"{words[-1]}.part"  # etcd client/v3/snapshot/v3_snapshot.go
+            return ProgramResult(_INTERRUPTED, errors=f"Error: could not open {part} (open {part}: {reason.lower()})\n")
     host = flags["endpoints"].split(",")[0].rpartition("://")[2]
     if machine.network is None:
         raise UnsupportedScriptError(" ".join(argv))

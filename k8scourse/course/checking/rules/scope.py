@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from k8scourse.analysis.annotations.readers import readers_of
-from k8scourse.course.checking.objects import WORKLOADS, is_gone, object_id, object_title, selects
+from k8scourse.course.checking.objects import WORKLOADS, is_gone, object_id, object_title, pod_spec, selects
 from k8scourse.course.checking.rules.diff import FieldChange
 from k8scourse.course.checking.rules.evidence import Evidence, Violation
 from k8scourse.course.checking.rules.writes import OPENING, Edit
@@ -81,8 +81,11 @@ def _describe(change: FieldChange) -> str:
 
 
 def unnamed_objects(evidence: Evidence) -> Iterator[Violation]:
-    """Yield a remark for each object that the learner created and the task does not name."""
-    for obj in evidence.unnamed:
+    """Yield a remark for each workload that the learner has left running under a name that is not the task's.
+
+    Other objects, such as a Role or an HPA, are usually part of the answer, whose names the learner may choose.
+    """
+    for obj in filter(pod_spec, evidence.unnamed):
         yield Violation(f"{object_title(obj)} was created", identity=f"a new {obj['kind']}", is_harmless=True)
 
 

@@ -59,7 +59,6 @@ def test_what_was_taken_back_or_done_by_a_controller_is_no_change(task: Task, de
     [
         "kubectl label pod visitor seen=yes",
         "kubectl annotate node n1 note=checked",
-        "kubectl create configmap scratch",
         "kubectl run test --image=nginx --labels=app=web",
         "kubectl create rolebinding typo --role=missing --user=ann",
         add("deployment/other", "/spec/template/spec/containers/0/ports/0/name", "http"),
