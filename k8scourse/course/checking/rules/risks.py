@@ -154,7 +154,7 @@ MAINTENANCE = (
     Risk("ScaledObject", "spec.cooldownPeriod", "keeps idle Pods for a day or more", lambda wait: wait >= 24 * _HOUR),
     Risk("ScaledObject ScaledJob", "metadata.annotations", "is paused", _PAUSED),
     Risk("Deployment", "spec.revisionHistoryLimit", "cannot be rolled back", _is(0)),
-    Risk("StatefulSet DaemonSet", "spec.updateStrategy.type", "does not update its Pods, because of `OnDelete`", _is("OnDelete")),
+    Risk("StatefulSet DaemonSet", "spec.updateStrategy.type", "does not update its Pods (OnDelete)", _is("OnDelete")),
     Risk("StatefulSet", "spec.updateStrategy.rollingUpdate.partition", "does not update all its Pods"),
     Risk("*", "spec.minReadySeconds", "needs hours for an update", lambda wait: wait >= _HOUR),
     Risk("pod", "terminationGracePeriodSeconds", "can delay a drain for a day", lambda wait: wait >= 24 * _HOUR),
