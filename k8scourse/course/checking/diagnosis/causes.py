@@ -157,7 +157,10 @@ def _is_system(obj: Object) -> bool:
 
 
 def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reason]:
-    """Return what components decided about the named objects only in the failed test, the most severe first."""
+    """Return what components decided about the named objects only in the failed test.
+
+    A deletion comes first, because even a severe problem may only follow from it.
+    """
     before = case.runner.work.checkpoint.evidence.before
     is_new = case.answer.task.project or case.answer.task.is_checked_on_new_cluster
     start = (before if is_new or correction.trial.undone else case.answer.cluster).view.journal.end
@@ -177,7 +180,7 @@ def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reas
         is_telling = is_telling and not (is_step and edited.isdisjoint([*reason.facts, *mentioned]))
         if is_related and is_telling and _identity(reason) not in shared:
             reasons.append(reason)
-    return sorted(reasons, key=lambda reason: (-table()[reason.code].severity, not has_flag(reason, "deletes")))
+    return sorted(reasons, key=lambda reason: (not has_flag(reason, "deletes"), -table()[reason.code].severity))
 
 
 def _reasons(cluster: Cluster, start: int, waits_from: int = 0) -> Iterator[Reason]:

@@ -26,6 +26,7 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
         return saved
     word, argument = case.expectation.word, case.expectation.argument
     is_status = str(argument.get("path")).startswith("status.")
+    is_own_mistake = is_own_mistake or case.written(case.result.source).is_new
     if case.failure is None or (case.hides_faults and word in _REVEALING and not (is_own_mistake or is_status)):
         return ""
     kind = argument.get("kind")

@@ -181,6 +181,18 @@ def test_a_fault_that_the_learner_adds_to_a_planted_one_is_named() -> None:
     )
 
 
+def test_a_permission_that_the_learner_grants_is_reported_in_place_of_the_planted_fault() -> None:
+    script = "kubectl create rolebinding everyone --clusterrole=edit --group=system:serviceaccounts"
+    cause = diagnose(find_task("rbac/forbidden-release"), script).cause
+    assert "system:serviceaccounts" in cause
+    assert "User" not in cause
+
+
+def test_an_eviction_is_the_cause_and_not_the_wait_that_followed_it() -> None:
+    task = find_task("taints/shorter-outage")
+    assert "tolerationSeconds: 0" in diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0")).cause
+
+
 def test_saved_output_is_not_taken_for_a_file_to_apply() -> None:
     task = find_task("troubleshooting/preview-a-repair")
     for command in solution_of(task).splitlines():
