@@ -26,6 +26,7 @@ from site_packages import (
     Wheel,
     installed_wheels,
     package_files,
+    packed,
     read_wheel,
     standard_library,
     wheel_from_files,
@@ -81,9 +82,18 @@ def _populate(target: Path) -> None:
         sync_work_folder(work)
         frame = pool.submit(build_jupyterlite, Path(folder), work, target, [wheel.name for wheel in sources])
         library = standard_library(LITE / "node_modules" / "pyodide" / LIBRARY)
-        library, *wheels = with_byte_code([library, *sources], node, LITE, CACHE / "byte-code")
+        library, simulator, *wheels = with_byte_code([library, *sources], node, LITE, CACHE / "byte-code")
+        wheels.append(packed(simulator, node))
         frame.result()
     add_python(target / PYODIDE, library, wheels)
+    add_loading_screen(target / "lab" / "index.html")
+
+
+def add_loading_screen(page: Path) -> None:
+    """Give JupyterLite's *page* the course's name and loading screen."""
+    text = page.read_text(encoding="utf-8").replace("<title>JupyterLite<", "<title>k8scourse<")
+    screen = (LITE / "loading.html").read_text(encoding="utf-8")
+    page.write_text(text.replace("</body>", f"{screen}</body>"), encoding="utf-8")
 
 
 def write_landing_page(target: Path, *, has_docs: bool) -> None:
@@ -126,7 +136,7 @@ def fetch_runtime() -> str:
 
 
 def packages() -> list[Wheel]:
-    """Return the wheels that the kernel loads at startup."""
+    """Return the wheels that the kernel loads at startup, beginning with the course."""
     extension = Path(sys.prefix, "share", "jupyter", "labextensions", KERNEL, "static", "pypi")
     kernel = [read_wheel(path) for name in ("ipykernel", "pyodide_kernel") for path in extension.glob(f"{name}-*.whl")]
     shims = LITE / "shims"

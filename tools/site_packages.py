@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import importlib.metadata
+import io
 import json
 import os
 import subprocess
@@ -52,6 +53,10 @@ _COMPILED = (".so", ".pyd", ".dylib", ".pyc")
 _INSTALLER_METADATA = ("RECORD", "INSTALLER", "REQUESTED", "direct_url.json")
 _DATE = (2020, 1, 1, 0, 0, 0)
 """A fixed timestamp for wheel entries, which makes builds reproducible."""
+_COMPRESS = """
+const params = { [zlib.constants.ZSTD_c_compressionLevel]: 10 };
+process.stdin.pipe(zlib.createZstdCompress({ params })).pipe(process.stdout);
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,6 +191,19 @@ def _bytecode_files(wheel: Wheel, jobs: Mapping[tuple[str, str], str], cache: Pa
     return files
 
 
+def packed(wheel: Wheel, node: str) -> Wheel:
+    """Return *wheel* with all of its files in one Zstandard archive, which the package page_shell unpacks.
+
+    This saves a third, because a wheel compresses each file alone. Pyodide is slow to unpack a tar file.
+    """
+    archive = io.BytesIO()
+    _zip(wheel.files, archive, zipfile.ZIP_STORED)
+    # Python has Zstandard only from version 3.14.
+    done = subprocess.run([node, "-e", _COMPRESS], input=archive.getvalue(), stdout=subprocess.PIPE, check=True)
+    metadata = {path: data for path, data in wheel.files.items() if ".dist-info/" in path}
+    return replace(wheel, files={**metadata, f"{wheel.name}.zip.zst": done.stdout})
+
+
 def write_wheels(wheels: Iterable[Wheel], lock: Path, folder: str) -> None:
     """Write *wheels* to *folder* next to *lock*, and replace the lock file's package list.
 
@@ -220,7 +238,7 @@ def write_archive(wheels: Iterable[Wheel], target: Path) -> None:
     _zip({path: data for wheel in wheels for path, data in wheel.files.items()}, target)
 
 
-def _zip(files: Files, target: Path) -> None:
-    with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED) as archive:
+def _zip(files: Files, target: Path | io.BytesIO, method: int = zipfile.ZIP_DEFLATED) -> None:
+    with zipfile.ZipFile(target, "w") as archive:
         for path, data in sorted(files.items()):
-            archive.writestr(zipfile.ZipInfo(path, _DATE), data, zipfile.ZIP_DEFLATED)
+            archive.writestr(zipfile.ZipInfo(path, _DATE), data, method)

@@ -13,6 +13,7 @@ from IPython.core.error import UsageError
 from IPython.core.magic import Magics, line_magic, magics_class, no_var_expand
 from IPython.display import display
 
+from k8scourse._lazy import import_without_gc
 from k8scourse.api import Cluster
 from k8scourse.course.learner.magics import CourseMagics, register_course_magics
 from k8scourse.course.learner.task_card import TaskCard
@@ -94,6 +95,18 @@ class WorkbenchMagics(Magics):
             previous.close()
         self._docked[name] = workbench
         display(workbench)
+
+    @no_var_expand
+    @line_magic
+    def warm_up(self, line: str) -> None:
+        """%warm_up [ARGUMENTS OF %lesson]: prepare a kernel that is waiting for its notebook."""
+        for module in ("sandbox_workbench", "task_workbench", "live_picture"):
+            import_without_gc(f"k8scourse.widgets.{module}")
+        # This loads what a lesson's first commands need.
+        cluster = Cluster.from_config({"nodes": 1})
+        cluster.terminal().transcript("kubectl create deployment web --image=nginx\nkubectl get pods")
+        if line.strip():
+            self._ipython.magics_manager.registry["ClusterMagics"].prepare_lesson(line)
 
     def _client_has_docks(self) -> bool:
         """Return whether the extension has sent this cell. Another application may use the same kernel."""

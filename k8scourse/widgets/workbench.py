@@ -323,11 +323,5 @@ class Terminal(Workbench):
         super().__init__(cluster)
 
 
-def warm_up() -> None:
-    """Load what a lesson's first commands need, in a kernel that is waiting for its notebook."""
-    cluster = Cluster.from_config({"nodes": 1})
-    cluster.terminal().transcript("kubectl create deployment web --image=nginx\nkubectl get pods")
-
-
 def _version(value: object) -> str:
     return hashlib.sha256(ascii(value).encode()).hexdigest()[:16]

@@ -18,7 +18,7 @@ import nbformat
 import pytest
 from execute_notebooks import serialize_notebook
 from lab_in_browser import axe_findings
-from playwright.sync_api import BrowserContext, Page, expect
+from playwright.sync_api import BrowserContext, Page, Route, expect
 from site_in_browser import Site
 from workbench_in_browser import WorkbenchPage
 
@@ -120,6 +120,36 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
         page.get_by_role("link", name=name).click()
         expect(page.get_by_role("heading", name=heading, level=1)).to_be_visible()
     expect(page).to_have_url(f"{site.url}lab/index.html?path=notebooks/sandbox.ipynb")
+
+
+def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(site: Site, page: Page) -> None:
+    downloads: list[Route] = []
+    page.context.route("**/pyodide.asm.wasm", lambda route: downloads.append(route))
+    page.goto(f"{site.url}lab/index.html?path=notebooks/01-core-concepts/01-first-application.ipynb")
+    loading_screen = page.get_by_label("Loading the lesson")
+    expect(loading_screen).to_be_visible()
+    expect(loading_screen).to_be_hidden()
+    assert page.get_by_role("menubar").count() == 0
+    dock = page.locator(".k8s-dock:visible")
+    expect(dock).to_contain_text("Starting Python")
+    expect(dock.get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
+    page.get_by_role("button", name="Start", exact=True).first.click()
+    page.keyboard.type("kubectl create configmap typed-early\n")
+    page.wait_for_function("() => jupyterapp.serviceManager.kernels.runningCount")
+    assert dock.locator(".xterm").count() == 0
+    for route in downloads:
+        route.continue_()
+    page.context.unroute("**/pyodide.asm.wasm")
+    expect(dock.locator(".xterm-rows")).to_contain_text("configmap/typed-early created")
+
+    find_session = "[...jupyterapp.serviceManager.sessions.running()].find(({ path }) => path.includes('/03-pods'))"
+    spare = page.wait_for_function(find_session, polling=500).json_value()
+    page.get_by_role("button", name="Next:").press("Enter")
+    expect(page.get_by_role("heading", name="Pods and manifests", level=1)).to_be_visible()
+    dock.locator(".xterm-screen").click()
+    page.keyboard.type("kubectl get nodes\n")
+    expect(dock.locator(".xterm-rows")).to_contain_text("Ready")
+    assert page.evaluate(find_session)["kernel"]["id"] == spare["kernel"]["id"]
 
 
 def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restored(

@@ -2,9 +2,11 @@ import { OutputArea, OutputAreaModel } from "@jupyterlab/outputarea";
 import { Signal } from "@lumino/signaling";
 import { Panel, Widget } from "@lumino/widgets";
 import { h } from "./elements.js";
+import { isStaticSite } from "./static-site.js";
 
 /** How long after a key the learner is assumed to be still typing. */
 const TYPING_MS = 1000;
+const FIRST_VISIT = "The first visit downloads it, which can take a minute. You can already read and type.";
 
 let lastId = 0;
 
@@ -22,6 +24,7 @@ export class Dock extends Panel {
   /** The command lines that the learner has entered in the present workbench. */
   typed = new Set();
   #rendermime;
+  #still;
   #output = null;
   #notice = new Widget();
   #offer = new Widget();
@@ -38,8 +41,10 @@ export class Dock extends Panel {
   });
   #lastKeyTime = 0;
 
-  constructor(rendermime, icon) {
+  /** @param {HTMLElement} [still] What to show while Python starts. */
+  constructor(rendermime, icon, still) {
     super();
+    this.#still = still;
     this.#rendermime = rendermime;
     this.id = `k8scourse-dock-${++lastId}`;
     this.title.icon = icon;
@@ -164,7 +169,7 @@ export class Dock extends Panel {
    * @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel
    */
   connect(kernel) {
-    this.showWaiting();
+    this.#showProgress("Starting the cluster…");
     const model = new OutputAreaModel({ trusted: true });
     const output = new OutputArea({ model, rendermime: this.#rendermime });
     this.#output = output;
@@ -177,8 +182,15 @@ export class Dock extends Panel {
     );
   }
 
+  /** Shows that there is no kernel yet. */
   showWaiting() {
-    this.#show(h("span", { class: "k8s-dock-spinner" }), h("p", {}, "Starting the cluster…"));
+    if (isStaticSite()) this.#showProgress("Starting Python in your browser…", FIRST_VISIT);
+    else this.#showProgress("Starting the cluster…");
+  }
+
+  #showProgress(step, note = "") {
+    const status = h("p", { class: "k8s-dock-step" }, h("span", { class: "k8s-dock-spinner" }), step);
+    this.#show(h("div", { class: "k8s-dock-progress" }, this.#still, status, h("p", {}, note)));
   }
 
   /** Empties the dock. The notice above it gives the reason and the remedy. */

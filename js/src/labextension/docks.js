@@ -5,6 +5,7 @@ import { GoalPlacement } from "./goals.js";
 import { remember } from "./memory.js";
 import { Reader } from "./reader.js";
 import { isTaskTarget, taskId } from "./sources.js";
+import { stillFigure } from "./static-site.js";
 
 /** The docks of a lesson: its cluster and one task. The one in front follows what the reader is looking at. */
 export class Docks {
@@ -180,7 +181,7 @@ export class Docks {
 
   #create(kind, icon) {
     const page = this.#page;
-    const dock = new Dock(page.panel.content.rendermime, icon);
+    const dock = new Dock(page.panel.content.rendermime, icon, kind === "cluster" ? stillFigure(page) : undefined);
     if (kind === "cluster") dock.node.dataset.k8sStorageKey = page.path;
     else if (!page.exercise) dock.node.dataset.k8sClosable = "true";
     dock.changed.connect(() => this.#host.showDocks());

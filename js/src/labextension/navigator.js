@@ -47,7 +47,7 @@ export class Navigator {
     this.#notebooks = notebooks;
     this.#course = course;
     this.#layout = layout;
-    this.#spareKernel = new SpareKernel(app.serviceManager.sessions);
+    this.#spareKernel = new SpareKernel(app.serviceManager);
   }
 
   start() {

@@ -3,11 +3,14 @@ import { addCellButtons } from "./cell-buttons.js";
 import { h, redraw } from "./elements.js";
 import { QUIET } from "./kernel.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
-import { cardLine, isOnly, SANDBOX_LINE, sourceOf, taskOf } from "./sources.js";
+import { cardLine, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
 
 /** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
 
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
+
+const taskButton = (target, label) =>
+  h("button", { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-k8s-task": target }, label);
 
 /** Shows a notebook's cells as a lesson: with buttons, cards, predictions and an ending, and without its set-up. */
 export class Presenter {
@@ -50,10 +53,16 @@ export class Presenter {
     const instructions = this.#page.panel.node.querySelectorAll("span[data-k8s-task]");
     for (const instruction of instructions) {
       const { k8sTask, k8sLabel } = /** @type {HTMLElement} */ (instruction).dataset;
-      const attributes = { type: "button", class: "k8s-shell-button k8s-shell-primary", "data-k8s-task": k8sTask };
-      instruction.replaceWith(h("button", attributes, k8sLabel));
+      instruction.replaceWith(taskButton(k8sTask, k8sLabel));
     }
-    if (instructions.length) this.#showTaskStates();
+    // The cards that come with the notebook can be started before there is a kernel.
+    const storedCards = this.#page.panel.node.querySelectorAll(".k8s-task-card:not(:has([data-k8s-task]))");
+    for (const card of storedCards) {
+      const cell = this.#page.cells.find(({ node }) => node.contains(card));
+      const target = cell && taskOf(sourceOf(cell));
+      if (target) card.append(taskButton(target, "Start"));
+    }
+    if (instructions.length || storedCards.length) this.#showTaskStates();
   }
 
   #showTaskStates() {
@@ -135,7 +144,7 @@ export class Presenter {
       if (cell instanceof MarkdownCell && /^\|/m.test(cell.model.sharedModel.source)) cell.renderer.node.tabIndex = 0;
       if (cell instanceof MarkdownCell && this.#course.stepAt(path)) {
         this.#course.glossary?.watch(cell, this.#firstUsesOfTerms);
-        cell.toggleClass("k8s-still-cell", cell.model.sharedModel.source.includes("](../figures/stills/"));
+        cell.toggleClass("k8s-still-cell", Boolean(stillOf(cell)));
       }
       presentPredictions(cell, this.#host.predicted);
     }

@@ -20,7 +20,7 @@ import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
-import { isStaticSite, keepWork, showPathInAddress } from "./static-site.js";
+import { endLoadingScreen, isStaticSite, keepWork, showPathInAddress } from "./static-site.js";
 import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -34,7 +34,7 @@ export const shellPlugin = {
   requires: [INotebookTracker, IRenderMimeRegistry],
   optional: [ILabShell, ICommandPalette, IMainMenu],
   activate(app, notebooks, rendermime, shell, palette, menu) {
-    if (shell) void start(app, notebooks, rendermime, shell, palette, menu);
+    if (shell) void start(app, notebooks, rendermime, shell, palette, menu).finally(endLoadingScreen);
   },
 };
 
@@ -89,6 +89,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   navigator.start();
   if (course.pageAt(linkedPath)) await navigator.openLinked(linkedPath);
   if (course.outline && isStaticSite()) {
+    if (!linkedPath && !notebooks.currentWidget) await navigator.resume();
     showPathInAddress(notebooks, app.commands);
     keepWork(course, downloadAction(app.commands));
   }

@@ -5,6 +5,7 @@ const NAMES_PACKAGE = /^\s*(%(re)?load_ext|import|from) k8scourse\b/m;
 const LESSON_MAGIC = /^%(lesson|task|review|exercise|handout)\b/m;
 /** In a notebook without `%lesson`, each lesson begins by importing what creates its cluster. */
 const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
+const STILL = /^!\[(?<caption>.*)\]\((?<path>\.\.\/figures\/stills\/[\w-]+\.png)\)/;
 const ONLY_WATCHES = /^(#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$)/;
 
 export const SANDBOX_LINE = "%workbench sandbox";
@@ -42,6 +43,9 @@ export const isIndependent = (source) => /^%task |^%%answer\b/m.test(source) || 
 /** Returns the rest of the first line of a cell that uses the line magic `name`, or undefined. */
 export const magicLine = (source, name) =>
   source.startsWith("%%") ? undefined : new RegExp(`^%${name} +(.+)$`, "m").exec(source)?.[1].trim();
+
+/** Returns the caption and the relative path of the still that a Markdown cell shows, or undefined. */
+export const stillOf = (cell) => STILL.exec(cell.model.sharedModel.source)?.groups;
 
 /** Returns the file that a `%%manifest` cell writes, or undefined. */
 export const manifestPath = (source) => /^%%manifest +(\S+)/.exec(source)?.[1];

@@ -1,21 +1,23 @@
 import { PathExt } from "@jupyterlab/coreutils";
-import { LOAD_COURSE } from "./kernel.js";
+import { LOAD_COURSE, runMagic, runSilently } from "./kernel.js";
+import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
 /** Marks the session, so that it is recognized after a reload and in other browser tabs. */
 const NAME = "Next lesson";
-/** The lesson that was just opened gets the processor first. */
-const DELAY_MS = 8000;
-/** Most of a lesson's start is spent on imports. */
-const WARM_UP = `${LOAD_COURSE}\n__import__("k8scourse.widgets.workbench").widgets.workbench.warm_up()`;
+/** After its kernel has started, the lesson that was just opened gets the processor first. */
+const DELAY_MS = 6000;
+const MIN_MEMORY_GB = 4;
 
 /** Starts the kernel of the next lesson while the learner reads. JupyterLab finds it by the notebook's path. */
 export class SpareKernel {
   #sessions;
-  #timer = 0;
+  #contents;
+  #lastRequest = 0;
 
-  /** @param {import("@jupyterlab/services").Session.IManager} sessions */
-  constructor(sessions) {
+  /** @param {import("@jupyterlab/services").ServiceManager.IManager} services */
+  constructor({ sessions, contents }) {
+    this.#contents = contents;
     this.#sessions = sessions;
   }
 
@@ -24,16 +26,19 @@ export class SpareKernel {
    * @param {import("@jupyterlab/notebook").NotebookPanel} panel the lesson that is being read
    */
   prepareAfter(panel, path) {
-    clearTimeout(this.#timer);
-    // On the static site, a second Python would double the memory of the page.
-    if (isStaticSite()) return;
-    const prepare = () =>
-      this.#prepare(panel, path).catch((error) => console.warn("k8scourse: no spare kernel", error));
-    this.#timer = setTimeout(prepare, DELAY_MS);
+    // On the static site, the second Python is in the page's own memory.
+    if (isStaticSite() && Reflect.get(navigator, "deviceMemory") < MIN_MEMORY_GB) return;
+    this.#prepare(panel, path).catch((error) => console.warn("k8scourse: no spare kernel", error));
   }
 
-  async #prepare({ sessionContext: { session } }, path) {
-    if (!session?.kernel) return;
+  async #prepare({ sessionContext }, path) {
+    const request = ++this.#lastRequest;
+    await sessionContext.ready;
+    await sessionContext.session?.kernel?.info;
+    await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
+    await sessionContext.session?.kernel?.requestKernelInfo(); // On a slow computer, the lesson is still starting.
+    const { session } = sessionContext;
+    if (request !== this.#lastRequest || !session?.kernel) return;
     if (session.name === NAME) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
     const running = [...this.#sessions.running()];
@@ -43,13 +48,22 @@ export class SpareKernel {
       }
     }
     if (!path || running.some((other) => other.path === path)) return;
+    const line = await this.#lessonLine(path);
     const model = { path, name: NAME, type: "notebook", kernel: { name: session.kernel.name } };
     // Only one connection to a kernel handles widgets, and that must be the notebook's.
     const spare = await this.#sessions.startNew(model, { kernelConnectionOptions: { handleComms: false } });
     try {
-      await spare.kernel.requestExecute({ code: WARM_UP, silent: true, stop_on_error: false }).done;
+      runSilently(spare.kernel, LOAD_COURSE);
+      await runMagic(spare.kernel, "warm_up", line).done;
     } finally {
       spare.dispose();
     }
+  }
+
+  /** Returns the arguments of a notebook's `%lesson`, or "". */
+  async #lessonLine(path) {
+    const { content } = await this.#contents.get(path, { content: true });
+    const cells = content.cells.filter((cell) => cell.cell_type === "code");
+    return cells.map(({ source }) => magicLine([source].flat().join(""), "lesson")).find(Boolean) ?? "";
   }
 }

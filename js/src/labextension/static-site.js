@@ -1,11 +1,33 @@
 // What only the static site needs, because its pages share one address and its files are in the browser's storage.
 import { Notification } from "@jupyterlab/apputils";
-import { PageConfig } from "@jupyterlab/coreutils";
+import { PageConfig, URLExt } from "@jupyterlab/coreutils";
+import { h } from "./elements.js";
 import { recall, remember } from "./memory.js";
+import { stillOf } from "./sources.js";
 
 const WARNED = "warned about storage";
 
 export const isStaticSite = () => !PageConfig.getOption("serverRoot");
+
+/** Removes the screen that lite/loading.html has put over JupyterLab. */
+export const endLoadingScreen = () => document.getElementById("k8scourse-loading")?.remove();
+
+/**
+ * Returns the lesson's first still as a figure for the wait until Python has started, or undefined.
+ * @param {import("./page.js").Page} page
+ */
+export function stillFigure(page) {
+  const still = isStaticSite() && page.cells.map(stillOf).find(Boolean);
+  if (!still) return undefined;
+  const { href } = new URL(still.path, URLExt.join(PageConfig.getBaseUrl(), "files", page.path));
+  const image = h("img", { src: href, alt: still.caption, loading: "lazy" });
+  return h(
+    "figure",
+    {},
+    image,
+    h("figcaption", {}, "A picture from later in this lesson. Your own cluster appears here."),
+  );
+}
 
 /**
  * Keeps the open notebook in the page's address, so that a reload, a bookmark or a copied link leads to it.

@@ -38,6 +38,7 @@ class ClusterMagics(Magics):
         """Whether they show only symptoms, because the lesson is about finding a fault."""
         self.editor_handlers: dict[str, Callable[[Cluster, Mapping[str, Any]], dict[str, Any]]] = {}
         """The handlers for further kinds of request from the editors of cells."""
+        self._prepared_line: str | None = None
 
     @no_var_expand
     @line_magic
@@ -50,6 +51,10 @@ class ClusterMagics(Magics):
         shop of that `Incident`. Without a configuration, a lesson of the course opens as its file in
         `exercises/CHAPTER/lessons` says.
         """
+        is_prepared = line.strip() == self._prepared_line
+        self._prepared_line = None
+        if is_prepared:
+            return
         folder, _, configuration = line.strip().partition(" ")
         try:
             documents = read_documents(configuration.strip() or "{}", "%lesson")
@@ -62,6 +67,11 @@ class ClusterMagics(Magics):
             self._ipython.user_ns["cluster"] = lesson_cluster(folder, start)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
+
+    def prepare_lesson(self, line: str) -> None:
+        """Do the work of the next `%lesson` with this *line* in advance."""
+        self.lesson(line)
+        self._prepared_line = line.strip()
 
     @no_var_expand
     @cell_magic

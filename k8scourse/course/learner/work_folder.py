@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,6 +25,8 @@ PREFERENCES_FILE = "preferences.json"
 _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
 VERSION_KEY = "k8scourse_version"
 """The notebook metadata that identifies the cells with which a learner's copy began."""
+
+_TASK_CELL = re.compile(r"%task .+\n?")
 
 _GENERATED_FOLDERS = frozenset({".ipynb_checkpoints", "my-work"})
 """What running the notebooks in the source tree leaves there."""
@@ -151,7 +154,10 @@ def keep_edited_copy(path: Path) -> str:
 
 
 def clear_outputs(notebook: dict[str, Any]) -> dict[str, Any]:
-    """Return *notebook* without outputs, which would reveal answers and show widgets that have no kernel."""
+    """Return *notebook* without outputs, which would reveal answers and show widgets that have no kernel.
+
+    The cards of `%task` cells stay, so that they can be read before the kernel has started.
+    """
     metadata = {name: value for name, value in notebook.get("metadata", {}).items() if name != "widgets"}
     return {**notebook, "metadata": metadata, "cells": [_clear_cell(cell) for cell in notebook.get("cells", [])]}
 
@@ -160,7 +166,8 @@ def _clear_cell(cell: dict[str, Any]) -> dict[str, Any]:
     if cell.get("cell_type") != "code":
         return cell
     metadata = {name: value for name, value in cell.get("metadata", {}).items() if name != "execution"}
-    return {**cell, "metadata": metadata, "outputs": [], "execution_count": None}
+    is_card = _TASK_CELL.fullmatch("".join(cell["source"]))
+    return {**cell, "metadata": metadata, "outputs": cell["outputs"] if is_card else [], "execution_count": None}
 
 
 def plain_notebook(notebook: Mapping[str, Any]) -> dict[str, Any]:

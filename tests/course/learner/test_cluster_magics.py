@@ -56,6 +56,14 @@ def test_a_lesson_has_a_cluster_and_needs_no_imports() -> None:
     assert errors(LESSON, "assert len(cluster.list('nodes')) == 2", *uses) == []
 
 
+@pytest.mark.slow
+def test_only_the_first_start_of_the_same_lesson_takes_the_cluster_that_was_prepared() -> None:
+    prepare = "%reload_ext k8scourse\n%warm_up demo/pods {nodes: 2}\nprepared = cluster"
+    start = "%lesson demo/pods {nodes: 2}"
+    assert errors(prepare, start, "assert cluster is prepared", start, "assert cluster is not prepared") == []
+    assert errors(prepare, "%lesson demo/pods {nodes: 3}", "assert len(cluster.list('nodes')) == 3") == []
+
+
 def test_lessons_in_a_chapter_folder_keep_their_files_next_to_it(monkeypatch: pytest.MonkeyPatch) -> None:
     Path("notebooks/01-demo").mkdir(parents=True)
     monkeypatch.chdir("notebooks/01-demo")

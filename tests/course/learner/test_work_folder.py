@@ -115,6 +115,12 @@ def test_a_learners_notebook_comes_without_outputs_and_the_courses_own_keeps_the
     assert json.loads(read(course, "a")) == PLAYED
 
 
+def test_only_the_card_of_a_task_keeps_its_output() -> None:
+    played = PLAYED["cells"][1]
+    cells = [{**played, "source": source} for source in (["%task a/b"], ["%task a/b\n", "1 + 1"], ["%review"])]
+    assert [cell["outputs"] for cell in clear_outputs({"cells": cells})["cells"]] == [played["outputs"], [], []]
+
+
 def test_a_notebook_whose_outputs_alone_differ_is_no_other_version(tmp_path: Path) -> None:
     course, work = write(tmp_path / "course", a=json.dumps(PLAYED)), tmp_path / "work"
     copy_course(course, work)
