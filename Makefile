@@ -10,9 +10,9 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
-BENCHMARKS := lessons attempts diagnosis startup nbgrader simulator picture finale ship_it images grading reconciliation spreading editor autoscaling
+BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale ship_it images grading reconciliation spreading editor autoscaling
 
-.PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check first-task binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -28,6 +28,7 @@ help:
 	@echo "make lite        build the static site, with the documentation, in dist/lite"
 	@echo "make site-test   solve a task on the static site, as the Pages workflow does before it publishes"
 	@echo "make lite-check  run every chapter on the static site"
+	@echo "make first-task  solve the first task in Firefox (LEARNER_PYTHON chooses the Python that runs the course)"
 	@echo "make binder-check  build Binder's environment from the last commit, and solve tasks in it"
 	@echo "make docs        build the documentation in dist/docs"
 	@echo "make fuzz        run the long property tests"
@@ -100,6 +101,11 @@ site-test: dev
 lite-check: dev
 	@$(BIN)/python tools/find_browser.py >/dev/null
 	@K8SCOURSE_CHAPTERS=all $(BIN)/python -m pytest tests/browser/test_site.py tests/browser/test_chapters.py $(PYTEST)
+
+first-task: dev
+	@$(PYTHON) start.py --venv build/learner --remove
+	@$(or $(LEARNER_PYTHON),$(PYTHON)) start.py --venv build/learner --install notebook,grading
+	@K8SCOURSE_LEARNER_VENV="$(CURDIR)/build/learner" $(BIN)/python -m pytest tests/browser/test_firefox.py $(PYTEST)
 
 binder-check: dev
 	@tools/replay_binder.sh build/binder

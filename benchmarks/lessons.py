@@ -48,14 +48,6 @@ _OPEN = """async (path) => {
     await opened.context.ready;
     return (performance.now() - start) / 1000;
 }"""
-_NEXT = """async (button, path) => {
-    const start = performance.now();
-    button.click();
-    const find = () => [...jupyterapp.shell.widgets('main')].find(({ context }) => context?.path === path);
-    while (!(window.opened = find())) await new Promise((resolve) => setTimeout(resolve, 5));
-    await opened.context.ready;
-    return (performance.now() - start) / 1000;
-}"""
 _RUN = """async ([command, output]) => {
     const start = performance.now();
     await opened.sessionContext.ready;
@@ -83,10 +75,22 @@ def waiting_time(page: Page, notebook: tuple[str, str, str], *, reads_first: boo
     return opening + page.evaluate(_RUN, [command, output])
 
 
+def save_reference(page: Page) -> None:
+    page.evaluate(_SAVE, [REFERENCE[0], notebook_of([REFERENCE[1]])])
+
+
+def built_site(folder: Path) -> Path:
+    """Return the site that K8SCOURSE_SITE names, or build one in *folder*."""
+    site = Path(os.environ.get("K8SCOURSE_SITE") or folder / "lite")
+    if not site.is_dir():
+        build(site)
+    return site
+
+
 def compare_waiting(page: Page, place: str) -> list[Measurement]:
     """Open the lesson and the reference in turn, after one visit to each that fills the caches."""
     page.wait_for_selector(".jp-Notebook .jp-Cell:visible")
-    page.evaluate(_SAVE, [REFERENCE[0], notebook_of([REFERENCE[1]])])
+    save_reference(page)
     results: list[Measurement] = []
     for reads_first, name, goal, limit in (
         (True, "after reading", 1.5, 1.5),
@@ -96,22 +100,6 @@ def compare_waiting(page: Page, place: str) -> list[Measurement]:
         lesson, reference = median(times[2::2]), median(times[3::2])
         results.append(Measurement(f"first output {place}, {name}", lesson, goal, "1 + 1", reference, limit=limit))
     return results
-
-
-def compare_next(page: Page) -> Measurement:
-    """Select Next after reading the page before the lesson, and run the lesson's first command at once."""
-    lesson_times = []
-    reference_times = []
-    for _ in range(REPEATS):
-        page.evaluate(_OPEN, PAGE_BEFORE)
-        time.sleep(READING_SECONDS)
-        page.evaluate("() => opened.content.scrollToItem(1e6)")
-        opening = page.get_by_role("button", name="Next:").evaluate(_NEXT, LESSON[0])
-        lesson_times.append(opening + page.evaluate(_RUN, LESSON[1:]))
-        reference_times.append(waiting_time(page, REFERENCE, reads_first=False))
-    return Measurement(
-        "from Next to the first output", median(lesson_times), 1.5, "1 + 1", median(reference_times), limit=1.5
-    )
 
 
 def memory_growth(page: Page) -> tuple[float, float]:
@@ -140,7 +128,7 @@ def measure_lab(page: Page, folder: Path) -> list[Measurement]:
     """Measure the waiting times and the memory in JupyterLab."""
     with running_course(folder) as lab:
         page.goto(f"{lab.url}/?token={TOKEN}")
-        waiting = [*compare_waiting(page, "in JupyterLab"), compare_next(page)]
+        waiting = compare_waiting(page, "in JupyterLab")
         first, last = memory_growth(page)
     name = f"memory after {VISITED_LESSONS} lessons"
     return [*waiting, Measurement(name, last, 1.5, "after one", first, limit=1.5, unit="MB")]
@@ -148,10 +136,7 @@ def measure_lab(page: Page, folder: Path) -> list[Measurement]:
 
 def measure_site(page: Page, folder: Path) -> list[Measurement]:
     """Measure the waiting times on the static site."""
-    built = Path(os.environ.get("K8SCOURSE_SITE") or folder / "lite")
-    if not built.is_dir():
-        build(built)
-    with served_site(built) as site:
+    with served_site(built_site(folder)) as site:
         site.open_notebook(page, PAGE_BEFORE)
         return compare_waiting(page, "on the static site")
 

@@ -134,6 +134,17 @@ def running_as_installed(folder: Path) -> Iterator[Lab]:
         yield lab
 
 
+@contextmanager
+def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
+    """Do the same as `running_course` with the course that is installed for *python*, which may be another version."""
+    (folder / "work").mkdir(parents=True)
+    code = "import pathlib, sys, k8scourse.course.learner.lab as lab; lab.open_lab(pathlib.Path.cwd(), sys.argv[1:])"
+    environment = _environment(folder)
+    del environment["PYTHONPATH"], environment["JUPYTER_PATH"]
+    with _serving(folder, [str(python), "-c", code], environment) as lab:
+        yield lab
+
+
 def _binder_command(binder: str) -> list[str]:
     start_page = "--LabApp.default_url=/lab/tree/notebooks/00-start.ipynb"
     return [f"{binder}/environment/bin/jupyter-lab", "--allow-root", start_page]

@@ -53,6 +53,8 @@ class Site:
 
     url: str
     external_requests: list[str] = field(default_factory=list)
+    requested: set[Path] = field(default_factory=set)
+    """The paths on disk for which the server has been asked."""
 
     def watch(self, page: Page) -> None:
         """Record external requests made by *page*, its frames and its workers."""
@@ -97,11 +99,17 @@ class Site:
 
 
 class _QuietHandler(http.server.SimpleHTTPRequestHandler):
+    def __init__(self, *arguments: Any, directory: str, requested: set[Path]) -> None:
+        self._requested = requested
+        super().__init__(*arguments, directory=directory)
+
     def log_message(self, format: str, *args: Any) -> None:
         """Suppress request logging."""
 
     def translate_path(self, path: str) -> str:
-        return super().translate_path(path.removeprefix(f"/{BASE_PATH}"))
+        file = super().translate_path(path.removeprefix(f"/{BASE_PATH}"))
+        self._requested.add(Path(file))
+        return file
 
 
 class _Server(http.server.ThreadingHTTPServer):
@@ -112,12 +120,13 @@ class _Server(http.server.ThreadingHTTPServer):
 @contextmanager
 def served_site(folder: Path) -> Iterator[Site]:
     """Serve *folder* on a free loopback port with `http.server`."""
-    handler = functools.partial(_QuietHandler, directory=str(folder))
+    requested: set[Path] = set()
+    handler = functools.partial(_QuietHandler, directory=str(folder), requested=requested)
     with _Server(("127.0.0.1", 0), handler) as server:
         thread = threading.Thread(target=server.serve_forever, daemon=True)
         thread.start()
         try:
-            yield Site(f"http://127.0.0.1:{server.server_port}/{BASE_PATH}/")
+            yield Site(f"http://127.0.0.1:{server.server_port}/{BASE_PATH}/", requested=requested)
         finally:
             server.shutdown()
             thread.join()

@@ -22,3 +22,20 @@ jobs:
           python-version: "3.13"
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run ${{ matrix.target }}
+
+  firefox-and-newest-python:
+    runs-on: ubuntu-latest # It comes with Firefox.
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        id: newest
+        with:
+          python-version: "3.x"
+          check-latest: true
+          update-environment: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.13"
+      - run: bash .ci/run first-task
+        env:
+          LEARNER_PYTHON: ${{ steps.newest.outputs.python-path }}

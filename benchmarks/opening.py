@@ -1,0 +1,168 @@
+"""The way to a usable terminal, in seconds and in bytes: python -m benchmarks.opening
+
+The argument `lab`, `site` or `download` selects one part. K8SCOURSE_SITE names a site that is already built, and
+K8SCOURSE_BASELINE a copy of the reference commit in which an earlier run has installed the course.
+"""
+
+from __future__ import annotations
+
+import gzip
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from statistics import median
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tools"))
+
+from lab_in_browser import TOKEN, running_browser, running_checkout
+from playwright.sync_api import BrowserContext, Page
+from site_in_browser import served_site
+
+from benchmarks.baseline import baseline_checkout
+from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
+from benchmarks.measure import Measurement, report
+
+COMMIT = "888409ff"
+"""The last commit whose lessons opened on an empty cluster."""
+CHAPTERS = (1, 4, 5, 6, 8)
+"""The first lesson of each is opened, then its first task, and then the next lesson."""
+STEPS = ("a lesson", "a task", "Next")
+
+_FIRST_LESSON = """async (chapter) => {
+    const { content } = await jupyterapp.serviceManager.contents.get('course.json', { type: 'file', format: 'text' });
+    const outline = typeof content === 'string' ? JSON.parse(content) : content;
+    return outline.chapters[chapter - 1].pages[1].path;
+}"""
+_CLOSE = """async () => {
+    for (const widget of [...jupyterapp.shell.widgets('main')].filter(({ context }) => context)) {
+        await widget.context.save();
+        widget.dispose();
+    }
+    await jupyterapp.serviceManager.sessions.shutdownAll().catch(() => {});
+}"""
+_UNTIL_TERMINAL = """async (target) => {
+    const prompts = () => [...document.querySelectorAll('.k8s-dock .xterm-rows')]
+        .filter((rows) => rows.textContent.includes('$'));
+    const earlier = prompts();
+    const start = performance.now();
+    if (target.endsWith('.ipynb')) void jupyterapp.commands.execute('docmanager:open', { path: target });
+    else [...document.querySelectorAll('.k8s-lesson button')]
+        .find((button) => button.textContent.startsWith(target)).click();
+    while (prompts().every((rows) => earlier.includes(rows))) await new Promise((resolve) => setTimeout(resolve, 20));
+    return (performance.now() - start) / 1000;
+}"""
+_SPARE = """() => [...jupyterapp.serviceManager.sessions.running()].find(({ name }) => name === 'Next lesson')"""
+_AWAIT_KERNEL = """async (model) => {
+    const kernel = jupyterapp.serviceManager.kernels.connectTo({ model, handleComms: false });
+    for (const _ of [1, 2]) await kernel.requestExecute({ code: '', silent: true }).done;
+    kernel.dispose();
+}"""
+
+
+def walk(page: Page, chapter: int) -> list[float]:
+    """Return the seconds until the terminal's prompt for each of the STEPS, with time to read between them."""
+    page.bring_to_front()
+    lesson = page.evaluate(_UNTIL_TERMINAL, page.evaluate(_FIRST_LESSON, chapter))
+    spare = page.wait_for_function(_SPARE, polling=500).json_value()
+    page.evaluate(_AWAIT_KERNEL, spare["kernel"])  # The first request may overtake its warm-up.
+    task = page.evaluate(_UNTIL_TERMINAL, "Start")
+    time.sleep(3)
+    following = page.evaluate(_UNTIL_TERMINAL, "Next:")
+    page.evaluate(_CLOSE)
+    return [lesson, task, following]
+
+
+def open_start_page(browser: BrowserContext, url: str) -> Page:
+    """Open the first task in a new page, which fills the caches, and close its notebook."""
+    page = browser.new_page()
+    page.goto(url)
+    start_first_task(page)
+    page.evaluate(_CLOSE)
+    return page
+
+
+def start_first_task(page: Page) -> None:
+    page.locator("button[data-k8s-task]").first.click()
+    page.locator(".k8s-dock .xterm-rows", has_text="$").wait_for()
+
+
+@contextmanager
+def installed_baseline() -> Iterator[Path]:
+    """Provide a copy of COMMIT with its own environment."""
+    with ExitStack() as stack:
+        root = Path(os.environ.get("K8SCOURSE_BASELINE") or stack.enter_context(baseline_checkout(COMMIT)))
+        subprocess.run([sys.executable, "start.py", "--install", "grading,lite"], cwd=root, check=True)
+        yield root
+
+
+def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
+    """Take each chapter's steps in both versions in turn."""
+    with (
+        installed_baseline() as root,
+        running_checkout(folder / "present", Path(sys.executable)) as present,
+        running_checkout(folder / "baseline", root / ".venv/bin/python") as baseline,
+    ):
+        pages = [open_start_page(browser, f"{lab.url}/?token={TOKEN}") for lab in (present, baseline)]
+        walks = [walk(page, chapter) for chapter in CHAPTERS for page in pages]
+        for page in pages:
+            page.close()
+    results = []
+    for index, (step, goal) in enumerate(zip(STEPS, (1.2, 1.2, 1), strict=True)):
+        times = [one[index] for one in walks]
+        name = f"from {step} to the terminal in JupyterLab"
+        results.append(Measurement(name, median(times[::2]), goal, COMMIT, median(times[1::2])))
+    return results
+
+
+def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
+    """Compare Next on the static site with the start of a notebook that does not use the course."""
+    next_times = []
+    bare_times = []
+    with (
+        served_site(built_site(folder)) as site,
+        open_start_page(browser, f"{site.url}lab/index.html?path=notebooks/00-start.ipynb") as page,
+    ):
+        save_reference(page)
+        for chapter in CHAPTERS[:3]:
+            next_times.append(walk(page, chapter)[-1])
+            bare_times.append(waiting_time(page, REFERENCE, reads_first=False))
+            page.evaluate(_CLOSE)
+    name = "from Next to the terminal on the static site"
+    return [Measurement(name, median(next_times), 0.5, "1 + 1", median(bare_times), limit=1)]
+
+
+def downloaded_kilobytes(browser: BrowserContext, folder: Path) -> float:
+    """Return the size of the files from the landing page to the first task's terminal, each once and with gzip."""
+    with served_site(folder) as site, browser.new_page() as page:
+        page.goto(site.url)
+        page.get_by_role("link", name="Start the first task").click()
+        start_first_task(page)
+    return sum(len(gzip.compress(file.read_bytes(), 6)) for file in site.requested if file.is_file()) / 1000
+
+
+def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]:
+    with installed_baseline() as root:
+        if not (root / "dist/lite").is_dir():
+            code = "import build_site; build_site.build(build_site.ROOT / 'dist/lite')"
+            subprocess.run([root / ".venv/bin/python", "-c", code], cwd=root / "tools", check=True)
+        before = downloaded_kilobytes(browser, root / "dist/lite")
+    now = downloaded_kilobytes(browser, built_site(folder))
+    return [Measurement("download for the first task", now, 0.8, COMMIT, before, limit=0.85, unit="kB")]
+
+
+def main() -> int:
+    parts = {"lab": measure_lab, "site": measure_site, "download": measure_download}
+    status = 0
+    with tempfile.TemporaryDirectory() as name, running_browser(Path(name)) as browser:
+        for part in sys.argv[1:] or parts:
+            status |= report(parts[part](browser, Path(name)))
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
