@@ -53,8 +53,15 @@ class ClusterMagics(Magics):
         """
         is_prepared = line.strip() == self._prepared_line
         self._prepared_line = None
-        if is_prepared:
-            return
+        if not is_prepared:
+            self._start_lesson(line)
+
+    def prepare_lesson(self, line: str) -> None:
+        """Do the work of the next `%lesson` with this *line* in advance."""
+        self._start_lesson(line)
+        self._prepared_line = line.strip()
+
+    def _start_lesson(self, line: str) -> None:
         folder, _, configuration = line.strip().partition(" ")
         try:
             documents = read_documents(configuration.strip() or "{}", "%lesson")
@@ -67,11 +74,6 @@ class ClusterMagics(Magics):
             self._ipython.user_ns["cluster"] = lesson_cluster(folder, start)
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
-
-    def prepare_lesson(self, line: str) -> None:
-        """Do the work of the next `%lesson` with this *line* in advance."""
-        self.lesson(line)
-        self._prepared_line = line.strip()
 
     @no_var_expand
     @cell_magic
