@@ -45,7 +45,8 @@ def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         raise UndefinedNameError(str(error)) from error
     if found == argument["service"]:
         return None
-    return UnmetExpectation(f"sent to {found}" if found else "no rule and no default backend: 404")
+    request = f"a request for {argument['url']}"
+    return UnmetExpectation(f"{request} is sent to {found}" if found else f"{request} matches no rule, and gets 404")
 
 
 @expectation("dns")

@@ -69,7 +69,7 @@ def test_what_holds(expectation: str) -> None:
     ("expectation", "found"),
     [
         ("route: {url: 'http://a.io/x', service: null}", "sent to web"),
-        ("route: {url: 'http://a.io/', service: web}", "no rule and no default backend: 404"),
+        ("route: {url: 'http://a.io/', service: web}", "a request for http://a.io/ matches no rule, and gets 404"),
         (
             "route: {url: 'ftp://a.io/', service: web}",
             "'ftp://a.io/' is not a valid URL; expected SCHEME://HOST[:PORT][/PATH] with one of the schemes "
