@@ -68,7 +68,7 @@ def test_what_holds(expectation: str) -> None:
 @pytest.mark.parametrize(
     ("expectation", "found"),
     [
-        ("route: {url: 'http://a.io/x', service: null}", "sent to web"),
+        ("route: {url: 'http://a.io/x', service: null}", "a request for http://a.io/x is sent to web"),
         ("route: {url: 'http://a.io/', service: web}", "a request for http://a.io/ matches no rule, and gets 404"),
         (
             "route: {url: 'ftp://a.io/', service: web}",

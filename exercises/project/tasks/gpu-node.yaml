@@ -9,6 +9,7 @@ goals:
   - kubectl: delete pods -n shop -l app=worker
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
   - run: 1m
+  - show: All nodes except **gpu-1** are closed to new Pods. `worker` is replaced, and a customer orders a print.
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -u staff:sesame http://web.shop/staff", may_fail: true}}
   expect: [{output: {contains: 1 printed}}]
   hints: ["The Pod template needs a toleration for the node's taint."]
@@ -19,6 +20,7 @@ goals:
   - kubectl: delete pods -n shop -l app=worker
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
   - run: 1m
+  - show: "**gpu-1** is closed to new Pods, and `worker` is replaced. It should wait."
   expect:
   - count: {kind: Pod, namespace: shop, selector: app=worker, where: {status.phase: Running}, equals: 0}
   hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with the node's label."]

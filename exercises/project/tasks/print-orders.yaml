@@ -1,7 +1,7 @@
 title: Take print orders
 minutes: 15
 task: |
-  `web` puts each order into a list in the database Redis, whose Deployment is given, but has no Service yet. With `args: [worker]`, the shop's image takes orders from that list and prints them. Both connect to `redis:6379`, with the password in `REDIS_PASSWORD`. To order a print, run:
+  `web` puts each order into a list in the database Redis, whose Deployment is given, but has no Service yet. With `args: [worker]`, the shop's image takes orders from that list and prints them. Both connect to `redis:6379`, with the password in `REDIS_PASSWORD`, which `shop/redis.yaml` takes from a Secret. To order a print, run:
 
   `kubectl exec -n default visitor -- curl -s -d picture=alps http://web.shop/orders`
 files:

@@ -10,6 +10,7 @@ goals:
   - patch: {kind: ConfigMap, namespace: shop, name: settings, patch: {data: {title: Another title}}}
   - kubectl: delete pods -n shop -l app=web
   - run: 45s
+  - show: The ConfigMap gets **another title**, and the Pods of `web` are replaced.
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
   expect: [{output: {contains: Another title}}]
   hints: ["Write the ConfigMap in `shop/settings.yaml`. In `shop/web.yaml`, use `valueFrom` with `configMapKeyRef`."]

@@ -12,7 +12,7 @@ changes:
   web.yaml: {"cpu: 100m": "cpu: 300m"}
 files:
   redis.yaml: {}
-opening: [kubectl get pods -o wide]
+opening: [kubectl get nodes]
 rules:
   allow: [{kind: Node, name: $(node), fields: [spec.taints, metadata.labels]}, {kind: Deployment, name: redis}, {kind: Pod}]
 goals:

@@ -50,6 +50,7 @@ goals:
   feedback: "`operator: Exists` matches every value, and without a key it matches every taint. Name each key and its value."
   do:
   - shell: kubectl taint nodes gpu-2 team=search:NoSchedule; kubectl delete pods -l app=worker; sleep 40
+  - show: The node is **reserved for another team**, and the Pod of `worker` is replaced. It should stay away.
   - check: &stays-off [{count: {kind: Pod, selector: app=worker, where: {status.phase: Running}, equals: 0}}]
   - shell: kubectl taint nodes gpu-2 --overwrite team- $(fault.key)=search:NoSchedule; kubectl delete pods -l app=worker; sleep 40
   expect: *stays-off

@@ -10,7 +10,7 @@ changes:
   web.yaml: {"replicas: 2": "replicas: 1"}
 files:
   web.yaml: {}
-opening: [kubectl get pods -o wide]
+opening: [kubectl get pods]
 rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template.spec.tolerations]}, {kind: Pod}]
 goals:

@@ -149,9 +149,12 @@ class Goal:
     @property
     def tested_event(self) -> str:
         """The caption of what the test has done last, or "" if it only looks or can fail before that."""
-        captions = [action.value["show"] for action in self.do if "show" in action.value]
-        can_fail_earlier = any("check" in action.value for action in self.do)
-        return captions[-1] if captions and not (self.only_looks or can_fail_earlier) else ""
+        caption, has_checked = "", False
+        for action in () if self.only_looks else self.do:
+            has_checked |= "check" in action.value
+            if "show" in action.value:
+                caption = "" if has_checked else action.value["show"]
+        return caption
 
 
 @dataclass(frozen=True, slots=True)
