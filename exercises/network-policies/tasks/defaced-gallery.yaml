@@ -25,7 +25,7 @@ variables:
     why: The peer has an empty selector, which matches every Pod in the namespace.
 task: >-
   The namespace has a default-deny policy, and yet the attacker in `blog` has just replaced one of your pictures. A colleague has added a second
-  deny policy, which changed nothing. Find the open door, and close it with `kubectl edit` or `kubectl delete`.
+  deny policy, which changed nothing. Find the policy that leaves a door open, and close it. `kubectl edit` opens a policy.
 stage: gallery-and-blog
 cluster: {nodes: 2}
 panels: [Cluster]
@@ -62,6 +62,8 @@ changes:
       ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 8080}]}]
 setup:
 - shell: $(fault.plant)
+# This annotation would show the policy as it was before the fault.
+- kubectl: annotate networkpolicies --all kubectl.kubernetes.io/last-applied-configuration-
 - shell: |
     kubectl exec blog -- curl -sS -X PUT http://albums/pictures/alps.svg -d '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30">
     <path d="M0 0h40v30H0z" fill="#b00"/><path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>'
@@ -95,7 +97,8 @@ goals:
   expect: [{gallery: 6}]
   hints: [Narrow the policy that allows too much. The shop still needs its two connections.]
 takeaway: >-
-  The attacker is locked out, and the visitors are not. Policies only add permissions, so no number of deny policies could have helped.
+  The attacker is locked out, and the visitors are not. Policies only add permissions, so no number of deny policies could have helped. To
+  restore the picture, run `kubectl exec deployment/web -- wget -qO- --post-data=all http://albums/samples`.
 solution: $(fault.fix)
 walkthrough:
 - symptom: The attacker can connect.
