@@ -103,9 +103,12 @@ def advice(case: Case, correction: Correction) -> Diagnosis | None:
     if guesses[0].restores_object and not correction.trial.undone:
         return located  # The learner does not know the manifest with which the trial has created it again.
     is_partial = len(guesses) + len(followers) < len(correction.guesses)
-    named = [guess for guess in guesses if not (is_partial and _needs_the_rest(case, guess))]
+    is_joint = is_partial or len(guesses) > 1
+    doubtful = {guess.changes[0].target for guess in guesses if is_joint and _needs_the_rest(case, guess, is_partial)}
+    named = [guess for guess in guesses if guess.changes[0].target not in doubtful]
     if not (named or correction.trial.undone):
-        return None
+        return None if is_partial else located
+    is_partial |= len(named) < len(guesses) and bool(named)
     edits = ", and ".join(dict.fromkeys(filter(None, (edit_clause(case, guess) for guess in named))))
     remedy = _with_way(case, correction.trial, edits, located, guesses[0])
     remedy += "".join(f" After that, run {code(guess.changes[0].new)}." for guess in followers)
@@ -114,12 +117,24 @@ def advice(case: Case, correction: Correction) -> Diagnosis | None:
     return replace(located, remedy=remedy, way=correction.trial.way)
 
 
-def _needs_the_rest(case: Case, guess: Guess) -> bool:
-    """Return whether only the other edits show a command's word to be wrong, so that changing it alone is no advice."""
+def _needs_the_rest(case: Case, guess: Guess, is_partial: bool) -> bool:
+    """Return whether only the other edits show something to be wrong, so that changing it alone is no advice.
+
+    The edits together may just replace the learner's design with that of the solution.
+    """
     change = guess.changes[0]
-    if change.target.kind != "command" or not change.path or guess.rank is Rank.NEAR_MISS:
+    if not change.path:
         return False
-    return change.new is MISSING or flag_and_value(change.new)[1] not in case.stated_words
+    if change.target.kind not in ("command", "lines"):
+        # What gives way to a step that is not named must not be taken away before it.
+        return is_partial and change.new is MISSING and (len(guess.changes) == 1 or isinstance(change.path[-1], int))
+    if guess.rank is Rank.NEAR_MISS:
+        return False
+    if change.new is MISSING:
+        return is_partial or change.target.kind == "command"
+    if change.target.kind == "command":
+        return flag_and_value(change.new)[1] not in case.stated_words
+    return set(_WORD.findall(change.new)).difference(_WORD.findall(change.old or "")).isdisjoint(case.stated_words)
 
 
 def way_to_apply(case: Case, trial: Trial, located: Diagnosis) -> str:
@@ -248,7 +263,7 @@ def _replacement(case: Case, quoted: str, name: str, old: Any, new: Any) -> str:
         return f"remove the newline at the end of {quoted}"
     with suppress(ValueError):
         if not _IDENTIFIER.fullmatch(name) and (own := parse_quantity(str(old))) != (other := parse_quantity(str(new))):
-            return f"{'raise' if own < other else 'lower'} {quoted}, which is too {'low' if own < other else 'high'}"
+            return f"{quoted} is too {'low, so raise' if own < other else 'high, so lower'} it"
     # If the task has both values, choosing between them is the task.
     if str(new) in case.stated_words and str(old) not in case.stated_words:
         return f"change {quoted}, where the task says {code(new)}"
@@ -275,7 +290,10 @@ def _move_clause(case: Case, surplus: Change, needed: Change, owner: str) -> str
             f"regroup the entries of {section(surplus.path[:depth])}{owner}, where each hyphen starts a separate entry"
         )
     if key == wanted:
-        return f"move {quoted}{owner} from {section(surplus.path[:-1])} to {section(needed.path[:-1])}"
+        origin, destination = (
+            section(path[:-1]) if field_names(path[:-1]) else "the top level" for path in (surplus.path, needed.path)
+        )
+        return f"move {quoted}{owner} from {origin} to {destination}"
     return f"use another field in place of {quoted}{owner}"
 
 

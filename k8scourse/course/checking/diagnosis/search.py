@@ -16,7 +16,7 @@ from dataclasses import replace
 from itertools import islice, pairwise
 
 from k8scourse.analysis.reasons.links import describe, open_findings
-from k8scourse.course.checking.diagnosis.advice import advice, locate, shown_guesses, undo_clause
+from k8scourse.course.checking.diagnosis.advice import advice, shown_guesses, undo_clause
 from k8scourse.course.checking.diagnosis.causes import why
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, scalars
 from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
@@ -26,7 +26,7 @@ from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.text_differences import command_guesses, file_guesses
 from k8scourse.course.checking.diagnosis.trials import Correction, Trials
-from k8scourse.course.checking.diagnosis.wording import at_command, code, setting, title
+from k8scourse.course.checking.diagnosis.wording import at_command, code, title
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.objects import WORKLOADS, object_id, pod_spec
 from k8scourse.course.checking.result import Diagnosis
@@ -231,13 +231,12 @@ def _explained(case: Case, correction: Correction | None) -> Diagnosis:
     observed = observation(case, is_own_mistake=is_own_mistake)
     # A long observation would bury the reason, which begins with its own symptom.
     parts = [reason.cause] if reason.cause and len(observed) > _MAX_OBSERVATION_LENGTH else [observed, reason.cause]
-    cause = " ".join(filter(None, parts))
-    rules = (_next_step, _own_edit, _overruled, _remaining_edit, _lost_evidence, _unnecessary)
+    # Without a recorded reason, the task's own feedback has the concept that the observation lacks.
+    cause = " ".join(filter(None, parts if reason.cause else [observed, case.goal.feedback])) or UNKNOWN
+    rules = (_next_step, _own_edit, _overruled, _remaining_edit, _lost_evidence)
     diagnosis = next(filter(None, (rule(case, correction) for rule in rules)), Diagnosis(""))
-    # The task's own feedback stands in for the cause if none is known, and otherwise for a tested remedy.
-    if cause and not diagnosis.way:
+    if reason.cause and not diagnosis.way:
         diagnosis = replace(diagnosis, remedy=f"{diagnosis.remedy} {case.goal.feedback}".strip())
-    cause = cause or case.goal.feedback or UNKNOWN
     return replace(diagnosis, cause=cause, command=revealing_command(case) or reason.command)
 
 
@@ -293,15 +292,4 @@ def _lost_evidence(case: Case, _correction: Correction | None) -> Diagnosis | No
             located = at_command(command)
             remedy = f"To look at the {title(written.given)} again, {undo_clause(case, command, located)}."
             return replace(located, remedy=remedy)
-    return None
-
-
-def _unnecessary(case: Case, correction: Correction | None) -> Diagnosis | None:
-    """Point to something that the learner has added, if the solution meets the goal without it."""
-    guesses = object_guesses(case, case.reference) if correction and case.reference and not case.met_goals else ()
-    for guess in guesses:
-        change = guess.changes[0]
-        if guess.rank is Rank.SURPLUS and change.new is MISSING and change.old not in case.runner.ignored:
-            added = setting(change.path, change.old) if change.path else f"the {title(change.old)}"
-            return replace(locate(case, change), remedy=f"This goal can be met without {added}.")
     return None

@@ -159,6 +159,7 @@ class Trials:
         for group in filter(None, (remaining, ordered)):
             if correction is None and (yield from self.attempt(group, undoes=undoes)):
                 needed = yield from self._needed([], group, undoes=undoes)
+                needed = yield from self._without_rewrites(needed, undoes=undoes)
                 correction = None if self.is_exhausted else (yield from self.attempt(needed, undoes=undoes))
         # Only Undo gives the learner back what they have deleted.
         restores = correction and any(guess.restores_object for guess in correction.guesses)
@@ -178,6 +179,14 @@ class Trials:
         if (yield from self.attempt([*kept, *unlikely], undoes=undoes)):
             return unlikely
         return [*(yield from self._needed([*kept, *unlikely], likely, undoes=undoes)), *unlikely]
+
+    def _without_rewrites(self, guesses: list[Guess], *, undoes: bool) -> Steps[list[Guess]]:
+        """Leave out edits of one file, object or command that need only each other, because they say the same anew."""
+        for target in dict.fromkeys(guess.changes[0].target for guess in guesses):
+            others = [guess for guess in guesses if guess.changes[0].target != target]
+            if 0 < len(others) < len(guesses) - 1 and (yield from self.attempt(others, undoes=undoes)):
+                guesses = others
+        return guesses
 
     @property
     def is_exhausted(self) -> bool:

@@ -109,6 +109,5 @@ def setting(path: Path, value: Any) -> str:
         return f"the {noun} {code(f'{path[-1]}={value}')}"
     if isinstance(path[-1], int):
         return f"the entry {code(value)} of {section(path)}"
-    return code(
-        path[-1] if isinstance(value, dict) and len(_flow(value)) > _MAX_QUOTE_LENGTH / 2 else {path[-1]: value}
-    )
+    limit = _MAX_QUOTE_LENGTH / 2 if isinstance(value, dict) else _MAX_QUOTE_LENGTH
+    return code(path[-1] if len(_flow(value)) > limit else {path[-1]: value})

@@ -225,3 +225,22 @@ def test_a_wait_that_ended_before_the_check_is_not_its_reason(tmp_path: Path) ->
         attempt.run(f"kubectl {verb} -f albums.yaml -f pictures.yaml; sleep 30")
     assert attempt.cluster.get("pvc", "pictures")["status"]["phase"] == "Bound"
     assert "found no volume" not in advice_for(attempt).cause
+
+
+OWN_DOCKERFILE = """\
+FROM python:3.13-slim
+WORKDIR /app
+COPY . .
+RUN pip install -r requirements.txt
+CMD ["python", "-m", "photo_shop", "albums"]
+"""
+
+
+@pytest.mark.slow
+def test_a_correct_design_that_differs_from_the_solution_is_not_blamed_for_another_file(tmp_path: Path) -> None:
+    attempt = Attempt.open("distroless-images/build-albums", tmp_path)
+    attempt.write("app/Dockerfile", OWN_DOCKERFILE)
+    attempt.write("app/.dockerignore", ".env\n")
+    attempt.run("docker build -t my-albums:1.0 app; kubectl delete pods -l app=albums")
+    [diagnosis] = [goal.diagnosis for goal in attempt.check(diagnoses=True).goals if goal.diagnosis]
+    assert diagnosis.file == "app/.dockerignore"
