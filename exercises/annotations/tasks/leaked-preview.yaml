@@ -48,13 +48,15 @@ goals:
   do: [{kubectl: {command: "exec office -- curl -sS -m 3 http://preview.example", may_fail: true}}]
   expect: [{output: {contains: "Pictures: alps"}}]
   hints: ["The Pod's address begins with 10, so no rule may refuse that range."]
-- goal: The Pod `laptop` gets in only if its address is in the company network.
+- goal: The Pod `laptop`, which stands for a guest's computer, gets in only if its address is in the company network.
   after: [1]
   feedback: "`kubectl get pods -o wide` shows its address."
   do: [{kubectl: {command: "exec laptop -- curl -sS -m 3 http://preview.example", may_fail: true}}]
   expect: [{output: {contains: $(fault.laptop)}}]
   hints: ["Allow exactly `$(fault.network)`."]
-takeaway: Strangers are refused, and the staff are not. The mistake had caused no error, so only a request could have revealed it.
+takeaway: >-
+  Strangers are refused, and the staff are not. This is what had been wrong: $(fault.why) That caused no error, so only a request could
+  have revealed it.
 solution: $(fault.fix)
 walkthrough:
 - symptom: The Ingress exists, and nothing reports an error.

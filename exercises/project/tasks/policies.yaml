@@ -16,7 +16,12 @@ goals:
   do:
   - &lookalike {kubectl: "run lookalike -n default --image=nginx:1.27 --labels=app=web"}
   - &newcomer {kubectl: "run newcomer -n shop --image=nginx:1.27"}
+  - start_visitors: http://web.shop
   - run: 10s
+  - shell: |
+      kubectl exec -n default visitor -- curl -sS -m 2 -X PUT http://albums.shop/pictures/alps.svg -d '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30">
+      <path d="M0 0h40v30H0z" fill="#b00"/><path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>' || true
+  - show: A **stranger's Pod** tries to replace a picture.
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}
   expect:
   - connect: {from: default/lookalike, to: svc/shop/albums, port: 80, allowed: false}
