@@ -11,7 +11,7 @@ variables:
   - {name: key, key: reserved, taints: ["reserved=gpu:NoSchedule"], tolerations: "- {key: reserved, value: gpu, effect: NoSchedule}", why: The taint has another key than the toleration.}
 task: >-
   Your provider has replaced the GPU node with a newer one, and since then no order has been printed. The provider manages the node, so
-  leave it as it is.
+  leave it as it is. `worker` still needs its GPU, which the limit `nvidia.com/gpu` asks for.
 stage: prints
 cluster:
   nodes:

@@ -80,7 +80,10 @@ def _trouble(visits: list[Visit], objects: Objects) -> dict[str, tuple[str, str]
 def _error(visit: Visit) -> str:
     if visit.code is None:
         return _ERRORS.get(visit.outcome, "The response is not simulated")
-    return "" if visit.code < 300 else f"{visit.code} {_PHRASES.get(visit.code, '')}"
+    if visit.code < 300:
+        return ""
+    status = f"{visit.code} {_PHRASES.get(visit.code, '')}"
+    return f"Redirected with {status}" if visit.is_answered else status
 
 
 def _bars(visitors: Visitors, time: int, length: int) -> list[bool]:
