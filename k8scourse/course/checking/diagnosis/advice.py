@@ -267,7 +267,7 @@ def _replacement(case: Case, quoted: str, name: str, old: Any, new: Any) -> str:
     # If the task has both values, choosing between them is the task.
     if str(new) in case.stated_words and str(old) not in case.stated_words:
         return f"change {quoted}, where the task says {code(new)}"
-    return f"change {quoted}" + (f", where you probably mean {code(new)}" if is_misspelling(old, new) else "")
+    return f"change {quoted}, where you probably mean {code(new)}" if is_misspelling(old, new) else f"replace {quoted}"
 
 
 def _move_clause(case: Case, surplus: Change, needed: Change, owner: str) -> str:
