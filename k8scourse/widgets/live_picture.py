@@ -204,7 +204,7 @@ class LivePicture(CourseWidget):
         written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
         traffic = self.present["traffic"] and traffic_at(fork, stage.objects_of(fork), fork.now)
         return {
-            **self._frame(scene, traffic),
+            "traffic": self._shown_traffic(scene, traffic),
             "scene": Drawing(is_interactive=True, previewed={*affected, *written}).html(scene),
             "caption": caption_html(preview_caption(self.cluster, preview, self._scene, scene)),
         }
@@ -261,7 +261,12 @@ class LivePicture(CourseWidget):
 
     def _frame(self, scene: Scene, traffic: Message | None) -> Message:
         html = Drawing(is_interactive=True).html(self._stage.with_room(scene))
-        return {"scene": html, "traffic": traffic, "flows": [flow._asdict() for flow in scene.flows]}
+        flows = [flow._asdict() for flow in scene.flows]
+        return {"scene": html, "traffic": self._shown_traffic(scene, traffic), "flows": flows}
+
+    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+        """Return the traffic as it is drawn in *scene*."""
+        return traffic
 
     def _heading(self) -> Html:
         """Return what stands above the scene. No object can record that the API server is down."""

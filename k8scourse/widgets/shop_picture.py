@@ -36,12 +36,12 @@ class ShopPicture(LivePicture):
 
     _stage_type = ShopStage
 
-    def _frame(self, scene: Scene, traffic: Message | None) -> Message:
-        if traffic is not None:
-            # Routes are not drawn, so the lines from the visitors lead straight to the Services.
-            reached = set(chain.from_iterable(request["path"] for request in traffic["requests"]))
-            traffic = {**traffic, "entrances": [card.key for card in scene.services if card.key in reached]}
-        return super()._frame(scene, traffic)
+    def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
+        if traffic is None:
+            return None
+        # Routes are not drawn, so the lines from the visitors lead straight to the Services.
+        reached = set(chain.from_iterable(request["path"] for request in traffic["requests"]))
+        return {**traffic, "entrances": [card.key for card in scene.services if card.key in reached]}
 
 
 class Finale:

@@ -36,7 +36,7 @@ from k8scourse.widgets.workbench import BaseWorkbench, Handler
 if TYPE_CHECKING:
     from k8scourse.widgets.shop_picture import Finale
 
-_FINALE = "Finale"
+_INCIDENTS = "Incidents"
 _Occasion = Literal["opened", "checked", "solved"]
 
 _IDLE_FACTOR = 5
@@ -94,7 +94,7 @@ class TaskWorkbench(BaseWorkbench):
             self._check({})
             self._has_feedback = False
             self._due_test = None
-        known = {**PANELS, _FINALE: self._finale} if self._finale else PANELS
+        known = {**PANELS, _INCIDENTS: self._finale} if self._finale else PANELS
         panels = {title: known[title] for title in self._panel_titles() if title in known}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
         for title, panel in panels.items():
@@ -256,7 +256,7 @@ class TaskWorkbench(BaseWorkbench):
             with suppress(NotSimulatedError, StepLimitError):
                 yield from self._finale.simulate(self.attempt.session.files.texts())
                 self.panels.close()
-                self.panels.select(_FINALE, self.cluster)
+                self.panels.select(_INCIDENTS, self.cluster)
                 self.panels.update(self.cluster)
                 yield from self._finale.simulate_reference()
                 if self.panels.widget is not None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, running_course
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
 CRASH_KERNEL = """(path) => {
@@ -63,6 +64,20 @@ def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Pag
     expect(terminal(page)).to_contain_text("deleted")
 
 
+def test_a_table_is_wrapped_again_between_words_when_the_window_changes(page: Page, course: Lab) -> None:
+    page.set_viewport_size({"width": 1920, "height": 1080})
+    open_page(page, course, "notebooks/06-rbac/02-cluster-roles.ipynb")
+    run_command(page, "kubectl get pods -o wide", "READINESS GATES")
+    page.keyboard.type("unfinished")
+    header = terminal(page).locator("> div").filter(has_text="RESTARTS")
+    continuation = terminal(page).locator("> div").filter(has_text=re.compile(r"^\s{4}.*READINESS\sGATES"))
+    page.set_viewport_size({"width": 600, "height": 1080})
+    expect(continuation).to_have_count(1)
+    page.set_viewport_size({"width": 2400, "height": 1080})
+    expect(header).to_contain_text("READINESS GATES")
+    expect(terminal(page).get_by_text("unfinished")).to_have_count(1)
+
+
 def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> None:
     open_page(page, course, "notebooks/sandbox.ipynb")
     run_command(page, "kubectl create configmap first", "configmap/first created")
@@ -106,6 +121,30 @@ def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
     expect(page.get_by_role("dialog")).to_have_count(0)
     reconnect.click()
     run_command(page, "kubectl get namespaces", "kube-system")
+
+
+def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course: Lab) -> None:
+    open_page(page, course, "notebooks/06-rbac/01-roles-and-bindings.ipynb")
+    expect(page.locator(".k8s-dock .k8s-live")).to_contain_text("ann-can-edit")
+    is_stopped = False
+
+    def stop_at_save(route: Route) -> None:
+        nonlocal is_stopped
+        is_stopped |= route.request.method == "PUT"
+        if is_stopped:
+            route.abort()
+        else:
+            route.continue_()
+
+    page.route("**/api/contents**", stop_at_save)
+    page.route("**/api/contents/**", stop_at_save)
+    page.locator(".jp-CodeCell:not(.k8s-task-cell) .cm-content:visible").first.press("Control+End")
+    page.keyboard.insert_text(" # typed at the last moment")
+    expect(page.get_by_text("Not saved")).to_be_visible()
+    expect(page.get_by_text("The server does not respond")).to_be_visible()
+    assert page.get_by_role("dialog").count() == 0
+    page.unroute_all(behavior="wait")
+    expect(page.get_by_role("status").get_by_text("Saved", exact=True)).to_be_visible()
 
 
 def test_a_shell_cell_of_another_package_is_left_alone(lab: Lab, page: Page) -> None:

@@ -66,13 +66,12 @@ def test_completion_history_and_line_editing(bench: WorkbenchPage) -> None:
     expect(bench.input).not_to_be_focused()
 
 
-def test_a_narrow_terminal_scrolls_instead_of_wrapping_a_table(bench: WorkbenchPage) -> None:
+def test_a_narrow_terminal_wraps_a_table_between_its_columns_and_hides_nothing(bench: WorkbenchPage) -> None:
     bench.root.evaluate("root => { root.style.width = '358px' }")
     bench.run("kubectl run a-pod-with-a-long-name --image=nginx; kubectl get pods", "RESTARTS")
-    expect(bench.root.locator(".xterm-rows > div", has_text=re.compile("NAME.*AGE"))).to_have_count(1)
+    expect(bench.root.locator(".xterm-rows > div", has_text=re.compile(r"^\s+RESTARTS\s+AGE"))).to_have_count(1)
     screen = bench.root.locator(".k8s-wb-screen")
-    assert screen.evaluate("screen => screen.scrollWidth > screen.clientWidth")
-    expect(screen).to_have_js_property("scrollLeft", 0)
+    assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
 
 
 def test_ctrl_c_stops_a_watch(bench: WorkbenchPage) -> None:
@@ -278,3 +277,26 @@ def test_a_workbench_and_its_picture_work_although_their_models_load_slowly(lab:
     bench = WorkbenchPage(page).reveal()
     bench.run("kubectl run late --image=nginx", "pod/late created")
     expect(bench.root.locator(".k8s-live")).to_contain_text("late")
+
+
+HAS_A_LATE_PICTURE = """
+from k8scourse import Cluster, widgets
+class LateWorkbench(widgets.Workbench):
+    def __init__(self):
+        super().__init__(Cluster())
+        self.picture_comm = self.panels.widget.comm
+        self.picture_comm.close()
+    def _act(self, message):
+        self.picture_comm.open({"state": self.panels.widget.get_state(), "buffer_paths": []}, {"version": "2.1.0"})
+        return super()._act(message)
+LateWorkbench()
+"""
+
+
+def test_a_picture_appears_although_its_model_arrives_late(run_notebook: Callable[..., Page]) -> None:
+    bench = WorkbenchPage(run_notebook([HAS_A_LATE_PICTURE])).reveal()
+    expect(bench.root.locator(".xterm-rows")).to_contain_text("$")
+    bench.page.wait_for_timeout(3000)  # ipywidgets gives up on a model after two seconds.
+    assert bench.root.locator(".k8s-live").count() == 0
+    bench.run("kubectl get nodes", "Ready")
+    expect(bench.root.locator(".k8s-lp-node").first).to_be_visible()

@@ -34,6 +34,11 @@ def test_the_editor_marks_the_wrong_word_and_knows_the_instructions(cluster: Clu
     assert ask("help", "# FROM", 1, 3) == {"html": ""}
 
 
+@pytest.mark.parametrize("text", ["", "\n", "# Write your Dockerfile here.\n"])
+def test_a_dockerfile_that_has_not_been_started_has_no_error(cluster: Cluster, text: str) -> None:
+    assert HANDLERS["lint"](cluster, {"language": "dockerfile", "text": text}) == {"diagnostics": []}
+
+
 def test_the_composer_shows_the_process_of_all_four_cases(cluster: Cluster) -> None:
     composer = CommandExplorer(cluster, "shop:1", command="[node, server.js]")
     assert repr(composer) == '<CommandExplorer shop:1 with command: ["node", "server.js"] does not start>'

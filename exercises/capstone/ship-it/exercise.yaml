@@ -173,7 +173,7 @@ files:
   k8s/app.yaml: ""
 opening: ["ls app", "kubectl get storageclasses,ingressclasses -o name"]
 image_tag: $(program.name):1.0
-panels: [Finale, Cluster, Layers]
+panels: [Incidents, Cluster, Layers]
 wait: 3m
 rules:
   allow:  # The design is up to the learner.

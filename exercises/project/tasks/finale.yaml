@@ -1,7 +1,7 @@
 title: The finale
 minutes: 30
 task: Select **Check** to play four incidents against your files. Read the report, improve your design, and play again.
-panels: [Finale, Shop, Connections]
+panels: [Incidents, Shop, Connections]
 goals:
 - goal: "Sale: 60 orders are printed after at most 45 seconds on average, and that hour costs at most 7.5 Pod hours."
   expect: [{survives: Sale}]

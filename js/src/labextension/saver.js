@@ -18,6 +18,7 @@ export class Saver {
     this.#context = context;
     this.#onChange = onChange;
     queueSaves(context, canSave);
+    suppressSaveDialog(context, canSave);
     context.model.contentChanged.connect(() => this.saveSoon());
   }
 
@@ -44,6 +45,14 @@ export class Saver {
     await context.save();
     return true;
   }
+}
+
+/** The server can also stop during a save. JupyterLab has no setting for its dialog, which a private method shows. */
+function suppressSaveDialog(context, canSave) {
+  const showError = context._handleError?.bind(context);
+  context._handleError = async (error, title) => {
+    if (await canSave()) await showError(error, title);
+  };
 }
 
 /**

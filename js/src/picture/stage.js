@@ -18,6 +18,7 @@ const WORTHWHILE_GAIN = 1.12;
 const ARRANGEMENTS = [false, true].flatMap((isStacked) => [1, 2, 3, 4, 5].map((columns) => ({ columns, isStacked })));
 /** More lines would hide the Pods, whose color also shows their owner. */
 const MAX_OWNER_WIRES = 8;
+const BYPASS_PX = 8;
 const CARDS = ".k8s-lp-pod, .k8s-lp-box, .k8s-lp-browser";
 
 export const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -217,6 +218,21 @@ function exit(box, isRight, boxes) {
   ];
 }
 
+function isStackedBetween(box, from, to) {
+  const middle = to.x + to.width / 2;
+  return (box.y - from.y) * (box.y - to.y) < 0 && box.x < middle && middle < box.x + box.width;
+}
+
+/** Returns a line along the left side of a column. Behind the boxes in between, it would seem to connect them. */
+function bypass(from, to) {
+  const lane = Math.min(from.x, to.x) - BYPASS_PX;
+  const source = [lane, from.y + from.height / 2];
+  const target = [lane, to.y + to.height / 2];
+  const start = [[from.x, source[1]], source, source];
+  const end = [target, target, [to.x, target[1]]];
+  return line()(start) + linkVertical()({ source, target }) + line()(end);
+}
+
 /** Returns a curve between the facing sides of two boxes. */
 function wire(from, to, boxes) {
   const isRight = to.x >= from.x + from.width;
@@ -225,6 +241,7 @@ function wire(from, to, boxes) {
     const end = exit(to, !isRight, boxes).reverse();
     return line()(start) + linkHorizontal()({ source: start.at(-1), target: end[0] }) + line()(end);
   }
+  if (boxes.some((other) => isStackedBetween(other, from, to))) return bypass(from, to);
   const isBelow = to.y > from.y;
   const source = [from.x + from.width / 2, from.y + (isBelow ? from.height : 0)];
   const target = [to.x + to.width / 2, to.y + (isBelow ? 0 : to.height)];

@@ -27,7 +27,12 @@ export class PanelPane {
     this.#id = id;
     const renderers = await globalThis.k8scourseBundles[this.model.get("_bundle")];
     const child = await this.model.widget_manager.get_model(id).catch(() => null);
-    if (id !== this.#id || !child) return; // A newer panel has replaced this one.
+    if (id !== this.#id) return; // A newer panel has replaced this one.
+    if (!child) {
+      // ipywidgets waits only two seconds for a model, which a busy computer can exceed. The next state asks again.
+      this.#id = "";
+      return;
+    }
     this.dispose();
     const el = element("div");
     this.body.replaceChildren(el);

@@ -5,8 +5,6 @@ import { wrapOutput } from "./wrap-output.js";
 /** Splits input into escape sequences, control characters and runs of text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals send keys as control characters
 const KEYS = /\x1b\[[\d;]*[A-Z~]|\x1b.?|[\x00-\x1f\x7f]|[^\x00-\x1f\x7f]+/g;
-/** A narrower terminal scrolls sideways, because wrapped rows make the tables of kubectl unreadable. */
-const MIN_COLUMNS = 72;
 const THEME = {
   background: "#14181f",
   foreground: "#e3e7ed",
@@ -17,7 +15,10 @@ const THEME = {
 };
 const POLL_INTERVAL_MS = 250;
 const MAX_LOG_ENTRIES = 50;
+const MAX_PRINTED_ENTRIES = 1000;
 const ECHO_DELAY_MS = 30;
+/** Dragging a border changes the width many times, and the text is wrapped only for the last one. */
+const REWRAP_DELAY_MS = 150;
 /** How long after a key the user is assumed to be in the middle of a command. */
 const TYPING_MS = 1500;
 const EDITOR_NOTE = "\x1b[33mThe file is open in the editor. Save it there to continue.\x1b[0m\n";
@@ -40,6 +41,9 @@ export class ShellTerminal {
   #busy = false;
   /** The cursor's distance in characters from the start of the prompt. */
   #offset = 0;
+  /** The finished lines and outputs, before wrapping. */
+  #printed = [];
+  #rewrapTimer = 0;
   #lastKeyTime = 0;
   /** The kernel's latest description of the terminal. */
   #status = null;
@@ -80,15 +84,13 @@ export class ShellTerminal {
       if (isOpening) this.xterm.open(viewport);
       this.xterm.options.fontSize = fontSizeFor(viewport.clientWidth);
       const size = fit.proposeDimensions();
-      if (size?.rows) this.xterm.resize(Math.max(size.cols, MIN_COLUMNS), size.rows);
+      if (size?.rows) this.#resize(size.cols, size.rows);
       if (isOpening) onOpen();
       void this.#drain();
     });
     this.resizeObserver.observe(viewport);
     this.xterm.attachCustomKeyEventHandler((event) => !this.#belongsToBrowser(event));
     this.xterm.onData((data) => this.#input(data));
-    // Typing a long command scrolls a narrow terminal to the right, but its output begins on the left.
-    this.xterm.onData((data) => data.includes("\r") && viewport.scrollTo({ left: 0 }));
   }
 
   get isBusy() {
@@ -129,8 +131,25 @@ export class ShellTerminal {
   }
 
   dispose() {
+    clearTimeout(this.#rewrapTimer);
     this.resizeObserver.disconnect();
     this.xterm.dispose();
+  }
+
+  #resize(columns, rows) {
+    if (columns !== this.xterm.cols && this.#printed.length) {
+      clearTimeout(this.#rewrapTimer);
+      this.#rewrapTimer = setTimeout(() => this.#rewrap(), REWRAP_DELAY_MS);
+    }
+    this.xterm.resize(columns, rows);
+  }
+
+  /** xterm.js itself would break the rows of a table inside words. */
+  #rewrap() {
+    const printed = this.#printed;
+    this.#clear();
+    for (const text of printed) this.#print(text);
+    if (!this.#busy) this.#draw();
   }
 
   /** Copy, paste and moving the focus keep their usual keys. */
@@ -211,7 +230,7 @@ export class ShellTerminal {
     this.#show(response);
     while ((response?.terminal.edit || response?.terminal.running) && !isReplaced()) {
       if (response.terminal.edit) {
-        this.xterm.write(EDITOR_NOTE);
+        this.#print(EDITOR_NOTE);
         const text = await this.editor.edit(response.terminal.edit);
         this.xterm.focus();
         if (isReplaced()) return;
@@ -220,7 +239,7 @@ export class ShellTerminal {
         await delay(POLL_INTERVAL_MS);
         if (isReplaced()) return;
         const interrupted = this.#queue[0] === "\x03" && this.#queue.shift();
-        if (interrupted) this.xterm.write("^C\n");
+        if (interrupted) this.#print("^C\n");
         response = await (interrupted ? this.#act("interrupt") : this.#act("poll", 1));
       }
       this.#show(response);
@@ -257,13 +276,20 @@ export class ShellTerminal {
     const { output, terminal } = response ?? { output: "The kernel has stopped.", terminal: this.#status };
     this.prompt = terminal.prompt;
     if (!output) return;
-    this.xterm.write(wrapOutput(output.endsWith("\n") ? output : `${output}\n`, this.xterm.cols));
+    this.#print(output.endsWith("\n") ? output : `${output}\n`);
     this.xterm.scrollToBottom();
     this.log.append(element("div", {}, output.replace(COLORS, "")));
     if (this.log.childNodes.length > MAX_LOG_ENTRIES) this.log.firstChild.remove();
   }
 
+  #print(text) {
+    this.#printed.push(text);
+    if (this.#printed.length > MAX_PRINTED_ENTRIES) this.#printed.shift();
+    this.xterm.write(wrapOutput(text, this.xterm.cols));
+  }
+
   #clear() {
+    this.#printed = [];
     this.xterm.write("\x1b[2J\x1b[3J\x1b[H");
     this.#offset = 0;
   }
@@ -273,18 +299,19 @@ export class ShellTerminal {
     this.#offset = 0;
   }
 
-  #writeLine(suffix) {
-    this.#erase();
-    this.xterm.write(`\x1b[32m${this.prompt}\x1b[0m${this.line.text}${suffix}`);
+  get #promptedLine() {
+    return `\x1b[32m${this.prompt}\x1b[0m${this.line.text}`;
   }
 
   #endLine(suffix = "") {
-    this.#writeLine(`${suffix}\n`);
+    this.#erase();
+    this.#print(`${this.#promptedLine}${suffix}\n`);
   }
 
   #draw() {
+    this.#erase();
     // The trailing space forces a wrap if the text exactly fills its last row.
-    this.#writeLine(" ");
+    this.xterm.write(`${this.#promptedLine} `);
     const { cols } = this.xterm;
     this.#offset = [...this.prompt, ...this.line.before].length;
     const rowsBelow = Math.floor((this.#offset + [...this.line.after].length) / cols) - Math.floor(this.#offset / cols);

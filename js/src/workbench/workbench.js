@@ -230,7 +230,7 @@ class Workbench {
   /** Whether the finale has not reached its report yet. Until then, the goals must not give away its end. */
   #awaitsReport() {
     const { task, panels } = this.#state;
-    const isOver = panels.selected !== "Finale" || this.panels.dom.querySelector(`[data-play="${task.play}"]`);
+    const isOver = panels.selected !== "Incidents" || this.panels.dom.querySelector(`[data-play="${task.play}"]`);
     if (isOver || this.#reportedPlay === undefined) this.#reportedPlay = task.play;
     return this.#reportedPlay !== task.play;
   }

@@ -272,7 +272,7 @@ class Task:
     @property
     def is_finale(self) -> bool:
         """Whether the goals are played as incidents."""
-        return self.project is not None and "Finale" in self.raw.get("panels", ())
+        return self.project is not None and "Incidents" in self.raw.get("panels", ())
 
     @property
     def penalty(self) -> float:

@@ -6,16 +6,17 @@ from collections.abc import Iterable, Iterator
 
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_name
+from k8scourse.kube.images.application import Launch
 from k8scourse.kube.images.behavior import Images, image_of, process_of
 from k8scourse.kube.images.listening import listening_ports
 from k8scourse.kube.kubelet.runtime import RUNNING, PodRuntime, all_containers
 from k8scourse.kube.kubelet.users import owner_of_process
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
-from k8scourse.kube.shell.process import MountedDisk
+from k8scourse.kube.shell.process import MountedDisk, VisibleProcess
 from k8scourse.kube.storage.well_known import CLAIMS
 
-_PAUSE = (65535, "/pause")
+_PAUSE = VisibleProcess(65535, "/pause", is_childless=True)
 _BLOCK_DRIVERS = ("ebs.csi.aws.com", "pd.csi.storage.gke.io", "disk.csi.azure.com")
 
 
@@ -24,19 +25,17 @@ def _running(pod: Object, runtime: PodRuntime) -> Iterator[Object]:
     return (one for one in all_containers(pod) if one["name"] in states and states[one["name"]].state == RUNNING)
 
 
-def visible_processes(
-    pod: Object, container: Object, runtime: PodRuntime, images: Images
-) -> list[tuple[int | str, str]]:
-    """Return the user and command line of each container's main process in the PID namespace of *container*."""
+def visible_processes(pod: Object, container: Object, runtime: PodRuntime, images: Images) -> list[VisibleProcess]:
+    """Return each container's main process in the PID namespace of *container*."""
     shared = pod["spec"].get("shareProcessNamespace")
     others = [
         one
         for one in _running(pod, runtime)
         if one["name"] != container["name"] and (shared or one["name"] == container.get("targetContainerName"))
     ]
-    found: list[tuple[int | str, str]] = [_PAUSE] if shared else []
+    found = [_PAUSE] if shared else []
     if pod["spec"].get("hostPID"):
-        found.append((0, "(the processes of the node are not simulated)"))
+        found.append(VisibleProcess(0, "(the processes of the node are not simulated)"))
     for one in (*others, container):
         image = image_of(one["image"], images)
         argv = process_of(one, image) or (
@@ -47,7 +46,9 @@ def visible_processes(
         user: int | str = owner_of_process(pod, one, image).user
         if not (user or one.get("command")) and image.server and image.server.is_started_by(argv):
             user = image.server.user or user
-        found.append((user, title + " ".join(argv)))
+        state = runtime.containers.get(one["name"])
+        runs_application = state is not None and isinstance(state.launch, Launch)
+        found.append(VisibleProcess(user, title + " ".join(argv), is_childless=runs_application))
     return found
 
 

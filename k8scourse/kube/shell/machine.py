@@ -14,7 +14,7 @@ from k8scourse.kube.shell.assumed import Assumed, Kind
 from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute, is_within
-from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk, file_sizes
+from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk, VisibleProcess, file_sizes
 from k8scourse.kube.shell.tree import Directory, File, Node
 from k8scourse.kube.shell.updates import FileUpdate
 from k8scourse.kube.shell.words import EndlessScriptError, UnsupportedScriptError
@@ -173,8 +173,8 @@ class Machine:
     """The elapsed times at which the process may have opened a port. Shared between copies."""
     volume_writer: Callable[[str], str] = lambda _: ""
     """Like `unknown_writer`, but for a command in a running container, and including the servers of the catalog."""
-    processes: Callable[[], Sequence[tuple[int | str, str]]] = tuple
-    """Returns the UID or user name, and the command line of the other visible processes."""
+    processes: Callable[[], Sequence[VisibleProcess]] = tuple
+    """Returns the other visible processes."""
     is_container: bool = False
     knows_image: bool = True
     """Whether `variables` and the root directory of `files` have all the entries that the image defines."""

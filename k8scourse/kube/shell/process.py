@@ -56,6 +56,15 @@ def file_sizes(files: Mapping[str, str], demands: Iterable[Demand], now: int) ->
     return {path: len(text) or allocated.get(path, 0) for path, text in files.items()}
 
 
+class VisibleProcess(NamedTuple):
+    """A line of `ps`."""
+
+    user: int | str
+    command: str
+    is_childless: bool = False
+    """Whether its program is known to start no other process."""
+
+
 class MountedDisk(NamedTuple):
     """A file system as `df` lists it."""
 

@@ -15,7 +15,7 @@ from k8scourse.kube.shell.tree import File
 from k8scourse.kube.shell.words import UnsupportedScriptError
 
 _STANDARD_NAMES = {"0": "root", "65534": "nobody"}
-_CHILDLESS = re.compile(r"/pause|(\S*/)?((ba)?sh -c )?(sleep|ps|tail)\b[^;&|\n]*|(\S*/)?(ba)?sh")
+_CHILDLESS = re.compile(r"(\S*/)?((ba)?sh -c )?(sleep|ps|tail)\b[^;&|\n]*|(\S*/)?(ba)?sh")
 _BYTES = {"": 1, "b": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86_400}
 
@@ -67,9 +67,10 @@ def _ps(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         raise UnsupportedScriptError(" ".join(argv))
     if machine.gnu:
         machine.record(Kind.OMISSION, "the other columns of this image's ps")
-    rows = list(machine.processes())
-    if not all(_CHILDLESS.fullmatch(command) for _, command in rows):
+    processes = machine.processes()
+    if not all(process.is_childless or _CHILDLESS.fullmatch(process.command) for process in processes):
         machine.record(Kind.OMISSION, "any child processes")
+    rows = [(process.user, process.command) for process in processes]
     # The container's main process may be this command.
     if (own := (machine.identity.user, " ".join(argv))) not in rows[-1:]:
         rows.append(own)

@@ -13,7 +13,9 @@ _QUOTED = re.compile(r"""["']([^"']+)["']""")
 
 
 def syntax_diagnostics(text: str) -> list[Diagnostic]:
-    """Return the syntax errors of a Dockerfile, without building it."""
+    """Return the syntax errors of a Dockerfile, without building it. A file without instructions has none yet."""
+    if all(not line.strip() or line.lstrip().startswith("#") for line in text.splitlines()):
+        return []
     try:
         for node in parse(text).nodes:
             read_instruction(node)

@@ -190,6 +190,15 @@ def test_incomplete_output_is_noted_and_the_command_succeeds(command: str):
     assert any("omits" in note for note in output.notes)
 
 
+def test_ps_needs_no_note_for_an_application_that_the_simulator_runs():
+    output = Cluster(nodes=1).shell(
+        "kubectl run web --image=photo-shop:1.0\n"
+        "kubectl debug web -it -q --image=busybox:1.37 --profile=general --target=web -- ps"
+    )
+    assert "photo_shop" in output.stdout
+    assert output.notes == ()
+
+
 @pytest.mark.parametrize(
     "script",
     [
