@@ -37,6 +37,7 @@ export class Stage {
 
   /** @param {HTMLElement} browser the visitors' frame, which comes before the scene */
   constructor(browser) {
+    this.browser = browser;
     this.scene = element("div");
     this.leaving = element("div", { className: "k8s-lp-scene k8s-lp-leaving", inert: true });
     this.requests = element("div", { className: "k8s-lp-requests" });
@@ -141,7 +142,7 @@ export class Stage {
       return Math.min(maxScale, offsetWidth / this.canvas.offsetWidth, offsetHeight / this.canvas.offsetHeight);
     };
     let best = scaleWith(this.#arrangement) * WORTHWHILE_GAIN;
-    for (const arrangement of ARRANGEMENTS) {
+    for (const arrangement of this.#otherArrangements()) {
       if (best >= 1) break;
       const scale = scaleWith(arrangement);
       if (scale <= best) continue;
@@ -160,6 +161,16 @@ export class Stage {
       this.#boxes.set(card.dataset.key, { ...this.#boxOf(card), row: this.#boxOf(row ?? card) });
     }
     this.#drawWires(duration);
+  }
+
+  /** Each trial makes the browser lay the scene out, so those that cannot change it are left out. */
+  #otherArrangements() {
+    const current = this.#arrangement;
+    const hasFreeColumns = !this.scene.dataset.style; // A chapter's style sets the columns itself.
+    const hasVisitors = !this.browser.hidden;
+    return ARRANGEMENTS.filter((other) => other !== current)
+      .filter(({ columns }) => hasFreeColumns || columns === current.columns)
+      .filter(({ isStacked }) => hasVisitors || isStacked === current.isStacked);
   }
 
   #drawWires(duration) {

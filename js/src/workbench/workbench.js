@@ -116,7 +116,7 @@ class Workbench {
     });
 
     this.background = new Background(root, this.connection, {
-      isBusy: () => this.terminal.isBusy,
+      isBusy: () => this.terminal.isBusy || this.editor.isTyping,
       isTyping: () => this.terminal.isTyping || this.editor.isTyping,
     });
     this.#show(initial);
