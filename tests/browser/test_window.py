@@ -82,7 +82,9 @@ def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> 
     open_page(page, course, "notebooks/sandbox.ipynb")
     run_command(page, "kubectl create configmap first", "configmap/first created")
     with page.context.new_page() as other:
-        open_page(other, course, "notebooks/sandbox.ipynb")
+        # The terminal has the focus, and a copy of the address must still lead to its page.
+        expect(page).to_have_url(re.compile(r"/tree/notebooks/sandbox\.ipynb"))
+        other.goto(page.url)
         run_command(other, "kubectl create configmap second", "configmap/second created")
         page.get_by_role("alert").get_by_role("button", name="Continue here").click()
         expect(other.get_by_role("button", name="Continue here")).to_be_visible()

@@ -2,6 +2,7 @@ import { CodeCellModel } from "@jupyterlab/cells";
 import { EditorExtensionRegistry, IEditorExtensionRegistry } from "@jupyterlab/codemirror";
 import { PageConfig } from "@jupyterlab/coreutils";
 import { INotebookTracker } from "@jupyterlab/notebook";
+import { addressPlugin } from "./address.js";
 import { magicCell } from "./cells.js";
 import { askKernel } from "./kernel.js";
 import { connectionLostPlugin } from "./notice.js";
@@ -55,4 +56,4 @@ const cellsPlugin = {
 // JupyterHub's own dialog can start a stopped server again, which ours cannot.
 const serverPlugins = PageConfig.getOption("hubPrefix") ? [] : [connectionLostPlugin];
 
-export default [cellsPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];
+export default [addressPlugin, cellsPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];

@@ -1,0 +1,28 @@
+import { ILabShell, ITreePathUpdater } from "@jupyterlab/application";
+import { INotebookTracker } from "@jupyterlab/notebook";
+import { Dock } from "./dock.js";
+import { isStaticSite } from "./static-site.js";
+
+/** While a dock has the focus, JupyterLab would put a folder in the address, which a second tab opens without a lesson. */
+export const addressPlugin = {
+  id: "k8scourse:address",
+  description: "Keeps a lesson in the page's address while its workbench has the focus.",
+  autoStart: true,
+  requires: [INotebookTracker],
+  optional: [ILabShell, ITreePathUpdater],
+  /**
+   * @param {unknown} _app
+   * @param {INotebookTracker} notebooks
+   * @param {ILabShell | null} shell
+   * @param {ITreePathUpdater | null} updateTreePath
+   */
+  activate(_app, notebooks, shell, updateTreePath) {
+    if (!shell || !updateTreePath || isStaticSite()) return;
+    const update = () => {
+      const path = notebooks.currentWidget?.context.path;
+      if (path && shell.currentWidget instanceof Dock) updateTreePath(path);
+    };
+    shell.currentChanged.connect(update);
+    notebooks.currentChanged.connect(update);
+  },
+};
