@@ -280,16 +280,17 @@ def test_a_workbench_and_its_picture_work_although_their_models_load_slowly(lab:
 
 
 HAS_A_LATE_PICTURE = """
+from comm import create_comm
 from k8scourse import Cluster, widgets
 class LateWorkbench(widgets.Workbench):
-    def __init__(self):
-        super().__init__(Cluster())
-        self.picture_comm = self.panels.widget.comm
-        self.picture_comm.close()
+    def describe_state(self, known):
+        state = super().describe_state(known)
+        return {**state, "panels": {**state["panels"], "id": "late"}}
     def _act(self, message):
-        self.picture_comm.open({"state": self.panels.widget.get_state(), "buffer_paths": []}, {"version": "2.1.0"})
+        data = {"state": self.panels.widget.get_state(), "buffer_paths": []}
+        self.late = create_comm(target_name="jupyter.widget", comm_id="late", data=data, metadata={"version": "2.1.0"})
         return super()._act(message)
-LateWorkbench()
+LateWorkbench(Cluster())
 """
 
 
