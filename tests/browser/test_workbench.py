@@ -290,7 +290,7 @@ class LateWorkbench(widgets.Workbench):
         data = {"state": self.panels.widget.get_state(), "buffer_paths": []}
         self.late = create_comm(target_name="jupyter.widget", comm_id="late", data=data, metadata={"version": "2.1.0"})
         return super()._act(message)
-LateWorkbench(Cluster())
+LateWorkbench(Cluster(), "pod.yaml")
 """
 
 
