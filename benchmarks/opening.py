@@ -34,7 +34,8 @@ CHAPTERS = (1, 4, 5, 6, 8)
 STEPS = ("a lesson", "a task", "Next")
 
 _FIRST_LESSON = """async (chapter) => {
-    const { content } = await jupyterapp.serviceManager.contents.get('course.json', { type: 'file', format: 'text' });
+    const options = { type: 'file', format: 'text', content: true };
+    const { content } = await jupyterapp.serviceManager.contents.get('course.json', options);
     const outline = typeof content === 'string' ? JSON.parse(content) : content;
     return outline.chapters[chapter - 1].pages[1].path;
 }"""
@@ -70,6 +71,7 @@ def walk(page: Page, chapter: int) -> list[float]:
     lesson = page.evaluate(_UNTIL_TERMINAL, page.evaluate(_FIRST_LESSON, chapter))
     spare = page.wait_for_function(_SPARE, polling=500).json_value()
     page.evaluate(_AWAIT_KERNEL, spare["kernel"])  # The first request may overtake its warm-up.
+    page.locator(".k8s-ending button").first.wait_for(state="attached")  # The last cell is rendered last.
     task = page.evaluate(_UNTIL_TERMINAL, "Start")
     time.sleep(3)
     following = page.evaluate(_UNTIL_TERMINAL, "Next:")
@@ -123,10 +125,10 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
     """Compare Next on the static site with the start of a notebook that does not use the course."""
     next_times = []
     bare_times = []
-    with (
-        served_site(built_site(folder)) as site,
-        open_start_page(browser, f"{site.url}lab/index.html?path=notebooks/00-start.ipynb") as page,
-    ):
+    with served_site(built_site(folder)) as site, browser.new_page() as page:
+        page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
+        page.get_by_role("button", name="Start", exact=True).wait_for()
+        page.evaluate(_CLOSE)
         save_reference(page)
         for chapter in CHAPTERS[:3]:
             next_times.append(walk(page, chapter)[-1])
