@@ -72,6 +72,7 @@ def build(target: Path, *, has_docs: bool = False) -> None:
         if has_docs:
             command = [sys.executable, "-m", "mkdocs", "build", "--quiet", f"--site-dir={staging / 'docs'}"]
             _run(command, ROOT, {**os.environ, "K8SCOURSE_HOMEPAGE": "../"})
+            (staging / "docs" / "404.html").unlink()  # It finds its styles only at the root of a server.
 
 
 def _populate(target: Path) -> None:

@@ -72,6 +72,13 @@ class Lab:
 
 
 _SETTINGS = {"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": False}}
+# Earlier versions of `open_lab` start the server as a child, which would outlive its parent.
+_OPEN_LAB = """
+import os, pathlib, sys
+from k8scourse.course.learner import lab
+lab.sync_work_folder(pathlib.Path.cwd())
+os.execve(sys.executable, lab.lab_command(pathlib.Path.cwd(), sys.argv[1:]), os.environ | lab.lab_environment())
+"""
 _METADATA = {"kernelspec": {"name": "python3", "display_name": "Python 3", "language": "python"}}
 RESET_KERNEL = "import ipywidgets; ipywidgets.Widget.close_all(); get_ipython().reset()"
 _REPLACE = f"""(notebook) => {{
@@ -138,10 +145,9 @@ def running_as_installed(folder: Path) -> Iterator[Lab]:
 def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
     """Do the same as `running_course` with the course that is installed for *python*, which may be another version."""
     (folder / "work").mkdir(parents=True)
-    code = "import pathlib, sys, k8scourse.course.learner.lab as lab; lab.open_lab(pathlib.Path.cwd(), sys.argv[1:])"
     environment = _environment(folder)
     del environment["PYTHONPATH"], environment["JUPYTER_PATH"]
-    with _serving(folder, [str(python), "-c", code], environment) as lab:
+    with _serving(folder, [str(python), "-c", _OPEN_LAB], environment) as lab:
         yield lab
 
 

@@ -24,7 +24,7 @@ jobs:
       - run: bash .ci/run ${{ matrix.target }}
 
   firefox-and-newest-python:
-    runs-on: ubuntu-latest # It comes with Firefox.
+    runs-on: ubuntu-latest # It comes with Firefox and geckodriver.
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6

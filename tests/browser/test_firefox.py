@@ -1,49 +1,78 @@
-"""The first task in Firefox, on the static site and in a learner's own installation. `make first-task` runs this."""
+"""The first task in Firefox, on the static site and in a learner's own installation. `make first-task` runs this.
+
+Playwright needs its own patched Firefox, so these tests send WebDriver commands to geckodriver.
+"""
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
+import subprocess
+import urllib.request
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 from lab_in_browser import TIMEOUT_MS, TOKEN, running_checkout
-from playwright.sync_api import Page, expect, sync_playwright
 from site_in_browser import Site
 
 LEARNER_VENV = os.environ.get("K8SCOURSE_LEARNER_VENV", "")
 pytestmark = pytest.mark.skipif(not LEARNER_VENV, reason="make first-task runs it")
+ENTER = "\ue007"
+
+
+@dataclass(frozen=True)
+class WebDriver:
+    url: str
+
+    def send(self, command: str, method: str = "POST", **body: Any) -> Any:
+        request = urllib.request.Request(f"{self.url}{command}", json.dumps(body).encode(), method=method)
+        request.add_header("Content-Type", "application/json")
+        with urllib.request.urlopen(request) as response:
+            return json.load(response)["value"]
+
+    def find(self, xpath: str) -> str:
+        """Wait for an element, and return the path of its commands."""
+        (element,) = self.send("/element", using="xpath", value=xpath).values()
+        return f"/element/{element}"
 
 
 @pytest.fixture
-def firefox() -> Iterator[Page]:
-    program = shutil.which(os.environ.get("FIREFOX", "firefox"))
-    assert program, "install Firefox (Debian: apt-get install firefox-esr), or set FIREFOX=/path/to/it"
-    # This channel drives an ordinary Firefox, and not the patched one that Playwright would download.
-    with (
-        sync_playwright() as playwright,
-        playwright.firefox.launch(channel="moz-firefox", executable_path=program) as browser,
-    ):
-        page = browser.new_page(viewport={"width": 1366, "height": 768})
-        page.set_default_timeout(TIMEOUT_MS)
-        yield page
+def firefox() -> Iterator[WebDriver]:
+    assert shutil.which("geckodriver"), "install Firefox and geckodriver, for example from conda-forge"
+    options = {"timeouts": {"implicit": TIMEOUT_MS}, "moz:firefoxOptions": {"args": ["-headless"]}}
+    with subprocess.Popen(["geckodriver", "--port=0", "--log=info"], stdout=subprocess.PIPE, text=True) as process:
+        try:
+            assert process.stdout
+            address = next(line for line in process.stdout if "Listening on" in line).split()[-1]
+            server = WebDriver(f"http://{address}/session")
+            session = server.send("", capabilities={"alwaysMatch": options})
+            browser = WebDriver(f"{server.url}/{session['sessionId']}")
+            yield browser
+            browser.send("", "DELETE")
+        finally:
+            process.terminate()
 
 
-def solve_the_first_task(page: Page) -> None:
-    page.get_by_role("button", name="Start", exact=True).click()
-    expect(page.locator(".k8s-dock .xterm-rows")).to_contain_text("$")
-    page.keyboard.type("kubectl delete pods --all\n")
-    expect(page.get_by_role("region", name="Course bar")).to_contain_text("1 of")
+def solve_the_first_task(firefox: WebDriver) -> None:
+    firefox.find("//body[not(*[@id='k8scourse-loading'])]//button[.='Start']")
+    firefox.send("/execute/sync", script="document.querySelector('button[data-k8s-task]').click()", args=[])
+    firefox.find("//*[contains(@class, 'xterm-rows')][contains(., '$')]")
+    terminal = firefox.find("//*[@aria-label='Terminal input']")
+    firefox.send(f"{terminal}/value", text=f"kubectl delete pods --all{ENTER}")
+    firefox.find("//*[contains(@class, 'k8s-task-solved')]")
 
 
-def test_the_first_task_is_solved_in_a_learners_installation(firefox: Page, tmp_path: Path) -> None:
+def test_the_first_task_is_solved_in_a_learners_installation(firefox: WebDriver, tmp_path: Path) -> None:
     with running_checkout(tmp_path, Path(LEARNER_VENV, "bin", "python")) as lab:
-        firefox.goto(f"{lab.url}/?token={TOKEN}")
+        firefox.send("/url", url=f"{lab.url}/?token={TOKEN}")
         solve_the_first_task(firefox)
 
 
-def test_the_first_task_is_solved_on_the_static_site(site: Site, firefox: Page) -> None:
-    firefox.goto(site.url)
-    firefox.get_by_role("link", name="Start the first task").click()
+def test_the_first_task_is_solved_on_the_static_site(site: Site, firefox: WebDriver) -> None:
+    firefox.send("/url", url=site.url)
+    firefox.send(firefox.find("//a[.='Start the first task']") + "/click")
     solve_the_first_task(firefox)
