@@ -108,6 +108,16 @@ class WorkbenchMagics(Magics):
         if line.strip():
             self._ipython.magics_manager.registry["ClusterMagics"].prepare_lesson(line)
 
+    @no_var_expand
+    @line_magic
+    def warm_up_task(self, line: str) -> None:
+        """%warm_up_task chapter/slug: simulate a task's starting state while the learner reads, and open nothing."""
+        from k8scourse.course.checking.starting_state import starting_state
+
+        import_without_gc("k8scourse.widgets.task_workbench")
+        task, variant = self._course.task(line.partition(" ")[0])
+        starting_state(task, task.instance(variant))
+
     def _client_has_docks(self) -> bool:
         """Return whether the extension has sent this cell. Another application may use the same kernel."""
         client_with_docks = getattr(self._ipython, "k8scourse_docks", None)

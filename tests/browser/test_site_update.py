@@ -33,21 +33,22 @@ KEPT_COPY = """async () => {
 @pytest.mark.timeout(1800)
 def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_path: Path, monkeypatch) -> None:
     earlier = shutil.copytree(content_dir("notebooks"), tmp_path / "notebooks")
-    (tmp_path / START).write_text((tmp_path / START).read_text("utf-8").replace("first task", "frist task"), "utf-8")
+    start = tmp_path / START
+    start.write_text(start.read_text("utf-8").replace("without a cluster", "without a clutser"), "utf-8")
     with monkeypatch.context() as patch:
         patch.setattr(lab, "content_dir", lambda name: earlier if name == "notebooks" else content_dir(name))
         build_site.build(tmp_path / "site")
     with served_site(tmp_path / "site") as site:
         site.open_notebook(page, START)
-        expect(page.get_by_role("heading", name="Your frist task")).to_be_visible()
+        expect(page.get_by_role("heading", name="Kubernetes without a clutser")).to_be_visible()
         page.get_by_role("button", name="Start", exact=True).click()
-        page.keyboard.type("kubectl run hello --image=nginx:1.27\n")
+        page.keyboard.type("kubectl delete pods --all\n")
         expect(page.locator(".k8s-task-solved")).to_be_visible(timeout=120_000)
         page.evaluate(SAVE_AN_EDIT)
         page.goto("about:blank")
 
         build_site.build(tmp_path / "site")
         page.goto(f"{site.url}lab/index.html?path={START}")
-        expect(page.get_by_role("heading", name="Your first task")).to_be_visible(timeout=120_000)
+        expect(page.get_by_role("heading", name="Kubernetes without a cluster")).to_be_visible(timeout=120_000)
         expect(page.locator(".k8s-task-solved")).to_be_visible()
         assert "My own note" in page.evaluate(KEPT_COPY)

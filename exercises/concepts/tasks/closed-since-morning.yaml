@@ -4,7 +4,7 @@ variables:
   fault:
   - name: version
     release: 1
-    edit: "image: photo-shop:1.0\n          env: [{name: SHOP_VERSION, value: latest}]"
+    edit: "image: photo-shop:1.0\n          env: [{name: SHOP_VERSION, value: '0.1'}]"
     look: kubectl logs deployment/web
     shows: SHOP_VERSION
     why: The program ends, because it does not know the version in this variable. The image has the right one built in.
@@ -58,7 +58,7 @@ walkthrough:
 - when: version
   fix: Remove the variable.
   run: kubectl edit deployment web
-  replace: {"- env:\n        - name: SHOP_VERSION\n          value: latest\n        image:": "- image:"}
+  replace: {"- env:\n        - name: SHOP_VERSION\n          value: \"0.1\"\n        image:": "- image:"}
 - when: tag
   fix: Correct the tag.
   run: kubectl set image deployment/web photo-shop=photo-shop:2.0

@@ -20,7 +20,7 @@ goals:
   hints: ["Add a second Service to `shop/services.yaml`, after a line `---`."]
 - goal: Every uploaded picture appears in the gallery.
   after: [2]
-  feedback: "`kubectl exec -n default visitor -- curl -s http://web.shop` lists the pictures. Each Pod of `albums` has only those that were uploaded to it."
+  feedback: "`web` asks `albums` only if its container has the variable `ALBUMS_URL`. Otherwise, it shows the six pictures of its image."
   causes:
   - when: [{field: {kind: Deployment, namespace: shop, name: albums, path: spec.replicas, greater_than: 1}}]
     text: Each Pod of `albums` has its own files, and the Service spreads the uploads over the Pods. So no Pod has all the pictures.
@@ -34,7 +34,7 @@ goals:
   hints: ["Within a namespace, the name of a Service is a host name.", "In `shop/web.yaml`, set `ALBUMS_URL` to `http://albums` under `env`."]
 takeaway: >-
   One service now calls another. Run the photographer's command, if you have not yet, and the gallery fills. Then delete the Pod of `albums`
-  to see why a later chapter gives it a volume.
+  to see why a later chapter gives it a disk.
 solution:
   files:
     shop/web.yaml: |

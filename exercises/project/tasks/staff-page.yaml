@@ -6,7 +6,11 @@ task: |
   `kubectl exec -n studio photographer -- curl -sS -u staff:sesame http://shop.example/staff`
 goals:
 - goal: Strangers get `403 Forbidden` for the staff page, and still get the gallery.
-  feedback: "`kubectl describe ingress` shows the annotations and the paths of each Ingress."
+  feedback: An annotation applies to every path of its Ingress, but a host can have several Ingresses. `kubectl describe ingress` shows yours.
+  do:
+  - start_visitors: http://shop.example/staff
+  - run: 5s
+  - show: "**Strangers** open the staff page. The status 401 asks them for a password, and 403 would turn them away."
   expect:
   - traffic: {url: "http://shop.example/staff", status: 403}
   - traffic: {url: "http://shop.example/", workload: web}
@@ -19,7 +23,8 @@ goals:
   do: [{kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -u staff:sesame http://shop.example/staff", may_fail: true}}]
   expect: [{output: {contains: "Orders: "}}]
   hints: ["The value of `nginx.ingress.kubernetes.io/allowlist-source-range` is the range of the company network."]
-- goal: Whoever is on call finds an email address in the annotation `shop.example/on-call` of the Deployment `web`.
+- goal: A colleague who sees an attack finds your email address in the annotation `shop.example/on-call` of the Deployment `web`.
+  feedback: The Deployment and its Pod template each have their own `metadata`. Any address will do.
   expect:
   - field: {kind: Deployment, namespace: shop, name: web, path: "metadata.annotations['shop.example/on-call']", matches: ".+@.+"}
   hints: ["Put it in the `metadata` of the Deployment. In the Pod template, every change of the address would replace the Pods."]

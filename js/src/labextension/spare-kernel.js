@@ -31,7 +31,7 @@ export class SpareKernel {
     this.#prepare(panel, path).catch((error) => console.warn("k8scourse: no spare kernel", error));
   }
 
-  async #prepare({ sessionContext }, path) {
+  async #prepare({ sessionContext, context }, path) {
     const request = ++this.#lastRequest;
     await sessionContext.ready;
     await sessionContext.session?.kernel?.info;
@@ -39,6 +39,10 @@ export class SpareKernel {
     await sessionContext.session?.kernel?.requestKernelInfo(); // On a slow computer, the lesson is still starting.
     const { session } = sessionContext;
     if (request !== this.#lastRequest || !session?.kernel) return;
+    // The learner reaches this lesson's first task before the next lesson.
+    const task = await this.#firstLine(context.path, "task");
+    if (task) await runMagic(session.kernel, "warm_up_task", task).done;
+    if (request !== this.#lastRequest) return;
     if (session.name === NAME) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
     const running = [...this.#sessions.running()];
@@ -48,7 +52,7 @@ export class SpareKernel {
       }
     }
     if (!path || running.some((other) => other.path === path)) return;
-    const line = await this.#lessonLine(path);
+    const line = await this.#firstLine(path, "lesson");
     const model = { path, name: NAME, type: "notebook", kernel: { name: session.kernel.name } };
     // Only one connection to a kernel handles widgets, and that must be the notebook's.
     const spare = await this.#sessions.startNew(model, { kernelConnectionOptions: { handleComms: false } });
@@ -60,10 +64,10 @@ export class SpareKernel {
     }
   }
 
-  /** Returns the arguments of a notebook's `%lesson`, or "". */
-  async #lessonLine(path) {
+  /** Returns the arguments of the first use of a line magic in a notebook, or "". */
+  async #firstLine(path, magic) {
     const { content } = await this.#contents.get(path, { content: true });
     const cells = content.cells.filter((cell) => cell.cell_type === "code");
-    return cells.map(({ source }) => magicLine([source].flat().join(""), "lesson")).find(Boolean) ?? "";
+    return cells.map(({ source }) => magicLine([source].flat().join(""), magic)).find(Boolean) ?? "";
   }
 }
