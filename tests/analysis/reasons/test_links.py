@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from k8scourse import Cluster, Explanation
@@ -63,7 +65,8 @@ def test_a_probe_that_fails_is_not_assumed_to_succeed() -> None:
     assert any("readinessProbe" in note for note in cluster.explain("pod/open").unchecked)
 
 
-def test_a_deployment_at_zero_leads_to_the_closed_window_of_its_trigger() -> None:
+def test_a_deployment_at_zero_leads_to_the_closed_window_of_its_trigger(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
     cluster = Cluster(nodes=1, addons=["keda"])
     cluster.shell("kubectl create deploy web --image=nginx --dry-run=client -o yaml | kubectl apply -f -")
     cluster.workspace.write_text("scaler.yaml", SCALER)
