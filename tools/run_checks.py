@@ -84,9 +84,10 @@ def slow_stages() -> list[list[Check]]:
     return [
         [
             Check("types", (*_NICE, *_MAKE, "types")),
-            Check("slow-tests", (*_PYTHON_TESTS, "-m", "slow and not long")),
             Check("browser-tests", (*_PYTEST, "-vv", "tests/browser", "-m", "not journey and not long")),
-        ]
+        ],
+        # Beside the browser, these would get a third of a core each, and their timeout would measure that.
+        [Check("slow-tests", (*_PYTHON_TESTS, "-m", "slow and not long"))],
     ]
 
 
