@@ -68,12 +68,12 @@ def todays_review(progress: Progress, today: date | None = None) -> Review:
     """Return about five minutes of due items, alternating between chapters. There is at least one if any is due."""
     by_chapter: dict[str, list[Item]] = {}
     due_entries = due_items(progress, today)
-    for item in list(_items(due_entries)):
+    for item in _items(due_entries):
         by_chapter.setdefault(item.chapter, []).append(item)
-        del due_entries[item.key]
-    with suppress(OSError):  # The menu would count what an update has removed as due forever.
-        progress.merge({key: {"due": date.max.isoformat()} for key in due_entries})
     due = [item for row in zip_longest(*by_chapter.values()) for item in row if item]
+    removed = due_entries.keys() - {item.key for item in due}
+    with suppress(OSError):  # The menu would count what an update has removed as due forever.
+        progress.merge({key: {"due": date.max.isoformat()} for key in removed})
     chosen: list[Item] = []
     for item in due:
         if not chosen or sum(one.minutes for one in chosen) + item.minutes <= MINUTES:

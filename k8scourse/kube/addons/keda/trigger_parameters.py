@@ -35,10 +35,6 @@ class TriggerParameters:
         """Return whether a boolean parameter is true."""
         return self[name].lower() in ("1", "t", "true")
 
-    def has(self, *names: str) -> bool:
-        """Return whether all of the parameters are set."""
-        return all(self[name] for name in names)
-
     def has_any(self, *names: str) -> bool:
         """Return whether any of the parameters is set."""
         return any(self[name] for name in names)
