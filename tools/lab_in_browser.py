@@ -54,11 +54,11 @@ class Lab:
         """Open a notebook of the folder in *page*, with its kernel running."""
         workspace = name.removesuffix(".ipynb")
         page.goto(f"{self.url}/lab/workspaces/{workspace}/tree/{name}?token={TOKEN}&reset")
-        page.wait_for_selector(".jp-Notebook .jp-Cell")
+        page.wait_for_selector(".jp-Notebook .jp-Cell:visible")  # A lesson hides its first cell.
         page.wait_for_function(_KERNEL_IS_IDLE)
 
     def replace(self, page: Page, notebook: Mapping[str, Any]) -> None:
-        """Replace the open notebook and clear the kernel's variables and widgets.
+        """Replace the open notebook, and clear the kernel's variables and widgets, and the editors' unsaved text.
 
         This is ten times faster than starting a new page and kernel.
         """
@@ -85,6 +85,7 @@ _REPLACE = f"""(notebook) => {{
     const open = window.jupyterapp.shell.currentWidget;
     open.sessionContext.session.kernel.requestExecute({{code: {RESET_KERNEL!r}, store_history: false}});
     open.content.model.sharedModel.fromJSON(notebook);
+    for (const key of Object.keys(localStorage)) if (/^k8scourse:.*:file:/.test(key)) localStorage.removeItem(key);
 }}"""
 _KERNEL_IS_IDLE = "() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'"
 
@@ -259,6 +260,23 @@ def running_browser(folder: Path, scale: int = 1) -> Iterator[BrowserContext]:
             yield context
         finally:
             context.close()
+
+
+def set_theme(page: Page, theme: str) -> None:
+    """Switch JupyterLab to the "Light" or "Dark" theme. This can take away the keyboard focus."""
+    page.evaluate(f"jupyterapp.commands.execute('apputils:change-theme', {{theme: 'JupyterLab {theme}'}})")
+    page.wait_for_selector(
+        f"body[data-jp-theme-name='JupyterLab {theme}']:not(:has(#jupyterlab-splash))", state="attached"
+    )
+
+
+def axe_findings_in_both_themes(page: Page, root: Locator) -> list[dict[str, Any]]:
+    """Return the `axe_findings` of the dark and the light theme, and leave the light one selected."""
+    findings = []
+    for theme in ("Dark", "Light"):
+        set_theme(page, theme)
+        findings += [{"theme": theme, **finding} for finding in axe_findings(page, root)]
+    return findings
 
 
 def axe_findings(

@@ -11,7 +11,7 @@ import inspect
 import tempfile
 from pathlib import Path
 
-from lab_in_browser import ROOT, notebook_of, running_browser, running_lab
+from lab_in_browser import ROOT, notebook_of, running_browser, running_lab, set_theme
 from playwright.sync_api import Locator, Page
 
 from k8scourse import widgets
@@ -64,14 +64,6 @@ def rendered(page: Page, count: int = 1) -> Locator:
     roots.nth(count - 1).wait_for(state="attached")
     page.wait_for_function("() => !document.querySelector('[data-figure]:not(:has(> div svg))')")
     return roots
-
-
-def set_theme(page: Page, theme: str) -> None:
-    """Switch JupyterLab to the "Light" or "Dark" theme."""
-    page.evaluate(f"jupyterapp.commands.execute('apputils:change-theme', {{theme: 'JupyterLab {theme}'}})")
-    page.wait_for_selector(
-        f"body[data-jp-theme-name='JupyterLab {theme}']:not(:has(#jupyterlab-splash))", state="attached"
-    )
 
 
 def main() -> None:

@@ -46,14 +46,21 @@ export function renderAnnotations({ model, el }) {
       ),
     );
   const wish = () => ({ place: place.value, key: key.value.trim(), value: value.value });
+  /** A preview that arrives after the annotation was written must not replace the result. */
+  let isWritten = false;
   const look = newestOnly(
     (/** @type {object} */ asked) => channel.ask("look", asked),
-    (answer) => replaceHtml(verdict, key.value.trim() ? answer.html : ""),
+    (answer) => isWritten || replaceHtml(verdict, key.value.trim() ? answer.html : ""),
   );
-  const changed = () => (key.value.trim() ? look(wish()) : replaceHtml(verdict, ""));
+  function changed() {
+    isWritten = false;
+    if (key.value.trim()) look(wish());
+    else replaceHtml(verdict, "");
+  }
   /** @param {string|null} text */
   async function write(text) {
     if (!key.value.trim()) return key.focus();
+    isWritten = true;
     const answer = await channel.ask("write", { ...wish(), value: text });
     if (answer) replaceHtml(verdict, "");
     if (answer) verdict.append(element("p", { textContent: answer.message }));

@@ -40,7 +40,7 @@ export class Channel {
    * @param {number} timeout milliseconds
    * @returns {Promise<any>} the answer, or null
    */
-  ask(kind, content, timeout = 5000) {
+  ask(kind, content, timeout = 60000) {
     const id = this.next();
     return new Promise((resolve) => {
       const finish = (/** @type {any} */ answer) => {

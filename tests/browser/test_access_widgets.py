@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings
-from playwright.sync_api import Locator, Page, expect
+from lab_in_browser import axe_findings_in_both_themes
+from playwright.sync_api import Page, expect
 
 from tests.analysis.access.policies import POLICY
 
@@ -16,12 +16,6 @@ cluster = Cluster(nodes=1)
 _ = cluster.apply('''{POLICY}''', source="policy.yaml")
 """
 Run = Callable[[Sequence[str]], Page]
-
-
-def _is_accessible_in_both_themes(page: Page, root: Locator) -> None:
-    for theme in ("JupyterLab Light", "JupyterLab Dark"):
-        page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-        assert axe_findings(page, root) == []
 
 
 def test_the_matrix_is_walked_by_arrow_keys_and_reports_the_reason_of_a_cell(run_notebook: Run) -> None:
@@ -41,7 +35,7 @@ def test_the_matrix_is_walked_by_arrow_keys_and_reports_the_reason_of_a_cell(run
     expect(answer).to_contain_text("No: ann cannot list deployments.apps in namespace prod.")
     expect(root.locator("td[aria-selected=true]")).to_be_focused()
     expect(root.locator("td[tabindex='0']")).to_have_count(1)
-    _is_accessible_in_both_themes(page, root)
+    assert axe_findings_in_both_themes(page, root) == []
 
 
 def test_the_matrix_is_filtered_while_one_types_and_keeps_its_headers_in_sight(run_notebook: Run) -> None:
@@ -77,7 +71,7 @@ def test_who_can_is_asked_by_keyboard_and_explains_for_one_person(run_notebook: 
     page.keyboard.press("Enter")
     expect(answer).to_contain_text("No: ann cannot list pods in namespace prod.")
     expect(answer).to_contain_text('Role prod/deployer: add to rules[0].verbs: "list"')
-    _is_accessible_in_both_themes(page, root)
+    assert axe_findings_in_both_themes(page, root) == []
 
 
 def test_the_answer_for_one_person_stands_right_under_fields_that_keep_their_labels(run_notebook: Run) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings
+from lab_in_browser import axe_findings_in_both_themes
 from playwright.sync_api import Page, expect
 
 MAKE = """
@@ -28,9 +28,7 @@ def test_typing_an_annotation_shows_its_reader_and_effect_and_enter_writes_it(ru
     page.keyboard.type("now")
     expect(said).to_contain_text("the controller of the workload")
     expect(said).to_contain_text("created: 1 replicaset, 3 pods")
-    for theme in ("JupyterLab Light", "JupyterLab Dark"):
-        page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-        assert axe_findings(page, root) == []
-    page.keyboard.press("Enter")
+    assert axe_findings_in_both_themes(page, root) == []
+    root.get_by_label("Value").press("Enter")
     expect(said).to_contain_text("is set")
     expect(root.get_by_role("row", name="kubectl.kubernetes.io/restartedAt")).to_contain_text("now")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings
+from lab_in_browser import axe_findings_in_both_themes
 from playwright.sync_api import Locator, Page, expect
 
 MAKE = """
@@ -30,12 +30,7 @@ cluster.run("1m")
 cluster.kubectl("expose deployment web --port=80")
 cluster.kubectl("run client --image=busybox:1.37 -- sleep infinity")
 """
-THEMES = ("JupyterLab Light", "JupyterLab Dark")
 Run = Callable[[Sequence[str]], Page]
-
-
-def themed(page: Page, theme: str) -> None:
-    page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
 
 
 def test_the_browser_draws_the_object_graph_and_follows_the_cluster(run_notebook: Run) -> None:
@@ -58,6 +53,4 @@ def test_a_deletion_is_stepped_through_from_its_beginning(run_notebook: Run) -> 
 
 
 def assert_readable(root: Locator) -> None:
-    for theme in THEMES:
-        themed(root.page, theme)
-        assert axe_findings(root.page, root) == []
+    assert axe_findings_in_both_themes(root.page, root) == []

@@ -2,9 +2,9 @@
 
 import re
 
-from lab_in_browser import axe_findings
+from lab_in_browser import axe_findings, set_theme
 from playwright.sync_api import expect
-from widget_gallery import example, rendered, set_theme
+from widget_gallery import example, rendered
 
 
 def assert_accessible(root):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings
-from playwright.sync_api import Locator, Page, expect
+from lab_in_browser import axe_findings_in_both_themes
+from playwright.sync_api import Page, expect
 
 MAKE = """
 from k8scourse import Cluster
@@ -18,19 +18,13 @@ _ = cluster.build("FROM alpine:3.22\\nCOPY server.js /", tag="shop:2")
 Run = Callable[[Sequence[str]], Page]
 
 
-def _is_accessible_in_both_themes(page: Page, root: Locator) -> None:
-    for theme in ("JupyterLab Light", "JupyterLab Dark"):
-        page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-        assert axe_findings(page, root) == []
-
-
 def test_command_and_args_are_tried_out(run_notebook: Run) -> None:
     page = run_notebook([MAKE, 'CommandExplorer(cluster, "shop:1")'])
     root = page.locator(".k8s-explorer")
     root.get_by_label("command", exact=True).fill('["node"]')
     page.keyboard.press("Enter")
     expect(root.locator(".k8s-summary")).to_have_text('A pod with command: ["node"] does not start.')
-    _is_accessible_in_both_themes(page, root)
+    assert axe_findings_in_both_themes(page, root) == []
 
 
 def test_another_image_is_put_beside_the_first(run_notebook: Run) -> None:
@@ -40,4 +34,4 @@ def test_another_image_is_put_beside_the_first(run_notebook: Run) -> None:
     page.keyboard.press("Enter")
     expect(root.locator(".k8s-summary")).to_have_text("1 of 2 have a shell.")
     expect(root.get_by_label("Image 3")).to_be_visible()
-    _is_accessible_in_both_themes(page, root)
+    assert axe_findings_in_both_themes(page, root) == []

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 import pytest
-from lab_in_browser import Lab, axe_findings
+from lab_in_browser import Lab, axe_findings_in_both_themes
 from playwright.sync_api import Locator, Page, expect
 
 from k8scourse.widgets.bundle import bundle_id, loader
@@ -143,11 +143,7 @@ def test_apply_by_keyboard_writes_to_the_cluster_and_can_be_undone(editor: Edito
 def test_axe_finds_nothing_in_light_and_dark_and_with_an_error_shown(editor: Editor) -> None:
     editor.retype_effect("NoSched")
     expect(editor.status).to_contain_text("Line 9")
-    for theme in ("JupyterLab Light", "JupyterLab Dark"):
-        editor.page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-        dark = "false" if theme.endswith("Dark") else "true"
-        expect(editor.page.locator("body")).to_have_attribute("data-jp-theme-light", dark)
-        assert axe_findings(editor.page, editor.root) == []
+    assert axe_findings_in_both_themes(editor.page, editor.root) == []
 
 
 def test_the_bundle_travels_once_for_all_widgets_of_a_page(run_notebook: Callable[[Sequence[str]], Page]) -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from lab_in_browser import axe_findings
-from playwright.sync_api import Locator, Page, expect
+from lab_in_browser import axe_findings_in_both_themes
+from playwright.sync_api import Page, expect
 
 MAKE = """
 from k8scourse import Cluster
@@ -29,12 +29,6 @@ spec:
 Run = Callable[[Sequence[str]], Page]
 
 
-def _is_accessible_in_both_themes(page: Page, root: Locator) -> None:
-    for theme in ("JupyterLab Light", "JupyterLab Dark"):
-        page.evaluate("(theme) => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-        assert axe_findings(page, root) == []
-
-
 def test_a_cell_of_the_match_table_reports_its_reason_and_the_line_of_the_manifest(run_notebook: Run) -> None:
     page = run_notebook([MAKE, "MatchTable(cluster)"])
     root = page.locator(".k8s-explorer")
@@ -47,4 +41,4 @@ def test_a_cell_of_the_match_table_reports_its_reason_and_the_line_of_the_manife
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Enter")
     expect(answer).to_contain_text("volume pine has 2Gi, but the claim requests 3Gi")
-    _is_accessible_in_both_themes(page, root)
+    assert axe_findings_in_both_themes(page, root) == []

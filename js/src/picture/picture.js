@@ -270,7 +270,7 @@ export class Picture {
     this.stage.emphasize(key);
     this.#markSelection();
     const is_preview = this.root.classList.contains("k8s-lp-previewing");
-    const response = key && (await this.channel.ask("details", { key, is_preview }, 60000));
+    const response = key && (await this.channel.ask("details", { key, is_preview }));
     if (key !== this.#selected) return;
     this.details.hidden = !response;
     if (!response) return;
