@@ -89,7 +89,7 @@ def test_work_on_a_handout_survives_a_move_to_another_computer(term: Course) -> 
     ("old", "new", "without_regrade", "with_regrade"),
     [
         ("[web, api, search]", "[cart, search, web, shop]", "10", "10"),
-        ("The number of running Pods is not", "Count the Pods. There must be", "10", "10"),
+        ("Look at the READY column of", "Count the Pods with", "10", "10"),
         ("points: 4", "points: 5", "11", "11"),
         ("selector: app=", "selector: other=", "", "6"),
         ("$(app)-$(release)", "$(app)-v$(release)", "", ""),

@@ -42,7 +42,7 @@ EXTRA = "kubectl create service nodeport extra --tcp=80"
 EDITS = {
     "allow the extra": ("alternatives:\n", f"alternatives:\n  - {{description: Allowed., append: {EXTRA}}}\n"),
     "change the values": ("[3, 5]", "[6, 8]"),
-    "reword": ("The number of running Pods is not", "Count the Pods. There must be"),
+    "reword": ("Look at the READY column of", "Count the Pods with"),
 }
 NUMBERS = {"ada": "201", "bob": "202"}
 LEARNERS = st.sampled_from(list(NUMBERS))

@@ -76,7 +76,7 @@ goals:
   goal: It shows the cause `initial release` for the newest revision.
   after: [rolled-back]
   explanation: The newest revision has the cause `initial release`.
-  feedback: The newest revision does not have the cause `initial release`.
+  feedback: A rollback also restores the cause of the old revision, and a later annotation overwrites that of the newest.
   do:
   - shell: |
       kubectl get replicasets -l app=$(app) -o json | jq -r '.items

@@ -45,7 +45,7 @@ goals:
   goal: The Pod is a ready endpoint of the Service `$(component)`.
   field: metadata.labels
   explanation: The Service selects the Pod.
-  feedback: The Service does not select the Pod.
+  feedback: A Service selects Pods only by their labels.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/component=$(component), equals: [$(app)]}
   - count: {kind: EndpointSlice, where: {"endpoints[0].targetRef.name": $(app)}, equals: 1}
@@ -58,7 +58,7 @@ goals:
   goal: "`kubectl get pods -l app.kubernetes.io/version=$(version)` lists the Pod."
   field: metadata.labels
   explanation: The Pod can be selected by its version.
-  feedback: The Pod cannot be selected by its version.
+  feedback: A selector matches labels, and never annotations.
   expect:
   - names: {kind: Pod, selector: app.kubernetes.io/version=$(version), equals: [$(app)]}
   hints:
@@ -70,7 +70,7 @@ goals:
   field: metadata.annotations
   after: [component]
   explanation: The description is still an annotation.
-  feedback: The description is missing or has changed.
+  feedback: A label's value allows only a few characters, while an annotation can hold any string.
   expect:
   - field:
       kind: Pod

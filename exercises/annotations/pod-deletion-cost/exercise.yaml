@@ -50,7 +50,6 @@ goals:
   points: 4
   goal: The ReplicaSet is scaled to one replica.
   explanation: The ReplicaSet has one replica.
-  feedback: The ReplicaSet does not have exactly one replica.
   expect:
   - replicas: {kind: ReplicaSet, name: $(app), equals: 1}
   - count: {kind: Pod, selector: app=$(app), equals: 1}
@@ -63,7 +62,7 @@ goals:
   goal: The remaining Pod is `$(app)-$(pod)`, and it has kept running.
   after: [scaled]
   explanation: The busy Pod is still running.
-  feedback: The busy Pod was removed. Before you scale down, it needs a higher cost than the other Pods.
+  feedback: A ReplicaSet removes the Pods with the lowest deletion cost first, and reads the cost at the moment at which it scales down.
   expect:
   - count:
       kind: Pod

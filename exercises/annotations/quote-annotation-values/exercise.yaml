@@ -40,7 +40,7 @@ goals:
   goal: The ConfigMap exists, with `example.com/scrape` set to `true` and `example.com/enabled` set to `y`.
   field: metadata.annotations
   explanation: "`true` and `y` are stored as strings."
-  feedback: "`scrape` or `enabled` does not have the required value."
+  feedback: YAML reads an unquoted `true` or `y` as a Boolean, and an annotation must be a string.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/scrape']", equals: "true"}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/enabled']", equals: "y"}
@@ -53,7 +53,7 @@ goals:
   goal: "`example.com/port` is `$(port)`, and `example.com/version` is exactly `$(version)`."
   field: metadata.annotations
   explanation: The port and the version are stored exactly as written.
-  feedback: The port or the version does not have the required value. Keep any trailing zero.
+  feedback: YAML reads unquoted digits as a number, which loses a trailing zero.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/port']", matches: ^$(port)$}
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/version']", equals: $(version)}
@@ -65,7 +65,7 @@ goals:
   goal: "`example.com/hosts` is `a,b`, and `example.com/checked-at` is `2026-01-01T12:30:00Z`."
   field: metadata.annotations
   explanation: The hosts are one string, and the timestamp is unchanged.
-  feedback: The hosts must be the string `a,b`, and the timestamp must be unchanged.
+  feedback: An annotation is one string, and never a list.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: "metadata.annotations['example.com/hosts']", equals: "a,b"}
   - field:

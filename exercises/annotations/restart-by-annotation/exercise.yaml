@@ -35,7 +35,7 @@ goals:
   points: 5
   goal: All three Pods are replaced in exactly one rollout, so that the Deployment has two revisions.
   explanation: All three Pods were replaced in one rollout.
-  feedback: Check `kubectl rollout history`.
+  feedback: Each change of the Pod template starts a rollout. Check `kubectl rollout history`.
   expect:
   - count: {kind: ReplicaSet, selector: app=$(app), equals: 2}
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['deployment.kubernetes.io/revision']", equals: "2"}
@@ -49,7 +49,7 @@ goals:
   points: 2
   goal: The Deployment still runs the same image.
   explanation: The image is unchanged.
-  feedback: The image has changed. A restart does not need another image.
+  feedback: A restart does not need another image.
   after: [restarted]
   expect:
   - field:
@@ -63,7 +63,7 @@ goals:
   points: 3
   goal: The Deployment itself has the annotation `example.com/owner=$(owner)`.
   explanation: The Deployment has the owner annotation.
-  feedback: The Deployment's own metadata does not have the owner annotation.
+  feedback: The Deployment and its Pod template each have their own `metadata`.
   expect:
   - field: {kind: Deployment, name: $(app), path: "metadata.annotations['example.com/owner']", equals: $(owner)}
   hints:

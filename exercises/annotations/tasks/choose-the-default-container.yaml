@@ -33,7 +33,7 @@ rules:
     fields: [metadata.annotations]
 goals:
 - goal: "`kubectl logs shop` prints the log of the application."
-  feedback: Find the key in the table above. Its value is the name of a container.
+  feedback: kubectl reads one annotation of the Pod, whose value is the name of a container. It ignores a label, a misspelled key and an unknown name.
   do:
   - kubectl: {command: logs shop, may_fail: true}
   expect:

@@ -30,7 +30,9 @@ rules:
   allow: [{kind: Deployment, name: web, fields: [metadata.annotations, spec.template]}]
 goals:
 - goal: Visitors see the gallery, with the title that it had just before the faulty release.
-  feedback: Read `kubectl rollout history deployment/web`.
+  feedback: >-
+    `kubectl rollout undo` goes back by one revision unless you name another, and each rollback renumbers the revision that it restores. Read
+    `kubectl rollout history deployment/web`.
   do:
   - show: Visitors ask for the gallery.
   expect:

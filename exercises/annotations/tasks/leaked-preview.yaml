@@ -36,7 +36,9 @@ rules:
   allow: [{kind: Ingress, name: preview, fields: [metadata.annotations]}, {kind: Service, name: web, fields: [metadata.annotations]}]
 goals:
 - goal: Strangers get `403 Forbidden`.
-  feedback: Look for the annotation with `kubectl describe ingress,service`.
+  feedback: >-
+    ingress-nginx reads only the annotations of the Ingress, and silently ignores a key that it does not know. Look with `kubectl describe
+    ingress,service`.
   do: [{show: "**Strangers** ask for the preview."}]
   expect: [{page: {status: 403}}, {traffic: {url: "http://preview.example/", status: 403}}]
   hints:
@@ -44,13 +46,13 @@ goals:
   - The Ingress needs `nginx.ingress.kubernetes.io/allowlist-source-range` with the value `$(fault.network)`.
 - goal: The staff still see the preview, for example from the Pod `office`.
   after: [1]
-  feedback: Try `kubectl exec office -- curl -sS http://preview.example`.
+  feedback: Only clients whose address is in one of the listed ranges get in. Try `kubectl exec office -- curl -sS http://preview.example`.
   do: [{kubectl: {command: "exec office -- curl -sS -m 3 http://preview.example", may_fail: true}}]
   expect: [{output: {contains: "Pictures: alps"}}]
   hints: ["The Pod's address begins with 10, so no rule may refuse that range."]
 - goal: The Pod `laptop`, which stands for a guest's computer, gets in only if its address is in the company network.
   after: [1]
-  feedback: "`kubectl get pods -o wide` shows its address."
+  feedback: The number after the slash says how many bits of an address must match. `kubectl get pods -o wide` shows the Pod's address.
   do: [{kubectl: {command: "exec laptop -- curl -sS -m 3 http://preview.example", may_fail: true}}]
   expect: [{output: {contains: $(fault.laptop)}}]
   hints: ["Allow exactly `$(fault.network)`."]

@@ -24,7 +24,9 @@ rules:
   allow: [{kind: Deployment, name: web, fields: [metadata, spec.template.metadata]}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
-  feedback: Compare `Selector` in `kubectl describe service web` with `kubectl get pods --show-labels`.
+  feedback: >-
+    A Service selects Pods by their labels, and new Pods get only those in the Pod template. Compare `Selector` in `kubectl describe service
+    web` with `kubectl get pods --show-labels`.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=web; sleep 20
@@ -34,7 +36,7 @@ goals:
   - Select **Apply**, and fix what the server rejects. Then compare the Service's selector with the Pod template.
   - A selector looks only at labels. In the template, move `tier` from `annotations` to `labels`.
 - goal: "`kubectl describe deployment web` shows the contact `ada@shop.example` and the build $(build), under their keys."
-  feedback: One of these values is not allowed in a label, and the other is not a string.
+  feedback: A label's value allows only a few characters, while an annotation can hold any string. YAML reads unquoted digits as a number.
   do: [{kubectl: describe deployment web}]
   expect:
   - output: {contains: "shop.example/on-call: ada@shop.example"}

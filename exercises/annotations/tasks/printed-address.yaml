@@ -16,7 +16,9 @@ rules:
   allow: [{kind: Ingress}]
 goals:
 - goal: Customers who open `http://$(host)` are redirected to the shop, in a way that their browsers will not remember.
-  feedback: "`kubectl exec office -- curl -sSi http://$(host)` shows the status and the new location."
+  feedback: >-
+    Browsers remember a permanent redirect (301 or 308), but not a temporary one (302). `kubectl exec office -- curl -sSi http://$(host)` shows
+    the status and the new location.
   do:
   - show: "**Customers** open the address from the poster."
   - kubectl: {command: "exec office -- curl -sSi -m 3 http://$(host)/", may_fail: true}

@@ -32,7 +32,9 @@ opening:
 - kubectl apply -f $(name).yaml
 goals:
 - goal: "`kubectl exec deploy/$(name) -- printenv BUILD` prints `1191`."
-  feedback: "Run that command, and compare it with `Environment` in `kubectl describe deployments`."
+  feedback: >-
+    A container can read the metadata of its own Pod, which comes from the Pod template. Look at `Environment` in `kubectl describe
+    deployments`.
   do:
   - shell: kubectl exec deploy/$(name) -- printenv BUILD 2>&1 || true
   expect:

@@ -56,7 +56,7 @@ goals:
   goal: The Deployment `$(app)` has $(count) ready replicas of the public `nginx` image.
   field: spec.template.spec.containers[0].image
   explanation: All replicas run nginx and are ready.
-  feedback: The Deployment does not have $(count) ready replicas of nginx.
+  feedback: The events of a Pod say whether its image can be pulled.
   expect:
   - condition: {kind: Deployment, name: $(app), type: Available}
   - field: {kind: Deployment, name: $(app), path: status.readyReplicas, equals: $(count)}
@@ -74,7 +74,7 @@ goals:
   field: spec.ports
   after: [available]
   explanation: The Service returns the nginx welcome page.
-  feedback: A request to port 80 of the Service does not return the nginx welcome page.
+  feedback: A Service forwards to its `targetPort`, on which the program must listen.
   do:
   - kubectl: run client --image=busybox:1.37 -- sleep 3600
   - kubectl: {command: "exec client -- wget -qO- -T 2 http://$(app)", may_fail: true}
@@ -89,7 +89,7 @@ goals:
   field: spec.template.spec.containers[0].image
   after: [available]
   explanation: The image has a fixed tag, so a rollback returns to the same version.
-  feedback: The image's tag is not a version number, so it can point to another version after a rollback.
+  feedback: A tag such as `latest` can point to another version after a rollback.
   expect:
   - field:
       kind: Deployment

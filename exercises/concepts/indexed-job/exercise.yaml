@@ -39,7 +39,7 @@ goals:
   goal: The Job `$(job)` runs exactly two Pods at a time.
   field: spec.parallelism
   explanation: Two Pods run at a time.
-  feedback: After ten seconds, the number of running Pods is not two.
+  feedback: "`parallelism` says how many Pods run at once."
   do:
   - run: 10s
   expect:
@@ -53,7 +53,7 @@ goals:
   field: spec.completions
   after: [parallelism]
   explanation: The Job is complete after six successful runs of the image's program.
-  feedback: After 95 seconds, the Job has not completed exactly six runs of the image's own program.
+  feedback: "`completions` is the number of successful runs, and a `command` replaces the image's program."
   do:
   - run: 95s
   expect:
@@ -70,7 +70,7 @@ goals:
   field: spec.completionMode
   after: [completions]
   explanation: Each Pod had its own index from 0 to 5.
-  feedback: The Pods could not tell which batch to process. Each needs its own index, and not a fixed value.
+  feedback: A Job gives each Pod its own index only if its completion mode says so. A fixed value is the same in every Pod.
   do:
   - run: 95s
   - kubectl: >-
@@ -87,7 +87,7 @@ goals:
   field: spec.ttlSecondsAfterFinished
   after: [completions]
   explanation: The Job and its Pods are deleted on time.
-  feedback: The Job is deleted too early, too late or not at all.
+  feedback: A time to live counts in seconds from the end of the Job, while a deadline counts from its start.
   do:
   - run: 92s
   - run: $(wait.before)s

@@ -69,7 +69,7 @@ goals:
   goal: Port 80 of the Service `$(app)` forwards to the three Pods.
   field: spec
   explanation: Port 80 of the Service forwards to ready Pods, on the port where they listen.
-  feedback: Port 80 of the Service has no ready endpoints, or forwards to a port on which nothing listens.
+  feedback: A Service forwards to the `targetPort` of the ready Pods that its selector matches.
   do:
   - kubectl: run client --image=busybox:1.37 -- sleep 3600
   - kubectl: {command: "exec client -- wget --spider -T 2 http://$(app)", may_fail: true}
@@ -89,7 +89,7 @@ goals:
   goal: The Service also selects the new Pods after a rollout, and never those of `$(app)-preview`.
   after: [reachable]
   explanation: The Service selects only the Pods of `$(app)`, also after a rollout.
-  feedback: The Service selects Pods of `$(app)-preview`, or loses its endpoints after a rollout.
+  feedback: A selector matches every Pod that has its labels, and `pod-template-hash` changes with each rollout.
   field: spec.selector
   do:
   - check:

@@ -49,7 +49,7 @@ goals:
   goal: Three Pods with the label `app=$(app)` are ready.
   field: spec.replicas
   explanation: Three Pods are ready.
-  feedback: After one minute, there are not exactly three ready Pods with the required names.
+  feedback: A StatefulSet names its Pods after itself, with a number.
   do:
   - run: 1m
   expect:
@@ -66,7 +66,7 @@ goals:
   field: spec.podManagementPolicy
   after: [members]
   explanation: The Pods start one after another.
-  feedback: The second Pod starts without waiting for the first one's readiness probe.
+  feedback: The Pod management policy decides whether a Pod waits for the previous one.
   do:
   - run: 5s
   expect:
@@ -79,7 +79,7 @@ goals:
   field: spec.serviceName
   after: [members]
   explanation: Each Pod has its own DNS name.
-  feedback: The Pods' DNS names do not resolve. They need a Service, and the StatefulSet must name it.
+  feedback: The Pods' DNS names need a Service, and the StatefulSet must name it.
   do:
   - run: 1m
   expect:
@@ -98,7 +98,7 @@ goals:
   field: spec.clusterIP
   after: [pod-names]
   explanation: The Service's name resolves to the addresses of all Pods.
-  feedback: The Service's name resolves to a cluster IP instead of the addresses of the Pods.
+  feedback: The name of a Service resolves to its cluster IP, unless it is headless.
   do:
   - run: 1m
   expect:
@@ -111,7 +111,7 @@ goals:
   goal: A Pod that replaces a deleted one gets the same DNS name.
   after: [pod-names]
   explanation: A replacement Pod has the same DNS name.
-  feedback: A deleted Pod is not replaced under the same DNS name.
+  feedback: Only a StatefulSet gives a replacement the same name.
   do:
   - run: 1m
   - kubectl: delete pod $(app)-1

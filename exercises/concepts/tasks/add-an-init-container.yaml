@@ -29,12 +29,13 @@ files:
 opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: The Pod has an init container.
+  feedback: An init container is listed under `initContainers`, and runs to its end before the others start.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.initContainers[0].image", contains: busybox}}]
   hints:
   - Add `initContainers` next to `containers`, and adapt the container `write-page` from the lesson.
 - goal: Every new Pod serves a page that contains `Gallery`.
   after: [1]
-  feedback: The init container must mount the same volume, and write into the directory where it is mounted.
+  feedback: Containers share only the volumes that both mount. A redirection such as `>` works only in a command that a shell runs.
   do:
   - kubectl: delete pods -l app=$(name)
   - run: 30s

@@ -17,7 +17,7 @@ goals:
   - "`kubectl delete pods --all` deletes every Pod. `kubectl get pods` lists them."
 - goal: Visitors get the page again.
   after: [1]
-  feedback: You have deleted more than the Pods. Select **Undo**, which takes back your last command.
+  feedback: Deleted Pods return only as long as their Deployment exists, and visitors need the Service too. **Undo** takes back your last command.
   expect: [{gallery: 6}]
   hints: [Nothing is needed but the two Pods' deletion. Select **Undo** to take back any other command.]
 takeaway: >-

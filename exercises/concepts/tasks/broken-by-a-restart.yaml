@@ -34,7 +34,9 @@ rules:
   allow: [{rule: data}, {kind: ConfigMap}, {kind: Secret}, {kind: Deployment, name: web, fields: [spec.template]}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery under the right heading.
-  feedback: The container has never started, so read `kubectl events --types=Warning`.
+  feedback: >-
+    A container gets its variables when it starts, and each reference needs an object and a key of exactly that name. Read `kubectl events
+    --types=Warning`.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{page: {contains: $(fault.title)}}]
   hints:

@@ -25,7 +25,9 @@ files:
 opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: A workload named `$(name)` keeps one ready Pod on every node.
-  feedback: "Compare `kubectl get pods -o wide` with `kubectl get nodes`."
+  feedback: >-
+    A number of replicas does not follow the number of nodes, and does not say where the Pods run. Compare `kubectl get pods -o wide` with
+    `kubectl get nodes`.
   expect: [{field: {kind: DaemonSet, name: $(name), path: status.numberReady, equals: 3}}]
   hints:
   - Which kind of workload follows the number of nodes?

@@ -34,7 +34,9 @@ rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template]}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery of that version, also after the Pods are replaced.
-  feedback: Choose a Pod, and ask `kubectl describe pod NAME` and `kubectl logs NAME`.
+  feedback: >-
+    A change to one Pod ends with that Pod, because new ones come from the Deployment's template. Choose a Pod, and ask `kubectl describe pod
+    NAME` and `kubectl logs NAME`.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=web; sleep 30

@@ -30,7 +30,7 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` is ready and does not restart.
-  feedback: Read its log.
+  feedback: A container that keeps ending usually says why in its log. It gets only the variables that its Pod had when it was created.
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - container: {pod: $(name), container: $(fault.server), state: running, restarts: 0}
@@ -41,7 +41,7 @@ goals:
     $(name).yaml`.
 - goal: It still runs the database of `$(fault.image)`.
   after: [1]
-  feedback: Nothing answers on the database's port. Another image, or a `command`, replaces the database instead of repairing it.
+  feedback: Another image, or a `command`, replaces the database instead of repairing it.
   do:
   - shell: |
       kubectl exec $(name) -- bash -c 'echo > /dev/tcp/localhost/$(fault.port)' 2>/dev/null && echo a database || echo nothing on port $(fault.port)

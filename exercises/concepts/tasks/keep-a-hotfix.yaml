@@ -37,14 +37,18 @@ rules:
   allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: The Deployment runs `nginx:1.28`.
-  feedback: "`kubectl get deployments -o wide` shows the image that runs now."
+  feedback: >-
+    `kubectl apply` sets every field that the file has, whoever has changed it since. `kubectl get deployments -o wide` shows the image that
+    runs now.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].image", equals: "nginx:1.28"}}]
   hints:
   - &hint-1 In the output of `kubectl diff -f $(name).yaml`, lines with `-` are in the cluster, and lines with `+` would replace them.
   - Copy last night's change into the file, change the tag, and apply it.
 - goal: Last night's change is still in effect.
   after: [1]
-  feedback: Select Undo until the change is back, and run `kubectl diff -f $(name).yaml`.
+  feedback: >-
+    `kubectl apply` overwrites a change in the cluster that the file does not have. `kubectl diff -f $(name).yaml` shows such changes, and
+    **Undo** brings one back.
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
   hints:
   - Applying the file has overwritten the change. Select Undo, and run `kubectl diff -f $(name).yaml`.

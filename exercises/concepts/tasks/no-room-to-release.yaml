@@ -20,7 +20,7 @@ rules:
   allow: [{kind: Deployment, name: web, fields: [spec.strategy, metadata.annotations]}, {kind: Pod}]
 goals:
 - goal: All visitors get version 2.0.
-  feedback: Ask the events why the new Pod waits, and the strategy why no old Pod makes room for it.
+  feedback: A rolling update adds a Pod only within `maxSurge`, and stops an old one only within `maxUnavailable`. The events say why a new Pod waits.
   do: [{show: The rollout has had four minutes.}]
   expect: [{page: {contains: v2}}]
   hints:
@@ -28,7 +28,7 @@ goals:
   - Allow one old Pod to go first, with `maxUnavailable`.
 - goal: At least $(cpu.least) Pods are ready at every moment.
   after: [1]
-  feedback: Too many old Pods went at once. Select **Undo**, and allow fewer.
+  feedback: "`maxUnavailable` says how many Pods may be missing at once, and `Recreate` stops them all. Only **Undo** takes back a moment with too few."
   expect: [{ready_pods: {selector: app=web, at_least: $(cpu.least)}}]
   hints: ["`maxUnavailable: 1` is enough."]
 takeaway: >-

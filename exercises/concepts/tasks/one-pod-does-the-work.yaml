@@ -19,13 +19,15 @@ rules:
   allow: [{kind: Pod, fields: [metadata.labels]}]
 goals:
 - goal: Every visitor sees the gallery, and `web-3` still runs.
-  feedback: Compare the Service's selector with `kubectl get pods --show-labels`.
+  feedback: >-
+    A Service sends requests to every ready Pod that has all the labels in its selector. Compare the Service's selector with `kubectl get pods
+    --show-labels`.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{gallery: 6}, {field: {kind: Pod, name: web-3, path: status.phase, equals: Running}}]
   hints: ["A Pod that lacks one of the selector's labels gets no visitors.", "`kubectl label pod web-3 tier-` removes a label."]
 - goal: The shop stays open if `web-1` is lost.
   after: [1]
-  feedback: Which label of the selector does `web-2` lack?
+  feedback: A Pod is an endpoint only if it has every label of the selector, with exactly the same value.
   do:
   - shell: kubectl delete pod web-1 --ignore-not-found; sleep 10
   - show: The Pod **web-1** is deleted.

@@ -12,7 +12,7 @@ files:
 opening: [kubectl get pods]
 goals:
 - goal: Visitors get version 2.0 of the shop from the Pod `$(name)`.
-  feedback: If the Pod runs and visitors are refused, compare its labels with those in the lesson.
+  feedback: A Service finds a Pod by its labels, and not by its name. Compare `kubectl describe service web` with `kubectl get pods --show-labels`.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{page: {contains: v2}}, {exists: {kind: Pod, name: $(name)}}]
   hints:
@@ -20,7 +20,9 @@ goals:
   - "The Pod needs the label `app: web`, under `metadata.labels`."
 - goal: The heading of the page is `$(title)`.
   after: [1]
-  feedback: A running Pod cannot get new variables. Use `kubectl replace --force -f pod.yaml`.
+  feedback: >-
+    The shop reads its heading from a variable with an exact name. A running Pod cannot get new variables, so use `kubectl replace --force -f
+    pod.yaml`.
   expect: [{page: {contains: $(title)}}]
   hints: ["Set the variable `SHOP_TITLE` under the container's `env`. If the Pod exists already, replace it."]
 takeaway: The shop has its new look, from a file that you wrote. With that file, anyone can create the same Pod on any cluster.

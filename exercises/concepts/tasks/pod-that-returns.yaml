@@ -26,7 +26,7 @@ rules:
   allow: [{kind: Deployment, name: $(name)}, {kind: Pod}]
 goals:
 - goal: Every visitor sees the gallery, and the broken Pod does not return.
-  feedback: A Pod returns as long as something asks for it. Look at `kubectl get deployments`.
+  feedback: A ReplicaSet replaces its Pods, and a Deployment replaces its ReplicaSet. Look at `kubectl get deployments`.
   do: [{show: Visitors ask for the gallery.}]
   expect: [{gallery: 6}, {count: {kind: Pod, selector: track=$(name), equals: 0}}]
   hints:

@@ -31,7 +31,9 @@ rules:
   allow: [{kind: Service, name: web}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
-  feedback: Begin with `Endpoints` in `kubectl describe service web`. The logs of a Pod say where its program listens.
+  feedback: >-
+    A Service accepts requests on its `port`, and forwards them to the `targetPort` of the Pods that its selector matches. Begin with
+    `Endpoints` in `kubectl describe service web`. The logs of a Pod say where its program listens.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods --all; sleep 20

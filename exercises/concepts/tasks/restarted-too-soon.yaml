@@ -24,7 +24,7 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery, and the containers are not restarted.
-  feedback: Read `kubectl events --types=Warning`. How long does version 2.0 need before it listens?
+  feedback: A liveness probe also counts its failures while the program is still starting. `kubectl events --types=Warning` shows them.
   do:
   - shell: kubectl delete pods -l app=web; sleep 60
   - show: New Pods have had a minute to start.
@@ -34,7 +34,7 @@ goals:
   - Add a `startupProbe` with the same `httpGet`, whose `periodSeconds` times `failureThreshold` is well over ten.
 - goal: The liveness probe still checks `/healthz`, and gives up as quickly as before.
   after: [1]
-  feedback: Leave its period and threshold as they were, and hold it back only while the program starts.
+  feedback: A hanging program is restarted after `periodSeconds` times `failureThreshold`, so raising either also delays that.
   expect:
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].livenessProbe.httpGet.path", equals: /healthz}
   - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].livenessProbe.periodSeconds", equals: $(period)}
@@ -42,7 +42,7 @@ goals:
   hints: ["A startup probe delays the liveness probe without weakening it."]
 - goal: No request fails when a third replica is added.
   after: [1]
-  feedback: What keeps requests away from a Pod that is still starting?
+  feedback: A Pod gets requests as soon as it is ready. Without a probe that holds this back, that is as soon as its container runs.
   do:
   - start_visitors: http://web
   - shell: kubectl scale deployment web --replicas=3; sleep 40

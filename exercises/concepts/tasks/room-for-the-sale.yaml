@@ -17,12 +17,12 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery.
-  feedback: Read the events of a Pod, and look closely at the unit of the request.
+  feedback: A CPU request without a unit counts whole cores, and `1000m` is one core. A Pod is scheduled only if its request fits on a node.
   expect: [{gallery: 6}]
   hints: ["Without `m`, the number counts whole cores."]
 - goal: In the sale, all $(sale.replicas) replicas run.
   after: [1]
-  feedback: Each node has two cores. How many Pods must fit on each?
+  feedback: The requests of all Pods on a node must add up to no more than its two cores.
   do:
   - shell: kubectl scale deployment web --replicas=$(sale.replicas); sleep 30
   - show: The **sale** begins, and `web` is scaled to $(sale.replicas) replicas.
@@ -30,7 +30,7 @@ goals:
   hints: ["Half of the replicas must fit into 2000m, so each can request up to $(sale.fits)."]
 - goal: No node gets more Pods than it can give $(sale.least) each.
   after: [1, 2]
-  feedback: The scheduler knows only what you request.
+  feedback: The scheduler knows only what you request, and not what a Pod uses. With a lower request, it puts more Pods on a node.
   do: [{shell: "kubectl scale deployment web --replicas=$(sale.all); sleep 30; kubectl get pods"}]
   expect: [{output: {contains: Pending}}]
   hints: ["Request at least $(sale.least)."]

@@ -18,12 +18,15 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` has ended in the phase `Succeeded`.
+  feedback: >-
+    The Pod's `restartPolicy` decides whether the kubelet starts a container again after it has ended. The default does so even after a success.
   expect: [{field: {kind: Pod, name: $(name), path: status.phase, equals: Succeeded}}]
   hints:
   - Add `restartPolicy` to `spec`, with the same indentation as `containers`.
   - "Use `restartPolicy: Never`, and then run `kubectl replace --force -f $(name).yaml`."
 - goal: Its log still contains the report.
   after: [1]
+  feedback: The log is what the container's command has printed.
   do: [{kubectl: logs $(name)}]
   expect: [{output: {contains: 12 orders today}}]
   hints:

@@ -12,7 +12,7 @@ setup:
 clock: paused
 goals:
 - goal: The file `$(file)` names both failing Pods.
-  feedback: Print the file with `cat $(file)`.
+  feedback: "`>` saves the output of the command before it. A filter passes on only the lines that contain its text, in the same case."
   do: [{shell: cat $(file) 2>&1 || true}]
   expect: [{output: {contains: $(name)}}, {output: {contains: photos}}]
   hints:
@@ -20,7 +20,7 @@ goals:
   - The command has the form `kubectl get pods | grep TEXT > FILE`.
 - goal: It does not name the healthy Pods.
   after: [1]
-  feedback: Filter the list before you save it.
+  feedback: "`>` saves every line that it gets, and `>>` also keeps what the file had before. Filter the list before you save it."
   do: [{shell: cat $(file)}]
   expect: [{output: {not_contains: web}}, {output: {not_contains: cache}}]
   hints:

@@ -4,7 +4,7 @@ variables:
 task: The sales report is due once a week. Use the image `busybox:1.37` and the command `echo done`. The days of the week are numbered from 0, which is Sunday.
 goals:
 - goal: A CronJob named `$(name)` runs every Monday at 06:15, and at no other time.
-  feedback: The order of the fields is minute, hour, day of the month, month and day of the week.
+  feedback: The order of the fields is minute, hour, day of the month, month and day of the week. A `*` means every value.
   expect:
   - field: {kind: CronJob, name: $(name), path: spec.schedule, matches: '(?i)15 +0?6 +[*?] +\* +(1|mon)'}
   - field: {kind: CronJob, name: $(name), path: spec.suspend, equals: false}

@@ -25,7 +25,7 @@ goals:
   hints: ["Look at `metadata` in `web.yaml`.", "Change the namespace to `default`, or delete that line, and apply the file."]
 - goal: The Deployment `web` is in `default`, and no copy is left in another namespace.
   after: [1]
-  feedback: An object cannot move. Applying the file has created a second Deployment, and the first is still there.
+  feedback: An object cannot move. Applying it in another namespace creates a second one, and kubectl looks only in `default` unless you add `-n`.
   expect: [{absent: {kind: Deployment, namespace: $(place), name: web}}, {exists: {kind: Deployment, name: web}}]
   hints: ["`kubectl delete` takes `-n` too."]
 takeaway: >-

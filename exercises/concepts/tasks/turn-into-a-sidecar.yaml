@@ -23,13 +23,16 @@ opening: [kubectl apply -f export.yaml, sleep 60, "kubectl get jobs,pods"]
 wait: 2m
 goals:
 - goal: The Job `export` completes.
-  feedback: "`kubectl describe pods` shows the state of each container. Which one is still running?"
+  feedback: >-
+    A Job completes only when all the regular containers of its Pod have ended, and an ordinary init container must end before they start. Read
+    `kubectl describe pods`.
   expect: [{condition: {kind: Job, name: export, type: Complete}}]
   hints:
   - A sidecar stops when the main containers have ended.
   - "Move `$(name)` to `initContainers`, give it `restartPolicy: Always`, and run `kubectl replace --force -f export.yaml`."
 - goal: The container `$(name)` runs while the export does.
   after: [1]
+  feedback: A sidecar starts before the other containers, runs beside them, and is stopped when they have ended.
   expect: [{field: {kind: Job, name: export, path: spec.template.spec.initContainers, includes: {name: $(name), restartPolicy: Always}}}]
   hints:
   - "Keep the helper, as an init container with `restartPolicy: Always`."

@@ -20,7 +20,9 @@ rules:
   allow: [{kind: Ingress, name: shop}]
 goals:
 - goal: Customers see the gallery at `http://shop.example`.
-  feedback: "`kubectl describe ingress shop` shows each rule, with the Pods to which it leads."
+  feedback: >-
+    A rule must match the request's host and path, and name a Service and that Service's own port. `kubectl describe ingress shop` shows each
+    rule, with the Pods to which it leads.
   do: [{show: Customers ask for the gallery.}]
   expect: [{gallery: 6}]
   hints:

@@ -6,6 +6,7 @@ files: {$(name).yaml: ""}
 wait: 3m
 goals:
 - goal: The Job `$(name)` completes after six Pods have succeeded.
+  feedback: "`completions` says how many Pods must succeed, and `parallelism` how many run at once. Both are 1 by default."
   expect:
   - condition: {kind: Job, name: $(name), type: Complete}
   - field: {kind: Job, name: $(name), path: status.succeeded, equals: 6}
@@ -14,6 +15,7 @@ goals:
   - Add `completions` and `parallelism` to the `spec` of the Job, next to `template`.
 - goal: Three of its Pods run at the same time.
   after: [1]
+  feedback: "`parallelism` says how many Pods run at once, and is 1 by default."
   expect: [{field: {kind: Job, name: $(name), path: spec.parallelism, equals: 3}}]
   hints:
   - Read `Parallelism` in `kubectl describe job $(name)`.

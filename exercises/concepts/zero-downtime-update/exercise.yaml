@@ -55,7 +55,7 @@ goals:
   goal: Two minutes after the update, exactly four Pods exist, and all are ready and run version 2.0.
   field: spec.template.spec.containers[0].image
   explanation: After two minutes, four ready Pods run version 2.0.
-  feedback: After two minutes, there are not exactly four ready Pods of version 2.0.
+  feedback: "`kubectl rollout status` shows what a rollout is waiting for."
   do:
   - run: 2m
   expect:
@@ -73,7 +73,7 @@ goals:
   goal: No new Pod is ready during its first 20 seconds.
   field: spec.template.spec.containers[0].readinessProbe
   after: [updated]
-  feedback: A new Pod is ready during its first 20 seconds, so it receives requests that it cannot serve.
+  feedback: Without a readiness probe, a Pod is ready as soon as its container runs.
   do:
   - run: 19s
   expect:
@@ -91,7 +91,7 @@ goals:
   field: spec.strategy
   after: [readiness]
   explanation: At least four Pods were ready at every moment.
-  feedback: Fewer than four Pods were ready at some moment. By default, 25% of the replicas may be unavailable.
+  feedback: By default, 25% of the replicas may be unavailable.
   do:
   - run: 2m
   expect:
@@ -105,7 +105,7 @@ goals:
   field: spec.strategy
   after: [availability]
   explanation: The rollout used only one additional Pod.
-  feedback: The rollout creates more than one additional Pod.
+  feedback: "`maxSurge` limits the additional Pods, and a percentage is rounded up."
   do:
   - run: 10s
   expect:

@@ -47,7 +47,7 @@ goals:
   points: 5
   goal: A Pod that sets neither `command` nor `args` runs `/$(app) --port=$(port)`.
   explanation: The first Pod uses the default port.
-  feedback: The Pod without `args` does not run the copied program as `/$(app) --port=$(port)`.
+  feedback: A container runs the ENTRYPOINT with CMD as its arguments, and the shell form needs a shell.
   expect:
   - container:
       pod: default-port
@@ -62,7 +62,7 @@ goals:
   points: 5
   goal: "A Pod that sets `args: [\"--port=$(other)\"]` runs `/$(app) --port=$(other)`."
   explanation: The second Pod replaces only the arguments.
-  feedback: The Pod with `args` does not run the copied program as `/$(app) --port=$(other)`. Which instruction does `args` replace?
+  feedback: A Pod's `args` replace CMD, and never the ENTRYPOINT.
   expect:
   - container:
       pod: other-port

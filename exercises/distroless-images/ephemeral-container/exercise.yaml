@@ -44,7 +44,7 @@ goals:
   do:
   - kubectl: {command: logs $(app) -c look, may_fail: true}
   explanation: The ephemeral container read the file through the shared process namespace.
-  feedback: The Pod has no ephemeral container `look` that targets `app` and has printed the file.
+  feedback: An ephemeral container has its own file system, and sees the processes of another container only if it targets that one.
   causes:
   - when: [{field: {kind: Pod, name: $(app), path: spec.ephemeralContainers, includes: {name: look, command: [cat, /etc/$(app).conf]}}}]
     text: Each container has its own file system, so this path leads into the image of `look`, and not into `app`.
@@ -64,7 +64,7 @@ goals:
   goal: The application is not restarted.
   after: [file-printed]
   explanation: The application was not restarted.
-  feedback: The application was restarted.
+  feedback: An ephemeral container is added to the running Pod, which needs no restart.
   expect:
   - container: {pod: $(app), container: app, state: running, restarts: 0}
   hints:

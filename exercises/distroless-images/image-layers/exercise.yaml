@@ -37,7 +37,7 @@ goals:
   points: 6
   goal: The layers contain the program only once.
   explanation: The layers contain the program at most once.
-  feedback: The layers contain more than one copy of the program.
+  feedback: An instruction that changes, moves or copies a file stores all of it again in a new layer.
   expect:
   - layer_bytes: {at_most: $(size.most)}
   hints:

@@ -70,7 +70,7 @@ goals:
   points: 4
   goal: "The image runs in a Pod that sets `runAsNonRoot: true` and no user. It keeps the working directory `$(dir)` and the `CMD`, and sets no `ENTRYPOINT`."
   explanation: The application runs as a non-root user.
-  feedback: The Pod does not run `$(start)` in `$(dir)` with the ENTRYPOINT of the distroless image. Check the user, the copied files and `CMD`.
+  feedback: Check the user, the copied files and `CMD`, which holds the arguments for the ENTRYPOINT of the distroless image.
   expect:
   - container: {pod: web, namespace: shop, container: app, state: running}
   - image:
@@ -97,7 +97,7 @@ goals:
   goal: "`.env` and `.git` are not in the image."
   after: [running]
   explanation: The image contains neither `.env` nor `.git`.
-  feedback: The image contains `.env` or `.git`. Copy only the files that the application needs.
+  feedback: "`COPY . .` takes the whole build context, including hidden files."
   expect:
   - image_file: {file: $(dir)/.env, exists: false}
   - image_file: {file: $(dir)/.git, exists: false}
@@ -110,7 +110,7 @@ goals:
   goal: "`$(dir)/node_modules` contains only the production dependencies that the build installs."
   after: [running]
   explanation: The image contains only the installed production dependencies.
-  feedback: The dependencies are missing, or the image contains development dependencies or the developer's `node_modules`.
+  feedback: By default, `npm install` also installs the development dependencies, and `COPY . .` also copies the developer's `node_modules`.
   expect:
   - image_file: {file: $(dir)/node_modules/express/package.json, exists: true}
   - image_file: {file: $(dir)/node_modules/express/local-change.js, exists: false}

@@ -52,7 +52,7 @@ goals:
   goal: The Pod `$(app)` becomes ready within a minute.
   field: spec.containers[0].readinessProbe
   explanation: The Pod becomes ready.
-  feedback: The Pod is not ready. `kubectl describe pod` shows the result of the probe.
+  feedback: "`kubectl describe pod` shows the result of the probe."
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
   hints:

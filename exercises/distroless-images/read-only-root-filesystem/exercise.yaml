@@ -39,7 +39,7 @@ goals:
   goal: The container `app` keeps running its command, and writes its file.
   field: spec.containers[0].volumeMounts
   explanation: The program runs and writes its file.
-  feedback: The container does not keep running its original command, or the file is missing. Read its log.
+  feedback: With a read-only root filesystem, a container can write only to its volumes. Read its log.
   do:
   - kubectl: exec $(app) -- cat $(folder)/$(app)
   expect:

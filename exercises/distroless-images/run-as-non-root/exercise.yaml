@@ -57,7 +57,7 @@ goals:
   goal: The container `app` of the Pod `$(app)` runs the image's own command in the namespace `office`.
   field: spec.securityContext
   explanation: The kubelet can verify the numeric user, and the container runs.
-  feedback: The container `app` is not running the image's command in the namespace `office`. Read the message in its status.
+  feedback: The kubelet can verify only a numeric user. Read the message in the container's status.
   expect:
   - container:
       pod: $(app)

@@ -21,7 +21,7 @@ files:
     }
 goals:
 - goal: The image `$(name):2` is based on the smallest distroless image, with the tag for an unprivileged user.
-  feedback: The last line of `docker history $(name):2` names the base image.
+  feedback: The last `FROM` decides the base, and its tag decides the user. The last line of `docker history $(name):2` names it.
   do: [{shell: "docker history $(name):2 2>&1 || true"}]
   expect: [{output: {matches: "(?s).*distroless/static(-debian1[23])?:nonro.*"}}]
   hints:
@@ -29,7 +29,9 @@ goals:
   - Use `gcr.io/distroless/static-debian13:nonroot`, and put `CGO_ENABLED=0` before `go build`.
 - goal: A Pod with that image keeps running.
   after: [1]
-  feedback: Try `kubectl run test --image=$(name):2`, and read its log. This base image has no C library.
+  feedback: >-
+    This base image has no C library and no shell, which a dynamically linked program and a command in shell form need. Try `kubectl run test
+    --image=$(name):2`, and read its log.
   do: [{shell: "kubectl run check --image=$(name):2; sleep 30"}]
   expect: [{container: {pod: check, container: check, state: running, restarts: 0}}]
   hints:

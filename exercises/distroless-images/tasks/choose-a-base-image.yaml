@@ -28,7 +28,7 @@ files:
     }
 goals:
 - goal: A Pod with the image `$(name):2` keeps running.
-  feedback: Which base images contain the C library?
+  feedback: A dynamically linked program starts only if the image has every library that `ldd` lists.
   do:
   - shell: docker images $(name):2
   - check: [{output: {contains: $(name)}}]
@@ -39,7 +39,7 @@ goals:
   - Replace `static` with `base-nossl` in the last `FROM`.
 - goal: Its base is a distroless image with the tag `nonroot`. It has the listed libraries, but no C++ libraries or language runtime.
   after: [1]
-  feedback: Compare `ldd.txt` with the table in the lesson.
+  feedback: Each distroless image adds libraries to a smaller one, and the tag decides the user. Compare `ldd.txt` with the table in the lesson.
   do: [{shell: "docker history $(name):2"}]
   expect: [{output: {matches: "(?s).*distroless/base(-nossl)?(-debian13)?:n.*"}}]
   hints: *hints

@@ -19,7 +19,9 @@ files:
     DB_PASSWORD=tulip-42
 goals:
 - goal: The image `$(name):2` contains `server.js`, but neither `.env` nor its password in another file.
-  feedback: Start a Pod with the image, and list `/app` with `ls -A`. Build again after each edit.
+  feedback: >-
+    `COPY` takes everything in the build context that no line of `.dockerignore` matches. That file must be in the context's top directory, and
+    counts from the next build.
   do:
   - shell: |
       docker images $(name):2 | grep -q $(name) && kubectl run check --image=$(name):2 && sleep 10 && kubectl exec check -- ls -A /app 2>&1 || echo no running image
@@ -33,7 +35,7 @@ goals:
   - &hint-1 Write `.env` into `.dockerignore`, and build.
 - goal: The file `.env` still exists on your computer, and no later build can copy it.
   after: [1]
-  feedback: Exclude the file from the build context.
+  feedback: A build can copy whatever is in its context. Deleting or moving the file also takes it from the developers.
   do:
   - shell: |
       printf 'FROM node:24-slim\nCOPY .env /\n' > /tmp/check.Dockerfile

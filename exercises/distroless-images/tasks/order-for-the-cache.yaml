@@ -26,7 +26,7 @@ files:
     }
 goals:
 - goal: After an edit of `server.js`, the step `npm install` comes from the cache.
-  feedback: When one step runs again, all later steps do too. Which files does `npm install` need?
+  feedback: A `COPY` runs again when one of its files has changed, and then all later steps do too. Which files does `npm install` need?
   do:
   - shell: |
       docker build -q . > /dev/null 2>&1

@@ -14,7 +14,9 @@ goals:
   - The tag follows the name of the image, after a colon.
   - "Set `image: nginx:1.27` with `kubectl edit deployment $(name)`."
 - goal: The kubelet asks the registry only if the node lacks the image.
-  feedback: The default policy was set when the Deployment was created. Look at it with `kubectl get deployment $(name) -o yaml`.
+  feedback: >-
+    The default pull policy is set once, when the Deployment is created, and does not follow a later change of the tag. See `kubectl get
+    deployment $(name) -o yaml`.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].imagePullPolicy", equals: IfNotPresent}}]
   hints:
   - Changing the image does not change `imagePullPolicy`.

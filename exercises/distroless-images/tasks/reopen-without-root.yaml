@@ -21,7 +21,9 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}, {rule: containers}, {rule: security}]
 goals:
 - goal: Visitors see the gallery, and the namespace still enforces `restricted`.
-  feedback: "`kubectl events --types=Warning` says why there are no Pods, or why their containers do not start."
+  feedback: >-
+    The standard rejects a Pod that lacks any of its settings, and the kubelet then checks the user that the container would run as. `kubectl
+    events --types=Warning` says why there are no Pods, or why their containers do not start.
   do: [{show: Visitors ask for the gallery.}]
   expect:
   - gallery: 6
@@ -31,7 +33,7 @@ goals:
   - "`runAsNonRoot` only checks the user, and the image runs as root. Add `runAsUser: 10001`, or build and release an image with `USER 10001`."
 - goal: An intruder in `web` cannot save a tool as `$(path)`.
   after: [1]
-  feedback: Every user may write to that directory, and the `restricted` standard does not change this.
+  feedback: Every user may write to that directory, and to an `emptyDir` that is mounted there. The `restricted` standard does not change this.
   do: [{shell: "kubectl exec deployment/web -- sh -c 'echo tool > $(path) && echo the intruder has saved the tool' 2>&1 || true"}]
   expect: [{output: {not_contains: has saved}}]
   hints: ["One more setting in `securityContext` makes all files of the image read-only."]

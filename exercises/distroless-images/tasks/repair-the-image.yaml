@@ -39,7 +39,9 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: Pod}, {rule: containers}]
 goals:
 - goal: Visitors see the gallery.
-  feedback: "`kubectl get deployment web -o wide` shows which image is released, and `kubectl logs deployment/web` why it exits."
+  feedback: >-
+    The last stage has only what is copied into it, and a new image reaches the Pods only when the Deployment names it. `kubectl get deployment
+    web -o wide` shows which image is released, and `kubectl logs deployment/web` why it exits.
   causes:
   - when: [{field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "my-shop:1.0"}}]
     text: The Deployment `web` still names the broken image `my-shop:1.0`. Building another image does not release it.

@@ -23,7 +23,9 @@ files:
 opening: [kubectl apply -f prints.yaml, sleep 30, kubectl get pods]
 goals:
 - goal: The Pod `prints` is ready, with the same image.
-  feedback: Read its events.
+  feedback: >-
+    An `exec` probe runs a program from the image, while the kubelet itself sends the other kinds of probe, to the port that they name. Read the
+    Pod's events.
   expect:
   - condition: {kind: Pod, name: prints, type: Ready}
   - field: {kind: Pod, name: prints, path: "spec.containers[0].image", equals: "registry.example/prints:2"}

@@ -18,7 +18,9 @@ files:
 opening: ["docker build -q -t $(name):1 .", "kubectl run $(name) --image=$(name):1", sleep 20, kubectl get pods]
 goals:
 - goal: The Pod `$(name)` is ready, with the distroless image `$(name):2`.
-  feedback: Read `kubectl logs $(name)`. What does the container run when it appends CMD to the ENTRYPOINT?
+  feedback: >-
+    The container runs the image's ENTRYPOINT with CMD as its arguments, and the shell form of CMD begins with `/bin/sh -c`. Read `kubectl logs
+    $(name)`.
   do: [{shell: "docker history $(name):2 2>&1 || true"}]
   expect:
   - output: {contains: distroless}
@@ -30,7 +32,7 @@ goals:
   - Use the exec form with only the script. After the build, run `kubectl set image pod/$(name) $(name)=$(name):2`.
 - goal: That image also starts in a Pod that sets no command or arguments.
   after: [1]
-  feedback: Look at the `CMD` line of the Dockerfile.
+  feedback: A Pod's `command` and `args` replace those of the image only for that Pod. Look at the `CMD` line of the Dockerfile.
   do:
   - kubectl: run check --image=$(name):2
   - run: 30s

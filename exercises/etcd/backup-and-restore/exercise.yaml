@@ -48,8 +48,7 @@ goals:
   points: 6
   goal: After the deletion and your restore, the whole control plane runs again, and the cluster is in the state of the snapshot.
   explanation: The cluster is in the state of the snapshot.
-  feedback: The cluster is not running in the state of the snapshot. Check that the snapshot was saved, that etcd uses the restored directory, and
-    that the manifests are in place.
+  feedback: Check that the snapshot was saved, that etcd uses the restored directory, and that all manifests are in place.
   causes:
   - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane}}]
     text: The scheduler does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.
@@ -69,7 +68,7 @@ goals:
   goal: Clients cannot continue their old watches, because the revision is at least 1000000 higher and the earlier ones count as compacted.
   after: [restored]
   explanation: Clients with old watches must list the objects again.
-  feedback: A client with an old watch gets no error, so it would miss changes. Which two flags of the restore prevent that?
+  feedback: After a plain restore, a client with an old watch gets no error, and misses changes. Which two flags prevent that?
   do:
   - watch: {url: '/api/v1/configmaps?watch=1&resourceVersion=999000', for: 2s, as: w}
   expect:

@@ -50,7 +50,7 @@ goals:
   goal: The cluster has all its data, and it still accepts writes if another member fails.
   after: [membership]
   explanation: The cluster tolerates another failure.
-  feedback: Writes fail when another member stops. Was the new member started?
+  feedback: A member that is added counts toward the quorum even before it is started.
   do:
   - etcd.stop: {member: 1}
   - etcd.put: {key: b, value: new, as: to write after that}

@@ -31,7 +31,7 @@ goals:
   points: 6
   goal: etcd accepts writes again, and has room for at least 8 MB of new data.
   explanation: etcd accepts writes and has free space.
-  feedback: Writes still fail. The history must be compacted, the file defragmented, and the alarm disarmed.
+  feedback: Compaction frees space inside the file, defragmentation shrinks the file, and the alarm stays until it is disarmed.
   do:
   - etcd.fill: {key: next, bytes: 1000000, max: 8, as: to write 8 MB more}
   expect:
@@ -45,7 +45,7 @@ goals:
   goal: The keys `$(key)` and `settings` keep their current values.
   after: [writes-succeed]
   explanation: Both keys still exist.
-  feedback: One of the keys was deleted.
+  feedback: Compaction keeps the current value of each key, so none has to be deleted.
   do:
   - etcd.get: {key: settings, as: for settings}
   - etcd.get: {key: $(key), as: for $(key)}

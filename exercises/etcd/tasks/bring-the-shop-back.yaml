@@ -34,7 +34,9 @@ setup:
 opening: [kubectl get namespaces]
 goals:
 - goal: Visitors see the gallery, which the original Deployment serves, and the whole control plane runs.
-  feedback: Which snapshot was restored? Which directory of the node does etcd's static Pod mount? Are all four manifests in place?
+  feedback: >-
+    A restore only writes a new directory, which has the state of its snapshot. Which snapshot was restored? Which directory of the node does
+    etcd's static Pod mount? Are all four manifests in place?
   causes:
   - when: [{absent: {kind: Pod, namespace: kube-system, name: kube-scheduler-controlplane}}]
     text: The scheduler does not run. Check with `ls /etc/kubernetes/manifests` that all four manifests are back.

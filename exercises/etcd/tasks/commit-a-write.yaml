@@ -18,7 +18,9 @@ setup:
 opening: [raft status]
 goals:
 - goal: Node 5 has committed `a` and no other write, and node 1 is still stopped.
-  feedback: Compare the logs in `raft status`. If a node without `a` has won an election, select Start over.
+  feedback: >-
+    A write survives only if a node that has it wins the election, and the winner needs the votes of a majority. Compare the logs in `raft
+    status`. If a node without `a` has won, select Start over.
   expect:
   - raft.committed: {node: 5, values: [a]}
   - raft.role: {node: 1, equals: down}

@@ -6,6 +6,7 @@ cluster: {}
 addons: [kubeadm]
 goals:
 - goal: The file `$(file)` contains the member list.
+  feedback: etcd accepts only TLS connections with a client certificate. `>` saves the output of a command, but not its errors.
   do: [{shell: cat $(file) 2>&1 || true}]
   expect: [{output: {contains: started}}, {output: {contains: ":2380"}}]
   hints:

@@ -17,7 +17,7 @@ setup:
 opening: [raft status]
 goals:
 - goal: Another node is the leader.
-  feedback: An election needs time, and the votes of a quorum. Count the running nodes.
+  feedback: An election begins when the followers no longer hear from their leader. It needs time, and the votes of a majority of all members.
   expect: [{raft.leader: $(leader.others)}]
   hints:
   - Stopped nodes still count as members. How many votes does a candidate need, and how many can it get?

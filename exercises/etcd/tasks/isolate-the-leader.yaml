@@ -12,14 +12,18 @@ setup:
 opening: [raft status]
 goals:
 - goal: Node 1 has been cut off from the majority, and another node is the leader.
-  feedback: One side of the partition needs a quorum of running nodes, and time for an election.
+  feedback: >-
+    The leader is replaced only if it is on the smaller side, and the other side has a majority of all members running. An election also takes
+    time.
   expect: [{raft.leader: [2, 3, 4, 5]}, {was_cut_off: 1}]
   hints:
   - Three running nodes must reach each other, but not hear the heartbeats of node 1.
   - Cut the links from node 1 to nodes 2, 3 and 4, and wait.
 - goal: Nodes 1 to 4 agree on the leader again, and have the same log.
   after: [1]
-  feedback: Compare the terms and the logs in `raft status`.
+  feedback: >-
+    An old leader learns of the new term only after the partition has ended, and some time has passed. Compare the terms and the logs in `raft
+    status`.
   expect: [{raft.agree: [1, 2, 3, 4]}, {raft.same_log: [1, 2, 3, 4]}]
   hints:
   - Repair the network, and wait for a heartbeat.

@@ -19,14 +19,14 @@ setup:
 - run: 20s
 goals:
 - goal: The cluster accepts changes again.
-  feedback: What is the quorum of $(group.size) members?
+  feedback: A quorum is a majority of all $(group.size) members, including those that are stopped.
   do: [{etcd.put: {key: test, value: "1", as: to a write}}]
   expect: [{etcd.ok: {of: to a write}}]
   hints:
   - &quorum The quorum is more than half of all members, including the stopped ones. Two are running.
 - goal: Visitors see the gallery.
   after: [1]
-  feedback: The quorum only makes changes possible. The Deployment still asks for the broken version.
+  feedback: A quorum only makes changes possible. The Pods run the version that the Deployment asks for.
   expect: [{gallery: 6}]
   hints: ["`kubectl rollout undo` returns to the previous version."]
 - goal: No more members run than the quorum needs.

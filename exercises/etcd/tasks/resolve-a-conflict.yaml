@@ -13,12 +13,14 @@ rules:
   allow: [{kind: ConfigMap, name: $(name), fields: [data, metadata.annotations]}]
 goals:
 - goal: A poster costs 12.
+  feedback: The server rejects an update whose `resourceVersion` is not the latest, because it is based on an old copy.
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.poster, equals: "12"}}]
   hints:
   - Start from the current object, or send only the field that changes.
   - &hint-1 Use `kubectl edit configmap $(name)` or `kubectl patch`.
 - goal: Ben's new price for a print is kept.
   after: [1]
+  feedback: An old copy also has the old values of the other keys. Without its `resourceVersion`, nothing stops it from overwriting the newer ones.
   expect: [{field: {kind: ConfigMap, name: $(name), path: data.print, equals: "4"}}]
   hints:
   - Ann's file has the old price for a print. Select Undo, and do not send that file.

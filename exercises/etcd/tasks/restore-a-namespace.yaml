@@ -17,7 +17,9 @@ files: {restore.yaml: ""}
 opening: [kubectl get backups -n velero]
 goals:
 - goal: The ConfigMap `covers` is back in `$(name)`, with its data.
-  feedback: Read `spec` of each Backup, and `status` of your Restore. A Restore must be in the namespace `velero`, and runs only once.
+  feedback: >-
+    A Restore brings back only what its Backup includes. It must be in the namespace `velero`, and runs only once. Read `spec` of each Backup,
+    and `status` of your Restore.
   expect: [{field: {kind: ConfigMap, namespace: $(name), name: covers, path: data.summer, equals: beach.jpg}}]
   hints: &hints
   - "`kubectl get backups -n velero -o yaml` shows `includedNamespaces` for each."

@@ -6,7 +6,7 @@ cluster: {}
 addons: [kubeadm]
 goals:
 - goal: "`/var/backups/$(file).db` is a valid snapshot."
-  feedback: Check the file with `etcdutl snapshot status`. Saving needs the three certificate flags.
+  feedback: Saving needs the three certificate flags, and the file gets exactly the path that you give. Check it with `etcdutl snapshot status`.
   do: [{shell: etcdutl snapshot status /var/backups/$(file).db 2>&1 || true}]
   expect: [{output: {matches: '(?s)(.*\n)?[0-9a-f]+, \d+, .*'}}]
   hints:

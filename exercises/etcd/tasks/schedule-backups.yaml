@@ -16,7 +16,7 @@ goals:
   - Set `metadata.name`, and list only `$(name)` in `includedNamespaces`.
 - goal: It creates one Backup in every hour.
   after: [1]
-  feedback: The first field of the schedule is the minute, and the second is the hour.
+  feedback: The first field of the schedule is the minute, and the second is the hour. A `*` means every value.
   do:
   - shell: |
       count() { kubectl get backups -n velero -o name | grep -c /hourly- || true; }
@@ -31,7 +31,7 @@ goals:
   - "`0 * * * *` means minute 0 of every hour."
 - goal: Each Backup is kept for two days.
   after: [1]
-  feedback: Write the time to live in hours.
+  feedback: The time to live is a Go duration, whose largest unit is the hour. It belongs in the template.
   expect: [{field: {kind: Schedule, namespace: velero, name: hourly, path: spec.template.ttl, matches: "(48h(0m)?|2880m)(0s)?|172800s"}}]
   hints:
   - The `ttl` in the template is given in hours, such as `48h`.

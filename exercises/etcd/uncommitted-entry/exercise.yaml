@@ -42,7 +42,7 @@ goals:
   points: 5
   goal: Nodes 3, 4 and 5 have committed the write `kept`, and no other.
   explanation: The majority has committed `kept`.
-  feedback: Nodes 3, 4 and 5 must have committed `kept` and no other write. Did they have their own leader when it was sent?
+  feedback: A write is committed only by a leader that reaches a majority. Did these nodes have their own leader when it was sent?
   expect:
   - raft.committed:
       node: [3, 4, 5]
@@ -55,7 +55,7 @@ goals:
   goal: All five nodes have the same log, and `$(order)` has never been committed.
   after: [committed]
   explanation: All logs are equal, and `$(order)` was never committed.
-  feedback: The logs still differ, or `$(order)` was committed. Has the partition ended?
+  feedback: A leader overwrites the uncommitted entries of the others once it can reach them. Has the partition ended?
   do:
   - raft.run_ticks: 40
   expect:

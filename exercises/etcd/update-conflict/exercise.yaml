@@ -43,7 +43,7 @@ goals:
   points: 3
   goal: The key `cpu` has Ann's new value, `$(cpu)`.
   explanation: The ConfigMap contains Ann's value.
-  feedback: '`data.cpu` is not "$(cpu)".'
+  feedback: etcd and the API server accept an update only if it is based on the latest version.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.cpu, equals: $(cpu)}
   hints:
@@ -55,7 +55,7 @@ goals:
   goal: Both of Ben's changes are kept.
   after: [cpu-changed]
   explanation: Ben's value and label are unchanged.
-  feedback: Ben's value or label was lost.
+  feedback: An update that is based on an old copy also writes the old values of everything else.
   expect:
   - field: {kind: ConfigMap, name: $(name), path: data.memory, equals: $(memory)}
   - field: {kind: ConfigMap, name: $(name), path: metadata.labels.checked, equals: ben}

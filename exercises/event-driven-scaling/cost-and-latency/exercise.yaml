@@ -78,7 +78,7 @@ goals:
       queue: {kind: ScaledObject, name: $(q.app)}
   - run: 11m
   explanation: The sale meets both goals.
-  feedback: During the sale, the mean wait or the cost is too high. The trigger must keep its queue and the mode `QueueLength`.
+  feedback: More Pods shorten the wait and raise the cost. The trigger must keep its queue and the mode `QueueLength`.
   expect:
   - load_report: {target: deployment/$(q.app), mean_wait_at_most: $(q.wait), pod_minutes_at_most: $(q.paid)}
   - count:
@@ -101,7 +101,7 @@ goals:
       queue: {kind: ScaledObject, name: $(q.app)}
   - run: 9m
   explanation: The burst meets both goals.
-  feedback: During the burst, the mean wait or the cost is too high.
+  feedback: A burst waits for KEDA's next poll, and idle Pods cost until they are removed.
   expect:
   - load_report: {target: deployment/$(q.app), mean_wait_at_most: $(q.wait), pod_minutes_at_most: $(q.paid)}
   hints:

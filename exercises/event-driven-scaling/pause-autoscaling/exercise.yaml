@@ -74,7 +74,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 0}
   - run: 8m
   explanation: The replica count stays at $(q.keep) while the queue grows and shrinks.
-  feedback: The Deployment does not stay at $(q.keep) replicas when the queue grows and then becomes empty.
+  feedback: One annotation freezes the present number of replicas, and another sets a number.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.keep)}
   hints:
@@ -93,7 +93,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 10}
   - run: 6m
   explanation: Autoscaling resumes when the annotations are removed.
-  feedback: Autoscaling does not resume when the annotations are removed.
+  feedback: Removing the annotations does not take back a change of the ScaledObject's `spec`.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 1}
   hints:

@@ -86,7 +86,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 1}
   - run: 45s
   explanation: One message starts a Pod in time.
-  feedback: A single message does not always start a Pod within 45 seconds. Check the polling interval and the activation threshold.
+  feedback: Check the polling interval and the activation threshold.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 1}
   hints:
@@ -100,7 +100,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: $(q.burst)}
   - run: 2m
   explanation: The replica count follows the target.
-  feedback: The target is not $(q.each), or $(q.burst) messages do not lead to $(q.pods) Pods within two minutes.
+  feedback: The trigger's `value` is the number of messages for each Pod.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: $(q.pods)}
   - field: {kind: ScaledObject, name: $(app), path: 'spec.triggers[0].metadata.value', matches: '$(q.each)(\.0*)?'}
@@ -120,7 +120,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(app), trigger: 0, value: 0}
   - run: 6m
   explanation: The replica count is limited, and it returns to zero.
-  feedback: A long queue does not lead to exactly $(q.most) Pods, or Pods remain six minutes after the queue becomes empty.
+  feedback: The maximum limits the Pods, and the last ones go after the cooldown period.
   expect:
   - replicas: {kind: Deployment, name: $(app), equals: 0}
   hints:

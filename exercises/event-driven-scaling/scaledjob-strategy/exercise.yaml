@@ -80,7 +80,7 @@ goals:
   - enqueue: {scaled_job: $(q.app), messages: 2}
   - run: 1m
   explanation: Messages that arrive later also get Jobs.
-  feedback: Two messages arrived while three Jobs were running, and they did not get one Job each.
+  feedback: The default strategy subtracts the running Jobs from the queue's length, even if their messages have left the queue.
   expect:
   - count: {kind: Job, equals: 5}
   hints:
@@ -96,7 +96,7 @@ goals:
   - enqueue: {scaled_job: $(q.app), messages: 15}
   - run: 2m
   explanation: The number of Jobs is limited to $(q.most).
-  feedback: A long queue does not lead to exactly $(q.most) Jobs.
+  feedback: "`maxReplicaCount` limits the Jobs that run at the same time."
   expect:
   - count: {kind: Job, equals: $(q.most)}
   hints:

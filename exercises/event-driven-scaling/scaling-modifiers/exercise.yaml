@@ -123,7 +123,7 @@ goals:
   - metric: {kind: ScaledObject, name: $(q.app), trigger: 0, value: 0}
   - run: 6m
   explanation: The formula also works when `labels` is the shorter queue.
-  feedback: $(q.both) labels and 60 boxes do not lead to 3 Pods, or Pods remain after `labels` becomes empty.
+  feedback: The formula's result replaces the metrics of the triggers, also for activation.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: 0}
   hints:

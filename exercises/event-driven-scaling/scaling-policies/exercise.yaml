@@ -110,7 +110,7 @@ goals:
     - replicas: {kind: Deployment, name: $(q.app), equals: $(q.then)}
   - run: 1m
   explanation: The HPA removes one Pod per minute.
-  feedback: With an empty queue, the HPA does not remove exactly one Pod in each of the first two minutes.
+  feedback: Scaling down has its own policies, and by default waits for a stabilization window of five minutes.
   expect:
   - replicas: {kind: Deployment, name: $(q.app), equals: $(q.last)}
   hints:

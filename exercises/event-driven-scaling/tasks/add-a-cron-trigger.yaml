@@ -30,7 +30,9 @@ files:
 opening: [kubectl apply -f $(name).yaml]
 goals:
 - goal: From 11:45, and not earlier, six Pods run, even with an empty queue.
-  feedback: A cron expression begins with the minute, followed by the hour. Add the new trigger after the existing one.
+  feedback: >-
+    A cron expression begins with the minute, followed by the hour, in the trigger's `timezone`. Between `start` and `end`, the trigger asks for
+    `desiredReplicas`.
   do:
   - shell: "sleep $(( (1767267840 - $(date +%s) + 86400) % 86400 ))"  # until 11:44
   - check: [{replicas: {kind: Deployment, name: $(name), equals: 0}}]
@@ -41,7 +43,7 @@ goals:
   - 11:45 is `45 11 * * *`. The trigger also needs `timezone`, `end` and `desiredReplicas`.
 - goal: The schedule ends at 12:30, so that the Pods are gone ten minutes later.
   after: [1]
-  feedback: Look at the trigger's `end`, and keep the minimum at zero.
+  feedback: The Pods stay until the trigger's `end` and the cooldown after it, and never go below the minimum.
   do:
   - shell: "sleep $(( (1767270540 - $(date +%s) + 86400) % 86400 ))"
   - check: [{replicas: {kind: Deployment, name: $(name), equals: 6}}]
@@ -52,7 +54,7 @@ goals:
   - Set `end` to `30 12 * * *`.
 - goal: The queue is still a trigger.
   after: [1]
-  feedback: A ScaledObject can have several triggers.
+  feedback: A ScaledObject can have several triggers, and follows the one that asks for the most Pods.
   expect:
   - field: {kind: ScaledObject, name: $(name), path: spec.triggers, includes: {type: rabbitmq}}
   hints:

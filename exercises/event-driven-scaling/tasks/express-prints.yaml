@@ -17,7 +17,9 @@ rules:
   allow: [{kind: ScaledObject}, {kind: Deployment, name: worker, fields: [spec.replicas]}, {kind: Pod}]
 goals:
 - goal: $(plan.orders) orders that arrive at once are printed within 80 seconds.
-  feedback: Look at `READY` in `kubectl get scaledobject`. If it is `True`, work out how many workers your target gives.
+  feedback: >-
+    KEDA asks for one worker for every `listLength` orders, up to the maximum. `READY` in `kubectl get scaledobject` shows whether it can read
+    the list.
   do:
   - run: 1m
   - order_prints: $(plan.orders)
@@ -32,7 +34,7 @@ goals:
   - The number of workers is the length of the queue divided by `listLength`. From zero, the first also waits for KEDA's next poll.
 - goal: However many orders are waiting, no more than $(plan.printers) workers can run.
   after: [1]
-  feedback: Look at `MAX` in `kubectl get scaledobject`.
+  feedback: Only the maximum of the ScaledObject limits the number of workers, and its default is 100.
   expect:
   - count: {kind: HorizontalPodAutoscaler, where: {spec.scaleTargetRef.name: worker, spec.maxReplicas: $(plan.printers)}, equals: 1}
   hints: ["`maxReplicaCount` is the limit."]

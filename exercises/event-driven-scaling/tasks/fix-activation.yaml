@@ -29,7 +29,7 @@ files:
 opening: [kubectl apply -f $(name).yaml, sleep 60, kubectl get deployment $(name)]
 goals:
 - goal: A single message is enough for one Pod to run.
-  feedback: Look at the column `ACTIVE` of `kubectl get scaledobject`. When is a trigger active?
+  feedback: A trigger is active only while its metric is greater than `activationValue`. `value` decides the number of Pods only after that.
   do: [{metric: {kind: ScaledObject, name: $(name), trigger: 0, value: 1}}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: $(name), equals: 1}}]
   hints:

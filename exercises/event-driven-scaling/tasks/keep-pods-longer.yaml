@@ -30,7 +30,9 @@ files:
 opening: [kubectl apply -f $(name)-hpa.yaml]
 goals:
 - goal: Ten minutes after a burst, all four Pods are still there.
-  feedback: Which setting makes the HPA remember its earlier recommendations?
+  feedback: >-
+    Before it removes Pods, the HPA uses its highest recommendation within a window, which is given in seconds. Scaling up and scaling down have
+    separate settings.
   do:
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 400m}
   - run: 2m
@@ -42,7 +44,7 @@ goals:
   - &hint-1 Set `behavior.scaleDown.stabilizationWindowSeconds` to a value between the two times, such as 900.
 - goal: Twenty minutes after it, only one Pod is left.
   after: [1]
-  feedback: The HPA must still scale down, only later.
+  feedback: The HPA removes Pods only when its whole window has had a low load, and never goes below its minimum.
   do:
   - metric: {kind: Deployment, name: $(name), resource: cpu, value: 400m}
   - run: 2m

@@ -30,7 +30,7 @@ files:
             value: "10"
 goals:
 - goal: The ScaledJob `calendars` reads the queue `calendars`, and asks for one Job for each message.
-  feedback: Check both settings of the trigger that describe the queue and the target.
+  feedback: The trigger's `value` is the number of messages for each Job, and `queueName` says which queue it counts.
   expect:
   - field: {kind: ScaledJob, name: calendars, path: "spec.triggers[0].metadata.queueName", equals: calendars}
   - field: {kind: ScaledJob, name: calendars, path: "spec.triggers[0].metadata.value", equals: "1"}
@@ -39,7 +39,9 @@ goals:
   - 'Set `queueName: calendars` and `value: "1"`.'
 - goal: Exactly four Jobs run.
   after: [1]
-  feedback: Count them with `kubectl get jobs`.
+  feedback: >-
+    KEDA starts Jobs up to the maximum of the ScaledJob, and a lower maximum does not stop those that already run. Count them with `kubectl get
+    jobs`.
   expect: [{count: {kind: Job, where: {status.active: 1}, equals: 4}}]
   hints:
   - A ScaledJob has the same field for its maximum as a ScaledObject.

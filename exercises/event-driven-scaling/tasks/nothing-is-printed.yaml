@@ -45,7 +45,9 @@ rules:
   allow: [{kind: ScaledObject, name: worker}, {kind: Deployment, name: worker, fields: [spec.replicas]}, {kind: Pod}]
 goals:
 - goal: The twelve customers get their prints.
-  feedback: Begin with `READY` and `ACTIVE` in `kubectl get scaledobject`.
+  feedback: >-
+    KEDA starts workers only if it can read the right list, and that list is longer than the activation threshold. Begin with `READY` and
+    `ACTIVE` in `kubectl get scaledobject`.
   do: [{show: Twelve customers have ordered.}, {run: 2m}, {show: "**Two minutes** have passed."}]
   expect: [{printed: 12}]
   hints:

@@ -20,7 +20,9 @@ rules:
   allow: [{kind: Deployment, name: web}, {kind: HorizontalPodAutoscaler}, {kind: Pod}]
 goals:
 - goal: The readers get just enough Pods for each to use at most `$(plan.cpu)m`.
-  feedback: Look at `TARGETS` in `kubectl get hpa`. The target is a percentage of the CPU request.
+  feedback: >-
+    The target is a percentage of the CPU request, and the HPA adds Pods until their average is at most that, up to its maximum. Look at
+    `TARGETS` in `kubectl get hpa`.
   do:
   - show: The **readers** keep `web` busy.
   - run: 7m
@@ -31,13 +33,13 @@ goals:
   - "Give the container a CPU request. With `cpu: 100m`, `averageUtilization: $(plan.cpu)` aims at `$(plan.cpu)m` for each Pod."
 - goal: Seven minutes after they have left, `web` is back at two Pods.
   after: [1]
-  feedback: Look at `MINPODS` in `kubectl get hpa`.
+  feedback: Without load, an HPA goes down to its own minimum, whatever the Deployment's file says. The default is 1.
   do: [{kubectl: delete deployment crowd}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: web, equals: 2}}]
   hints: ["Without load, an HPA runs `minReplicas` Pods."]
 - goal: A release during the rush does not take Pods away from the readers.
   after: [1]
-  feedback: Check applies `web.yaml` while the readers are there. Which field do both that file and the HPA set?
+  feedback: "`kubectl apply` sets every field that the file has, even one that the HPA manages. Check applies `web.yaml` while the readers are there."
   do:
   - run: 7m
   - show: The readers are here, and a release is about to apply `web.yaml`.

@@ -28,7 +28,9 @@ files:
 opening: [kubectl apply -f mailer.yaml, kubectl describe secret $(secret)]
 goals:
 - goal: A TriggerAuthentication supplies the scaler's `host` from the Secret `$(secret)`.
-  feedback: "`kubectl describe secret $(secret)` shows the name of the key."
+  feedback: >-
+    `parameter` is the name that the scaler needs, and `name` and `key` say where the value is. `kubectl describe secret $(secret)` shows the
+    key.
   expect:
   - count: {kind: TriggerAuthentication, where: {"spec.secretTargetRef[0].parameter": host, "spec.secretTargetRef[0].name": $(secret), "spec.secretTargetRef[0].key": address}, equals: 1}
   hints:
@@ -42,7 +44,7 @@ goals:
   - Delete the line with `host`, and add `authenticationRef` with the same indentation as the trigger's `metadata`.
 - goal: "`mailer` still follows its queue, with the address from the TriggerAuthentication."
   after: [2]
-  feedback: Read `kubectl events --for scaledobject/mailer`. Does the trigger refer to the TriggerAuthentication?
+  feedback: A trigger uses a TriggerAuthentication only if it refers to it by name. Read `kubectl events --for scaledobject/mailer`.
   do: [{metric: {kind: ScaledObject, name: mailer, trigger: 0, value: 60}}, {run: 6m}]
   expect:
   - replicas: {kind: Deployment, name: mailer, equals: 6}

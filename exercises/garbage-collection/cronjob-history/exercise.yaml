@@ -63,7 +63,7 @@ goals:
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
   after: [history]
   explanation: After a suspension, the last Job is kept until its time expires.
-  feedback: After a suspension, the last Job is deleted too early.
+  feedback: The time to live of a Job is given in seconds, and counts from its end.
   do:
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'
   - run: $(ttl.before)m
@@ -78,7 +78,7 @@ goals:
   field: spec.jobTemplate.spec.ttlSecondsAfterFinished
   after: [history]
   explanation: After a suspension, all Jobs and Pods are deleted on time.
-  feedback: Jobs or Pods remain after a suspension.
+  feedback: A history limit keeps its Jobs for any length of time.
   do:
   - kubectl: patch cronjob $(job) --type=merge -p '{"spec":{"suspend":true}}'
   - run: $(ttl.after)m

@@ -37,7 +37,7 @@ goals:
   goal: A Job named `$(job)` runs the image's own program once, and there is no other Pod with that image.
   field: spec.template
   explanation: The Job completes with one Pod.
-  feedback: There is no Job that completes one run of the image's own program.
+  feedback: A `command` replaces the image's own program.
   do:
   - run: $(work.seconds)s
   - run: 10s
@@ -56,7 +56,7 @@ goals:
   field: spec.ttlSecondsAfterFinished
   after: [completes]
   explanation: The Job and its Pod still exist just before the two hours end.
-  feedback: The Job is deleted less than two hours after it finishes.
+  feedback: The time to live of a Job is given in seconds, and counts from its end.
   do:
   - run: $(work.seconds)s
   - run: 119m50s
@@ -72,7 +72,7 @@ goals:
   field: spec.ttlSecondsAfterFinished
   after: [completes]
   explanation: The Job and its Pod are deleted after two hours.
-  feedback: The Job or its Pod still exists two hours after the Job finishes.
+  feedback: A finished Job stays until its time to live is over, and without one it stays forever.
   do:
   - run: $(work.seconds)s
   - run: 121m

@@ -61,7 +61,6 @@ goals:
   points: 2
   goal: The Deployment `$(app)-old` is gone.
   explanation: The old Deployment is gone.
-  feedback: The old Deployment still exists.
   expect:
   - absent: {kind: Deployment, name: $(app)-old}
   hints:
@@ -72,7 +71,7 @@ goals:
   goal: Its three original Pods are still running.
   after: [old-deleted]
   explanation: The original three Pods are still running.
-  feedback: At least one of the original Pods was deleted.
+  feedback: Deleting an owner also deletes its dependents, unless the propagation policy says otherwise.
   expect:
   - count: {kind: Pod, where: {metadata.creationTimestamp: "2026-01-01T00:00:00Z", status.phase: Running}, equals: 3}
   hints:
@@ -83,7 +82,7 @@ goals:
   field: spec.selector
   after: [same-pods]
   explanation: The new Deployment has adopted the ReplicaSet.
-  feedback: The new Deployment has not adopted the existing ReplicaSet, or there are additional Pods. Compare its selector with the ReplicaSet's labels.
+  feedback: A Deployment adopts a ReplicaSet that has no owner and matches its selector. It keeps the Pods only if the templates are the same.
   expect:
   - count: {kind: ReplicaSet, equals: 1}
   - count: {kind: ReplicaSet, where: {"metadata.ownerReferences[0].name": $(app)}, equals: 1}
@@ -97,7 +96,6 @@ goals:
   field: spec.replicas
   after: [adopted]
   explanation: Deleted Pods are replaced.
-  feedback: After the Pods are deleted, there are not three running replacements.
   do:
   - kubectl: delete pod -l app=$(app)
   - run: 10s

@@ -52,7 +52,7 @@ goals:
   goal: After the last update, no revision older than $(reach.back) is kept, and all later ones are.
   field: spec.revisionHistoryLimit
   explanation: Only the current ReplicaSet and the required old ones are kept.
-  feedback: The Deployment keeps too many or too few ReplicaSets. The limit does not count the current one.
+  feedback: The limit does not count the current ReplicaSet.
   expect:
   - count: {kind: ReplicaSet, equals: $(reach.sets)}
   hints:
@@ -64,7 +64,7 @@ goals:
   goal: A rollback to revision $(reach.back) succeeds.
   field: spec.revisionHistoryLimit
   after: [history]
-  feedback: A rollback to revision $(reach.back) does not restore version $(reach.version).
+  feedback: A rollback needs the ReplicaSet of its revision.
   do:
   - kubectl: {command: rollout undo deployment/$(app) --to-revision=$(reach.back), may_fail: true}
   - run: 10s
@@ -84,7 +84,6 @@ goals:
   field: spec
   after: [history]
   explanation: Two replicas of version 1.4 are running.
-  feedback: The number of running replicas of version 1.4 is not two.
   expect:
   - count:
       kind: Pod

@@ -43,7 +43,7 @@ goals:
   points: 5
   goal: Nothing remains of the namespace `$(team)`.
   explanation: The namespace and its contents are gone.
-  feedback: The namespace or an object in it still exists. Read the namespace's conditions.
+  feedback: A namespace is removed only after all of its objects. Read its conditions.
   expect:
   - absent: {kind: Namespace, name: $(team)}
   - absent: {kind: ConfigMap, namespace: $(team), name: $(key)}
@@ -57,7 +57,7 @@ goals:
   points: 4
   goal: The namespace `archive` has a copy of the object that blocked the deletion, with the same name and data, and nothing would block the deletion of the copy.
   explanation: The archive has a copy of the ConfigMap.
-  feedback: The archive has no ConfigMap with the same name and data, or the copy has a finalizer.
+  feedback: A copy of a manifest also has the finalizers of the original.
   expect:
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: data, equals: {total: $(total)}}
   - field: {kind: ConfigMap, namespace: archive, name: $(key), path: "metadata.finalizers[0]", absent: true}
@@ -69,7 +69,6 @@ goals:
   goal: The objects in other namespaces are unchanged.
   after: [deleted]
   explanation: The other namespaces are unchanged.
-  feedback: An object in another namespace was changed.
   expect:
   - field:
       kind: ConfigMap

@@ -21,7 +21,9 @@ goals:
   hints: [Change the image in `web.yaml`.]
 - goal: If each of the next $(limit.releases) releases is broken, you can still roll back to the one before them.
   after: [1]
-  feedback: Each of those releases leaves one old ReplicaSet. How many does the Deployment keep?
+  feedback: >-
+    Each release leaves one old ReplicaSet, and a rollback needs the ReplicaSet of its revision. `revisionHistoryLimit` says how many old ones
+    are kept.
   do:
   - shell: |
       good=$(kubectl get deployment web -o jsonpath='{.metadata.annotations.deployment\.kubernetes\.io/revision}')

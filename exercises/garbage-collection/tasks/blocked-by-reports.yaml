@@ -46,7 +46,7 @@ rules:
   allow: [{kind: CronJob, name: $(name)}, {kind: Job}, {kind: Pod}]
 goals:
 - goal: Visitors get version 2.0.
-  feedback: Read `kubectl events --types=Warning`. What uses up the quota, and what keeps it there?
+  feedback: A quota on the number of objects also counts those that have finished. Read `kubectl events --types=Warning`.
   do: [{show: The release has had five more minutes.}]
   expect: [{page: {contains: v2}}]
   hints:
@@ -54,7 +54,7 @@ goals:
   - Lower `successfulJobsHistoryLimit`. A TTL in the template would apply only to future Jobs.
 - goal: Three hours from now, the next release goes out too.
   after: [1]
-  feedback: Deleting Jobs by hand helps only once. Let the CronJob keep fewer of them.
+  feedback: Deleting Jobs by hand helps only once, because the CronJob keeps as many finished Jobs as its history limits allow.
   do:
   - run: 3h
   - show: "**Three hours** have passed."
@@ -68,7 +68,7 @@ goals:
   do:
   - run: 1h
   - shell: |
-      for n in 1 2 3 4 5; do kubectl logs -l app=$(name) | grep -q v2 || echo missing; sleep 240; done
+      for n in 1 2 3 4 5; do kubectl logs -l app=$(name) | grep -q v2 || echo a missing log; sleep 240; done
   expect: [{output: {not_contains: missing}}]
   hints: [A history limit of 1 is enough.]
 takeaway: >-

@@ -20,6 +20,7 @@ goals:
   - &hint-1 Evicted Pods have `status.phase=Failed`.
 - goal: The finished Pod `report` still exists, and `$(name)` has three ready Pods.
   after: [1]
+  feedback: A deletion takes every Pod that its selector matches. A Pod that has finished without an error has the phase `Succeeded`.
   expect:
   - exists: {kind: Pod, name: report}
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 3}

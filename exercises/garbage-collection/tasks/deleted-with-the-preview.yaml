@@ -34,7 +34,7 @@ rules:
   - {kind: Pod}
 goals:
 - goal: Visitors see the gallery after `preview` is deleted and the Pods of `web` are replaced.
-  feedback: Something that the shop needs has an owner. Look for `ownerReferences` in `kubectl get services,configmaps -o yaml`.
+  feedback: An object is deleted with the owner in its `ownerReferences`, whoever else uses it. Look at `kubectl get services,configmaps -o yaml`.
   do:
   - show: The shop and its preview are running.
   - shell: kubectl delete deployment preview --ignore-not-found; sleep 10

@@ -10,7 +10,7 @@ setup:
 - run: 10m
 goals:
 - goal: The file `image.txt` names that image, and no other.
-  feedback: Compare the images in the node's status with the images of the Pods.
+  feedback: The kubelet never deletes an image that a container on its node uses. Compare the images in the node's status with the images of the Pods.
   do: [{shell: cat image.txt 2>&1 || true}]
   expect: [{output: {contains: httpd}}, {output: {not_contains: redis}}, {output: {not_contains: nginx}}]
   hints:

@@ -16,6 +16,7 @@ goals:
   - Add `--cascade=orphan` to the delete command.
 - goal: Its two Pods keep running.
   after: [1]
+  feedback: Deleting an owner also deletes its dependents, in the background or in the foreground, unless the propagation policy says otherwise.
   expect: [{kept: {kind: Pod, selector: app=$(name)}}]
   hints:
   - *hint-1

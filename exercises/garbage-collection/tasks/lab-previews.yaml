@@ -32,13 +32,13 @@ goals:
   - Read the conditions in `kubectl describe namespace $(namespace)`.
   - The namespace's conditions name a kind and a finalizer. Find that object, and remove the finalizer from it.
 - goal: Kubernetes has deleted the finished Job `import` for you.
-  feedback: The Job finished an hour ago. Which field makes a controller delete it?
+  feedback: A finished Job stays until its owner deletes it, or until its own time to live is over.
   expect: [{absent: {kind: Job, name: import}}]
   hints:
   - You can add a time to live to a Job that has already finished.
   - Add `ttlSecondsAfterFinished` to its `spec`.
 - goal: The Deployment `preview` is gone, but its two Pods keep running.
-  feedback: Choose a propagation policy. Undo brings the Pods back.
+  feedback: Deleting an owner also deletes its dependents, unless the propagation policy says otherwise. **Undo** brings the Pods back.
   expect:
   - absent: {kind: Deployment, name: preview}
   - count: {kind: Pod, selector: app=preview, where: {status.phase: Running}, equals: 2}

@@ -22,7 +22,9 @@ rules:
   allow: [{kind: Deployment, name: $(name)}]
 goals:
 - goal: When `teardown.sh` ends, the Deployment and all of its Pods are gone.
-  feedback: The script must also work on a new copy of `$(name)`. Which policy removes the owner last?
+  feedback: >-
+    By default, kubectl waits only for the object that it deletes, which goes before its dependents. The script must also work on a new copy of
+    `$(name)`.
   do:
   - shell: kubectl delete deployment $(name) --cascade=foreground --ignore-not-found
   - apply:

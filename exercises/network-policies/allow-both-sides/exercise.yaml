@@ -95,7 +95,7 @@ goals:
   goal: "`app: $(caller)` can connect to `app: $(called)` on TCP port $(port), and `app: report` still can."
   field: spec.ingress
   explanation: Both $(caller) and report can connect to $(called).
-  feedback: $(caller) or report cannot connect to $(called). Check both sides of the connection.
+  feedback: The client's egress and the server's ingress must both allow a connection.
   expect:
   - connect: {from: office/caller, to: office/called, port: $(port), allowed: true}
   - connect: {from: office/report, to: office/called, port: $(port), allowed: true}
@@ -109,7 +109,7 @@ goals:
   field: spec
   after: [connection-allowed]
   explanation: No other connection has changed.
-  feedback: Another connection has been allowed or blocked.
+  feedback: Policies add up, and applying one under an existing name replaces its rules.
   expect:
   - connections:
       required:
@@ -146,7 +146,7 @@ goals:
   field: spec.podSelector
   after: [others-unchanged]
   explanation: Neither side allows more than necessary.
-  feedback: One side allows too much, and only a policy on the other side blocks the connection.
+  feedback: A rule without peers allows every Pod, and one without ports every port.
   expect:
   - connections:
       direction: ingress

@@ -83,7 +83,7 @@ goals:
   goal: The Pods with metrics accept no other client, and no other port.
   field: spec.ingress[0].from
   explanation: All other clients and ports are blocked.
-  feedback: A client that does not meet both conditions can connect, or another port is open.
+  feedback: The selectors in one peer must both match, while one of several peers is enough.
   expect:
   - connections:
       permitted:
@@ -104,7 +104,7 @@ goals:
   field: spec.ingress[0].from
   after: [others-blocked]
   explanation: The monitoring Pods can connect, and other traffic is not affected.
-  feedback: A monitoring Pod cannot connect, or the policy restricts other traffic.
+  feedback: A `podSelector` without a `namespaceSelector` matches only in the policy's own namespace.
   expect:
   - connections:
       required:

@@ -69,7 +69,7 @@ goals:
   goal: No Pod in `$(ns)` can connect to the metadata service, or to anything else that is not in the list.
   field: spec.egress
   explanation: The metadata service and the rest of the cluster are blocked.
-  feedback: The Pods can reach the metadata service, a node, or a Pod or port that is not in the list.
+  feedback: An `ipBlock` allows every address in its range that it does not except, including those of nodes and Pods.
   expect:
   - connections:
       permitted:
@@ -93,7 +93,7 @@ goals:
   field: spec.policyTypes
   after: [others-blocked]
   explanation: Incoming connections are still allowed.
-  feedback: Incoming connections are blocked. Check the policy types.
+  feedback: Without `policyTypes`, a policy always isolates its Pods for ingress.
   expect:
   - connect: {from: vault/keys, to: $(ns)/job, port: 80, allowed: true}
   hints:
@@ -104,7 +104,7 @@ goals:
   field: spec.egress
   after: [ingress-open]
   explanation: The internet, DNS and $(own) are reachable.
-  feedback: A required connection is blocked.
+  feedback: The peers and the ports of one rule must both match.
   expect:
   - connections:
       required:

@@ -69,7 +69,7 @@ goals:
   goal: "Incoming connections to the Pods with `role: $(app)` are not restricted."
   field: spec.policyTypes
   explanation: The shop can connect to the Pods again.
-  feedback: Incoming connections are still blocked. Check the policy types.
+  feedback: Without `policyTypes`, a policy always isolates its Pods for ingress.
   expect:
   - connect: {from: default/shop, to: default/pay, port: 80, allowed: true}
   - connect: {from: $(gateway.other), to: default/pay, port: 80, allowed: true}
@@ -81,7 +81,7 @@ goals:
   goal: They can reach the DNS server on UDP and TCP port 53.
   field: spec.egress
   explanation: The Pods can reach the DNS server.
-  feedback: The Pods cannot reach the DNS server in kube-system on both UDP and TCP port 53.
+  feedback: The DNS server is in `kube-system`, and a port without a protocol means TCP.
   expect:
   - connect: {from: default/pay, to: kube-system/dns, port: 53, protocol: UDP, allowed: true}
   - connect: {from: default/pay, to: kube-system/dns, port: 53, allowed: true}
@@ -94,7 +94,7 @@ goals:
   field: spec.egress
   after: [ingress-open, dns-allowed]
   explanation: The Pods can reach only the gateway and DNS.
-  feedback: A required connection is blocked, or another destination or port is allowed.
+  feedback: A rule allows every combination of its peers and ports.
   expect:
   - connections:
       required:

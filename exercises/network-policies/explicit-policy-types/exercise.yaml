@@ -86,7 +86,7 @@ goals:
   points: 7
   goal: "**restrict:** The Pods with `app: $(app)` can connect only to those with `app: $(target)` in the same namespace, on any port and without DNS. Their ingress is unchanged."
   explanation: The first version restricts egress and leaves ingress unchanged.
-  feedback: After the first version, the allowed connections are not the required ones. Egress rules apply only if policyTypes lists Egress.
+  feedback: Egress rules apply only if `policyTypes` lists `Egress`.
   do:
   - delete: {kind: NetworkPolicy, name: $(app)}
   - apply:
@@ -106,7 +106,7 @@ goals:
   goal: "**restore:** After that, these Pods can connect to every destination again. Their ingress is still unchanged."
   after: [egress-restricted]
   explanation: The second version allows all egress and leaves ingress unchanged.
-  feedback: After the second version, egress is still restricted or ingress has changed. Look at the stored policyTypes.
+  feedback: The server fills in `policyTypes` only when it is missing. Look at the stored list.
   expect:
   - connections:
       required: [{podSelector: {matchLabels: {app: $(app)}}, ingress: [{from: [{podSelector: {}}]}]}]

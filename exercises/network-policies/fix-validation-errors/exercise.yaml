@@ -139,7 +139,7 @@ goals:
   points: 2
   goal: Pods with `app=a` accept only TCP port 80, from any source.
   explanation: Policy a does what its comment says.
-  feedback: Policy a does not do what its comment says.
+  feedback: A rule without `from` matches every source.
   expect:
   - connections:
       direction: ingress
@@ -154,7 +154,7 @@ goals:
   points: 2
   goal: Pods with `app=b` accept only UDP port 53, from any source.
   explanation: Policy b does what its comment says.
-  feedback: Policy b does not do what its comment says. Check the protocol and the port.
+  feedback: Check the protocol and the port.
   expect:
   - connections:
       direction: ingress
@@ -174,7 +174,7 @@ goals:
   points: 2
   goal: Pods with `app=c` accept only the addresses in the comment, on any port.
   explanation: Policy c does what its comment says.
-  feedback: Policy c does not do what its comment says. Check the first address and the prefix length of each range.
+  feedback: Check the first address and the prefix length of each range.
   expect:
   - connections:
       direction: ingress
@@ -194,7 +194,7 @@ goals:
   points: 2
   goal: Pods with `app=d` accept only TCP ports $(ports.low) to $(ports.high), from any source.
   explanation: Policy d does what its comment says.
-  feedback: Policy d does not do what its comment says. endPort is the last port of the range.
+  feedback: "`endPort` is the last port of the range."
   expect:
   - connections:
       direction: ingress
@@ -214,7 +214,7 @@ goals:
   points: 2
   goal: Pods with `app=e` can neither accept nor open connections.
   explanation: Policy e does what its comment says.
-  feedback: Policy e does not do what its comment says.
+  feedback: A policy isolates its Pods only in the directions that `policyTypes` lists.
   expect:
   - connections: {permitted: [{namespace: $(ns), podSelector: {matchLabels: {app: e}}, ingress: [], egress: []}]}
   hints:
@@ -224,7 +224,7 @@ goals:
   points: 2
   goal: No other traffic is restricted.
   after: [policy-a, policy-b, policy-c, policy-d, policy-e]
-  feedback: A policy restricts traffic that its comment does not mention.
+  feedback: A policy isolates every Pod that it selects, in each direction that `policyTypes` lists.
   expect:
   - connections:
       required:

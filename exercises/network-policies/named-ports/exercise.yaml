@@ -79,7 +79,7 @@ goals:
   goal: "The Pods with `app: frontend` in the same namespace can reach both versions."
   field: spec.ingress[0].ports
   explanation: The frontend can reach both versions.
-  feedback: The frontend cannot reach every Pod of the Service. On which port does the connection arrive at the Pod?
+  feedback: A policy sees the port on which a connection arrives at the Pod, and not that of the Service.
   expect:
   - connect: {from: default/frontend, to: svc/default/$(app), port: 80, allowed: true}
   - connect: {from: default/frontend, to: default/one, port: $(old), allowed: true}
@@ -94,7 +94,7 @@ goals:
   field: spec.ingress[0]
   after: [both-versions]
   explanation: Other clients and the administration port are blocked.
-  feedback: Another client can connect, or another port is open.
+  feedback: A rule without peers allows every client, and one without ports every port.
   expect:
   - connect: {from: default/frontend, to: default/one, port: 9999, allowed: false}
   - connect: {from: default/frontend, to: default/two, port: 9999, allowed: false}

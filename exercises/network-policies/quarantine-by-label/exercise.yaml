@@ -73,7 +73,7 @@ goals:
   goal: A Pod with the label cannot accept or open any connection, not even for DNS.
   field: spec.podSelector
   explanation: A Pod with the label cannot accept or open connections.
-  feedback: A Pod with the label can still accept or open a connection. Check every policy that selects it.
+  feedback: Policies only add permissions, so none can take away what another allows. Check every policy that selects the Pod.
   do:
   - kubectl: label pod web-1 tool -n $(ns) $(mark)=yes
   expect:
@@ -86,7 +86,6 @@ goals:
   points: 3
   goal: Removing the label restores the Pod's connections.
   after: [pod-isolated]
-  feedback: The Pod is still blocked after the label is removed.
   do:
   - kubectl: label pod web-1 -n $(ns) $(mark)=yes
   - kubectl: label pod web-1 -n $(ns) $(mark)-
@@ -101,7 +100,7 @@ goals:
   field: spec.podSelector
   after: [pod-isolated]
   explanation: Pods without the label are not affected.
-  feedback: The connections of a Pod without the label have changed.
+  feedback: A change of a selector affects every Pod that it matched before, or matches now.
   do:
   - kubectl: label pod web-1 -n $(ns) $(mark)=yes
   expect:

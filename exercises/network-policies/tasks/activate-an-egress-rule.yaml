@@ -53,7 +53,9 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: "`$(name)` can connect only to 192.0.2.0/24, on port 22."
-  feedback: Compare the file with `kubectl get networkpolicy $(name) -o yaml`.
+  feedback: >-
+    Rules count only for the directions in `policyTypes`, and the server fills in that list only when it is missing. Compare the file with
+    `kubectl get networkpolicy $(name) -o yaml`.
   expect:
   - connect: {from: default/$(name), to: 192.0.2.5, port: 22, allowed: true}
   - connect: {from: default/$(name), to: 198.51.100.7, port: 443, allowed: false}
@@ -69,7 +71,7 @@ goals:
   - The stored policy has a field that the file does not have. Write it explicitly.
 - goal: It still accepts only `albums`, on port 6379.
   after: [1]
-  feedback: The policy must restrict both directions.
+  feedback: A direction that is not in `policyTypes` is not restricted, even if it has rules.
   expect:
   - connect: {from: default/albums, to: default/$(name), port: 6379, allowed: true}
   - connect: {from: default/web, to: default/$(name), port: 6379, allowed: false}

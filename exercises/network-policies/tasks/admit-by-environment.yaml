@@ -55,7 +55,7 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: Only namespaces whose `env` is `production` or `$(name)` can connect, on port 6379.
-  feedback: Consider also the namespace that has no label.
+  feedback: "`NotIn` also matches a namespace without the label. The expressions of one selector must all match, and one of several peers is enough."
   expect:
   - connect: {from: billing/client, to: default/orders, port: 6379, allowed: true}
   - connect: {from: preview/client, to: default/orders, port: 6379, allowed: true}

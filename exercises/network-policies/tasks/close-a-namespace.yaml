@@ -57,7 +57,7 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: Nothing can connect to `$(name)`, or to a new Pod with any other labels.
-  feedback: The policy must select Pods that do not exist yet.
+  feedback: An empty `podSelector` selects every Pod, also a future one. A policy without rules allows nothing, while an empty rule allows everything.
   do:
   - kubectl: run future --image=nginx:1.27
   - run: 10s
@@ -74,6 +74,7 @@ goals:
   - Its `spec` has only an empty `podSelector` and `policyTypes`.
 - goal: The shop's connections are as before.
   after: [1]
+  feedback: A policy isolates its Pods in every direction that `policyTypes` lists, and then only a rule can allow a connection.
   expect:
   - connect: {from: 198.51.100.7, to: default/web, port: 80, allowed: true}
   - connect: {from: default/web, to: default/albums, port: 8080, allowed: true}

@@ -73,7 +73,9 @@ rules:
   allow: [{kind: NetworkPolicy}]
 goals:
 - goal: The attacker can no longer upload, and neither can any Pod except those of `web`.
-  feedback: "`kubectl describe networkpolicies` says in words what each one allows. Their names may not tell the truth."
+  feedback: >-
+    Policies only add permissions, so none can take away what another allows. `kubectl describe networkpolicies` says in words what each one
+    allows. Their names may not tell the truth.
   do:
   - kubectl: run newcomer --image=busybox:1.37 -- sleep infinity
   - shell: |

@@ -14,7 +14,9 @@ rules:
   allow: [{kind: NetworkPolicy}]
 goals:
 - goal: Outside the cluster, `worker` can reach the printer's port, and nothing else.
-  feedback: The Pod must be isolated for egress. Even a rule for DNS should name its destination.
+  feedback: >-
+    A Pod is restricted only if a policy with the type `Egress` selects it. A rule without `to` allows every destination, and one without
+    `ports` every port.
   expect:
   - connections:
       required:
@@ -34,7 +36,9 @@ goals:
   - The range of a single address has all 32 bits fixed.
 - goal: Orders are still printed.
   after: [1]
-  feedback: Read `kubectl logs deployment/worker`. Does it fail at the name, or at the connection?
+  feedback: >-
+    An isolated Pod also needs a rule for DNS, and a `podSelector` alone matches only in the policy's namespace. `kubectl logs
+    deployment/worker` shows whether the name or the connection fails.
   do:
   - order_prints: 3
   - show: Customers order **three prints**.

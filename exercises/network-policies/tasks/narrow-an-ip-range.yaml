@@ -44,7 +44,9 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: "`$(name)` reaches the internet on port 443 only, and not the company's network."
-  feedback: How many bits of the company's addresses are fixed?
+  feedback: >-
+    The number after the slash says how many bits are fixed, and each part of an address has eight. An `except` applies only to its own
+    `ipBlock`.
   expect:
   - connect: {from: default/$(name), to: 203.0.113.10, port: 443, allowed: true}
   - connect: {from: default/$(name), to: 192.169.0.1, port: 443, allowed: true}

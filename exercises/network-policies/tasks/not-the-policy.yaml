@@ -52,7 +52,7 @@ rules:
     fields: [metadata.labels]
 goals:
 - goal: "`kubectl exec web -- nc -zv -w 2 $(name) 80` succeeds."
-  feedback: Find the error in the table at the top of the lesson.
+  feedback: A policy drops packets, which looks like a timeout. A refused connection or an unknown name has another cause.
   do:
   - kubectl: {command: exec web -- nc -zv -w 2 $(name) 80, may_fail: true}
   expect:

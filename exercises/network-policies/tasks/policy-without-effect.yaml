@@ -42,7 +42,9 @@ rules:
   - {kind: NetworkPolicy}
 goals:
 - goal: Neither `intruder`, `web` nor a client outside the cluster can connect to `orders`.
-  feedback: Read what the policy selects and allows in `kubectl describe networkpolicy`.
+  feedback: >-
+    A policy protects only the Pods that its `podSelector` matches, and a rule without peers admits everyone. Read `kubectl describe
+    networkpolicy`.
   expect:
   - connect: {from: default/intruder, to: default/orders, port: 6379, allowed: false}
   - connect: {from: default/web, to: default/orders, port: 6379, allowed: false}

@@ -15,7 +15,7 @@ rules:
   allow: [{kind: NetworkPolicy}]
 goals:
 - goal: Neither the attacker nor any other stranger can connect to Redis.
-  feedback: The first `podSelector` chooses the Pods to protect, and those under `from` their clients.
+  feedback: A rule without `from` admits everyone. The first `podSelector` chooses the Pods to protect, and those under `from` their clients.
   do: [{kubectl: "run newcomer --image=busybox:1.37 -- sleep infinity"}, {run: 10s}]
   expect:
   - connect: {from: default/$(app), to: svc/default/redis, port: 6379, allowed: false}
@@ -24,7 +24,9 @@ goals:
   hints: ["Select the Pods with `app: redis`, and list under `from` only those that need it."]
 - goal: Visitors still see the gallery, and their orders are printed.
   after: [1]
-  feedback: One part of the shop adds orders to Redis, and another takes them out. Their logs show which one times out.
+  feedback: >-
+    One part of the shop adds orders to Redis, and another takes them out. A connection must match a peer and a port of one rule, and a peer
+    needs all the labels of its selector.
   do:
   - order_prints: 3
   - show: Customers order **three prints**.

@@ -31,6 +31,7 @@ rules:
   - {kind: NetworkPolicy, namespace: probe, name: experiment}
 goals:
 - goal: The policy `experiment` selects all Pods in `probe`, and should block every connection to them.
+  feedback: A policy applies in its own namespace. An empty `podSelector` selects all Pods there, and an empty rule allows everything.
   expect:
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.policyTypes, includes: Ingress}
   - field: {kind: NetworkPolicy, namespace: probe, name: experiment, path: spec.ingress, absent: true}
@@ -41,7 +42,7 @@ goals:
   - Remove the empty rule, and apply the file.
 - goal: The file `verdict.txt` contains your result, `enforced` or `ignored`.
   after: [1]
-  feedback: Connect from `client` to `server` on port 80 while the policy exists.
+  feedback: The server accepts a policy whether or not the plugin enforces it, so only a connection from `client` to `server` on port 80 can tell.
   do:
   - shell: |
       [ "$(cat verdict.txt 2>/dev/null)" = ignored ] && echo the right verdict || echo another verdict or none

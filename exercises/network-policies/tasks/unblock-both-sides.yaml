@@ -91,7 +91,9 @@ rules:
   - {kind: NetworkPolicy, name: $(name)-ingress}
 goals:
 - goal: "`kubectl exec web -- nc -zv -w 2 $(name) 80` succeeds."
-  feedback: Check each side against the Pod behind the Service, not against the Service.
+  feedback: >-
+    The client's egress and the server's ingress must both allow a connection. They see the Pod behind the Service and its port, and not the
+    Service.
   do:
   - kubectl: {command: exec web -- nc -zv -w 2 $(name) 80, may_fail: true}
   expect:
@@ -101,7 +103,7 @@ goals:
   - Each policy has one error. One uses the label of the Service, and the other its port.
 - goal: Neither policy allows any other Pod or port, even if the other side would.
   after: [1]
-  feedback: Keep a peer and a port in both rules.
+  feedback: A rule without peers allows every Pod, and one without ports every port.
   do:
   - apply:
       apiVersion: networking.k8s.io/v1

@@ -78,7 +78,7 @@ goals:
   goal: All other connections to and from the namespace's Pods are blocked, whatever labels the Pods have.
   field: spec
   explanation: All other connections are blocked.
-  feedback: A connection that is not in the list is allowed.
+  feedback: A Pod that no policy selects is not isolated.
   expect:
   - connections:
       permitted:
@@ -110,7 +110,7 @@ goals:
   field: spec
   after: [others-blocked]
   explanation: The connections to web, api and db work.
-  feedback: A required connection is blocked. Check the egress of its client and the ingress of its server.
+  feedback: The client's egress and the server's ingress must both allow a connection.
   expect:
   - connections:
       required:
@@ -135,7 +135,7 @@ goals:
   field: spec.egress
   after: [others-blocked]
   explanation: Every Pod can reach the DNS server.
-  feedback: A Pod cannot reach the DNS server on both UDP and TCP port 53.
+  feedback: DNS uses port 53 with both UDP and TCP, and a port without a protocol means TCP.
   expect:
   - connections:
       required:
@@ -155,7 +155,7 @@ goals:
   field: spec
   after: [tiers-connected]
   explanation: The ingress rules allow only what is needed.
-  feedback: An ingress rule allows too much, and only the client's egress rules block the connection.
+  feedback: An ingress rule that allows too much goes unnoticed while the client's egress rules block the connection.
   expect:
   - connections:
       direction: ingress
@@ -189,7 +189,7 @@ goals:
   field: spec.egress
   after: [ingress-minimal]
   explanation: The egress rules allow only what is needed.
-  feedback: An egress rule allows too much, and only the server's ingress rules block the connection.
+  feedback: An egress rule that allows too much goes unnoticed while the server's ingress rules block the connection.
   expect:
   - connections:
       direction: egress

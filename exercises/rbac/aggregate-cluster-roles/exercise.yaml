@@ -77,7 +77,7 @@ goals:
   goal: Everyone with `view` can get, list and watch `$(kind.plural)`.
   field: rules
   explanation: Everyone with view can read the resource.
-  feedback: The group $(team) cannot read the resource. Check the rule and the aggregation label.
+  feedback: Check the rule and the aggregation label.
   expect:
   - permissions:
       required:
@@ -96,7 +96,7 @@ goals:
   field: metadata.labels
   after: [view-can-read]
   explanation: Nothing else was granted.
-  feedback: Viewers can change the resource, or a default role has gained access to another resource.
+  feedback: A default role gets all the rules of each ClusterRole that has its label.
   expect:
   - permissions:
       permitted:
@@ -120,7 +120,7 @@ goals:
   field: metadata.labels
   after: [view-can-read]
   explanation: Everyone with edit can also create, patch and delete it.
-  feedback: The group $(team)-leaders cannot create, patch and delete the resource.
+  feedback: "`edit` has its own aggregation label."
   expect:
   - permissions:
       required:

@@ -50,7 +50,7 @@ goals:
   points: 6
   goal: At most, `$(installer)` can get, list, watch, create and patch that resource. No other subject gains anything.
   explanation: A Pod that runs as $(installer) can no longer control the cluster.
-  feedback: A subject has permissions that the task does not allow.
+  feedback: A wildcard also grants the special verbs, such as `bind` and `escalate`.
   expect:
   - permissions:
       permitted:
@@ -72,7 +72,7 @@ goals:
   goal: "`$(installer)` can still get, list, create and patch it."
   after: [least-privilege]
   explanation: $(installer) can still manage CustomResourceDefinitions.
-  feedback: $(installer) cannot get, list, create and patch CustomResourceDefinitions.
+  feedback: A rule needs the resource in the lowercase plural, and its API group without a version.
   expect:
   - permissions:
       required:
@@ -89,7 +89,7 @@ goals:
   goal: "`$(pipeline)` keeps its current permissions."
   after: [least-privilege]
   explanation: $(pipeline) has kept its permissions.
-  feedback: $(pipeline) has lost a permission.
+  feedback: A change of a role affects all the subjects that are bound to it.
   expect:
   - permissions:
       required:

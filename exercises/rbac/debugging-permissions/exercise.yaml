@@ -51,7 +51,7 @@ goals:
   points: 3
   goal: The group can list Pods and read their logs.
   field: rules
-  feedback: '`kubectl get pods` or `kubectl logs` is forbidden.'
+  feedback: "`kubectl logs` gets the Pod, and then one of its subresources."
   do:
   - kubectl: --as=kim --as-group=$(group) get pods -n $(ns)
   - kubectl: --as=kim --as-group=$(group) logs web -n $(ns)
@@ -67,7 +67,7 @@ goals:
   field: rules
   after: [pods-and-logs]
   explanation: '`kubectl exec` works.'
-  feedback: '`kubectl exec` is forbidden. Check the subresource and its verb.'
+  feedback: Check the subresource and its verb.
   do:
   - kubectl: --as=kim --as-group=$(group) exec web -n $(ns) -- ls /
   expect:
@@ -81,7 +81,7 @@ goals:
   field: rules
   after: [pods-and-logs]
   explanation: The group has the permissions for all five commands.
-  feedback: A permission that one of the commands needs is missing.
+  feedback: Each of these commands uses its own subresource, which its error names.
   expect:
   - can_i:
       user: kim
@@ -130,7 +130,7 @@ goals:
   field: rules
   after: [pods-and-logs]
   explanation: Nothing else was granted.
-  feedback: The answer grants a permission that the task does not allow.
+  feedback: A rule allows every combination of its resources and verbs.
   expect:
   - permissions:
       permitted:

@@ -38,7 +38,7 @@ goals:
   goal: She can create RoleBindings to the ClusterRole `view` in `$(ns)`, and delete them.
   field: rules
   explanation: She can grant view and revoke it.
-  feedback: She cannot create or delete a RoleBinding to view. She needs permissions on RoleBindings, and permission to grant that role.
+  feedback: She needs permissions on RoleBindings, and permission to grant that role.
   do:
   - kubectl: --as=$(user) create rolebinding kim --clusterrole=view --user=kim -n $(ns)
   - check: [{can_i: {user: kim, verb: list, resource: pods, namespace: $(ns), allowed: true}}]
@@ -55,7 +55,7 @@ goals:
   field: rules
   after: [can-grant-view]
   explanation: She cannot grant a more powerful role.
-  feedback: She can grant more than view, or the answer grants another permission that the task does not allow.
+  feedback: A rule without `resourceNames` applies to every role.
   do:
   - kubectl: {command: --as=$(user) create rolebinding grants-edit --clusterrole=edit --user=kim -n $(ns), may_fail: true}
   - kubectl:
@@ -88,7 +88,7 @@ goals:
   field: metadata.namespace
   after: [can-grant-view]
   explanation: Nothing was granted in other namespaces or to other subjects.
-  feedback: Permissions were granted outside $(ns) or to another subject.
+  feedback: A ClusterRoleBinding applies in every namespace.
   do:
   - kubectl: {command: --as=$(user) create rolebinding kim --clusterrole=view --user=kim -n default, may_fail: true}
   - kubectl: {command: --as=$(user) create clusterrolebinding kim --clusterrole=view --user=kim, may_fail: true}

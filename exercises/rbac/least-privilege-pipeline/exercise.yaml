@@ -60,7 +60,7 @@ goals:
   goal: In the first release, the pipeline can create the Deployment `$(app)`.
   field: rules
   explanation: The pipeline can create the Deployment.
-  feedback: The first `kubectl apply` is forbidden. It reads the Deployment before it creates it.
+  feedback: "`kubectl apply` reads the Deployment before it creates it."
   do:
   - kubectl:
       command: --as=system:serviceaccount:$(ns):$(account) apply -n $(ns) -f -
@@ -84,7 +84,7 @@ goals:
   field: rules
   after: [can-create]
   explanation: The pipeline can change the Deployment.
-  feedback: The second `kubectl apply` is forbidden. Which verb does it use to change an object?
+  feedback: Which verb does `kubectl apply` use to change an object?
   do:
   - kubectl:
       command: --as=system:serviceaccount:$(ns):$(account) apply -n $(ns) -f -
@@ -123,7 +123,7 @@ goals:
   field: rules
   after: [can-update]
   explanation: The pipeline can follow the rollout and read the logs.
-  feedback: '`kubectl rollout status` or `kubectl logs` is forbidden. The first watches the Deployment, and the second lists Pods and reads a subresource.'
+  feedback: "`kubectl rollout status` watches the Deployment, and `kubectl logs` lists Pods and reads a subresource."
   do:
   - create:
       apiVersion: apps/v1
@@ -155,7 +155,7 @@ goals:
   field: rules
   after: [can-create]
   explanation: Nothing else was granted.
-  feedback: The answer grants a permission that the task does not allow.
+  feedback: A rule allows every combination of its resources and verbs.
   expect:
   - permissions:
       permitted:

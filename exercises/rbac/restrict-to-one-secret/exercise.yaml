@@ -40,7 +40,7 @@ goals:
   points: 3
   goal: The ServiceAccount can get the Secret `$(secret)`.
   explanation: The application can read its Secret.
-  feedback: The application cannot read its Secret. Check the rule, and the kind, name and namespace of the binding's subject.
+  feedback: Check the rule, and the kind, name and namespace of the binding's subject.
   expect:
   - can_request:
       user: system:serviceaccount:$(ns):$(app)
@@ -56,7 +56,7 @@ goals:
   field: rules
   after: [can-get]
   explanation: The application can watch its Secret.
-  feedback: The application cannot watch its Secret. Watching needs its own verb.
+  feedback: Watching needs its own verb.
   expect:
   - can_request:
       user: system:serviceaccount:$(ns):$(app)
@@ -77,7 +77,7 @@ goals:
   field: rules
   after: [can-get]
   explanation: Nothing else was granted.
-  feedback: The answer grants more than reading this one Secret.
+  feedback: A rule applies to every object of its resources, unless it lists their names.
   expect:
   - permissions:
       permitted:

@@ -62,17 +62,17 @@ goals:
   feedback: Trust the column `ROLE`, not the name of a binding. A binding also outlives its subject, and applies to the next one of that name.
   do:
   - shell: |
-      ! kubectl auth can-i get secrets -n kube-system --as=system:serviceaccount:shop:dashboard > /dev/null && echo nobody else || echo somebody else
+      ! kubectl auth can-i get secrets -n kube-system --as=system:serviceaccount:shop:dashboard > /dev/null && echo nobody else || echo another subject with that power
   expect:
   - output: {stdout: nobody else}
   hints:
   - Read the column `ROLE` of `kubectl get clusterrolebindings -o wide`, and do not trust the names.
   - Delete the binding that gives `cluster-admin` to a ServiceAccount.
 - goal: No other subject has the same power through another role.
-  feedback: Read the roles with `kubectl describe clusterrole NAME`.
+  feedback: A role with wildcards gives the same power under another name. Read the roles with `kubectl describe clusterrole NAME`.
   do:
   - shell: |
-      ! kubectl auth can-i get secrets -n kube-system --as=trial > /dev/null && ! kubectl auth can-i create pods -n kube-system --as=trial > /dev/null && echo nobody else || echo somebody else
+      ! kubectl auth can-i get secrets -n kube-system --as=trial > /dev/null && ! kubectl auth can-i create pods -n kube-system --as=trial > /dev/null && echo nobody else || echo another subject with that power
   expect:
   - output: {stdout: nobody else}
   hints:

@@ -47,7 +47,9 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: "`helpdesk` can bind `$(role)`, without holding its permissions."
-  feedback: "Repeat the `kubectl create rolebinding` command with `--as=helpdesk`, and read the reply. `kubectl auth can-i --list -n shop --as=helpdesk` shows what the account may do."
+  feedback: >-
+    Creating a binding needs either all the permissions of its role, or a special verb on that role. Repeat the `kubectl create rolebinding`
+    command with `--as=helpdesk`, and read the error.
   do:
   - kubectl: {command: create rolebinding goal-check -n shop --role=$(role) --user=bob --as=helpdesk, may_fail: true}
   expect:
@@ -58,7 +60,7 @@ goals:
   - Add a rule with the verb `bind`, for `roles` in the API group `rbac.authorization.k8s.io`.
 - goal: It cannot bind any other role, create a role, or add permissions to one.
   after: [1]
-  feedback: Without a limit, it could grant itself `cluster-admin` in `shop`.
+  feedback: A rule without `resourceNames` applies to every object of its resources, so the account could grant itself `cluster-admin` in `shop`.
   expect:
   - can_i:
       user: helpdesk

@@ -14,7 +14,7 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: "`$(user)` can edit the ConfigMap `banner`."
-  feedback: She needs a Role with two verbs, and a binding.
+  feedback: Each request needs its own verb, and a Role applies only to the subjects of a binding.
   expect:
   - can_i: {user: $(user), verb: get, resource: configmaps, name: banner, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: patch, resource: configmaps, name: banner, namespace: default, allowed: true}
@@ -23,7 +23,7 @@ goals:
   - "`kubectl edit` needs the verbs `get` and `patch`."
 - goal: She cannot read or change anything else, or delete the banner. Nobody else gains access.
   after: [1]
-  feedback: Limit the rule to one name.
+  feedback: A rule applies to every object of its resources, unless it lists their names. Each additional verb is an additional permission.
   expect:
   - permissions:
       permitted:

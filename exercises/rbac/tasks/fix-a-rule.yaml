@@ -29,7 +29,7 @@ opening:
 - kubectl apply -f role.yaml
 goals:
 - goal: "`kubectl get deployments,cronjobs --as=$(user)` works."
-  feedback: Each error message has the exact words that a rule needs.
+  feedback: A rule needs the resource in the lowercase plural, and its API group without a version. Each error message has the exact words.
   expect:
   - can_i:
       user: $(user)
@@ -43,6 +43,7 @@ goals:
   - "`kubectl api-resources | grep -i cronjob` shows the resource name and the API group."
   - An API group has no version, and a resource is written in the lowercase plural.
 - goal: "`kubectl exec web --as=$(user) -- ls` works."
+  feedback: A subresource needs its own entry in a rule, and its own verb. The error message has both.
   expect:
   - can_i: {user: $(user), verb: get, resource: pods, namespace: default, allowed: true}
   - can_i: {user: $(user), verb: create, resource: pods, subresource: exec, namespace: default, allowed: true}

@@ -104,7 +104,9 @@ goals:
   - {when: account, hint: "Look at `serviceAccountName`."}
 - goal: The pipeline can only read and patch Deployments, and no other Pod or user gains a permission.
   after: [1]
-  feedback: Read `kubectl auth can-i --list --as=system:serviceaccount:default:$(fault.account)`, and do the same for the account `default`.
+  feedback: >-
+    Every subject of a binding gets the whole role, and a group includes all of its members. Read `kubectl auth can-i --list
+    --as=system:serviceaccount:default:$(fault.account)`, and do the same for the account `default`.
   expect:
   - permissions:
       permitted:

@@ -66,7 +66,7 @@ goals:
   - If a binding is only for him, delete it. Remove him from a shared one with `kubectl edit rolebinding NAME -n shop`.
 - goal: "`ann` and `kim` have exactly the access that they had."
   after: [1]
-  feedback: One binding is shared. Select Undo if you have deleted it.
+  feedback: Deleting a binding takes the access from all of its subjects. **Undo** brings one back.
   expect:
   - permissions:
       required: &access

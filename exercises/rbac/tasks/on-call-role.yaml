@@ -15,7 +15,9 @@ rules:
   allow: [{kind: RoleBinding}, {kind: Role}, {kind: Deployment, name: web, fields: [spec.template, metadata.annotations]}, {rule: containers, name: web}, {kind: Pod}]
 goals:
 - goal: After a bad release, `$(user)` can bring the gallery back with a rollback.
-  feedback: Run `kubectl rollout undo deployment/web --as=$(user)`. Its error names what is still missing.
+  feedback: >-
+    One command sends several requests, and each needs a rule with its API group, resource and verb. Try `kubectl rollout undo deployment/web
+    --as=$(user)`.
   do:
   - shell: |
       kubectl set image deployment/web photo-shop=photo-shop:1.0; sleep 20
@@ -30,7 +32,7 @@ goals:
   - A rollback gets the Deployment, lists the ReplicaSets, and patches the Deployment. Both resources are in the group `apps`.
 - goal: Apart from that, `$(user)` may at most read Deployments, ReplicaSets and Pods. Nobody else gains a permission.
   after: [1]
-  feedback: Read `kubectl auth can-i --list --as=$(user)`.
+  feedback: A rule allows every combination of its resources and verbs. Read `kubectl auth can-i --list --as=$(user)`.
   expect:
   - permissions:
       permitted:

@@ -45,7 +45,9 @@ rules:
   - {kind: RoleBinding}
 goals:
 - goal: The ServiceAccount can list the ConfigMaps in `shop`.
-  feedback: Run the failing command after each change. Its message changes when the subject is right.
+  feedback: >-
+    A subject must match in kind, name and namespace, and `roleRef` must name an existing role of that kind. Run the failing command after each
+    change.
   expect:
   - can_i:
       user: system:serviceaccount:$(namespace):backup
@@ -60,6 +62,7 @@ goals:
     binding.yaml`.
 - goal: It has no other access, and nobody else gains any, not even a person named `backup`.
   after: [1]
+  feedback: Every subject of a binding gets the whole role, and a group includes all of its members.
   expect:
   - permissions:
       permitted:

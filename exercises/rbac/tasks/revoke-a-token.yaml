@@ -32,7 +32,7 @@ rules:
   - {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
 goals:
 - goal: The leaked token no longer authenticates.
-  feedback: Repeat the `whoami` command.
+  feedback: A token names the UID of its ServiceAccount. New tokens, deleted Pods and changed bindings do not affect it.
   do:
   - shell: kubectl --token=$(cat /tmp/.old-token) auth whoami 2>&1 || true
   expect:
@@ -42,7 +42,7 @@ goals:
   - Delete the ServiceAccount, and create it again.
 - goal: With a new token, the ServiceAccount `$(name)` can still list the Pods in `shop`.
   after: [1]
-  feedback: A binding refers to its subject by name.
+  feedback: A binding refers to its subject by name and namespace, and a token needs an existing ServiceAccount.
   expect:
   - exists: {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
   - can_i: {user: "system:serviceaccount:$(namespace):$(name)", verb: list, resource: pods, namespace: shop, allowed: true}

@@ -42,7 +42,9 @@ rules:
     fields: [metadata.labels]
 goals:
 - goal: "`view` allows reading albums, but not changing them."
-  feedback: List the ClusterRoles that have the label for `view`, with `-l`.
+  feedback: >-
+    A controller rewrites the rules of `view` from all ClusterRoles that have its label, so an edit of `view` itself does not last. List them
+    with `-l`.
   expect:
   - can_i:
       user: intern
@@ -70,7 +72,7 @@ goals:
   - One of them has the wrong label. Change it with `kubectl label`.
 - goal: "`edit`, which `bob` has, still allows both."
   after: [1]
-  feedback: The rules for writing must be aggregated into another role.
+  feedback: "`edit` has its own aggregation label, and it also includes whatever `view` has."
   expect:
   - can_i:
       user: bob

@@ -21,7 +21,9 @@ rules:
   allow: [{kind: RoleBinding}, {kind: Role}, {kind: ClusterRole}, {kind: ClusterRoleBinding}, {kind: Deployment, name: web, fields: [spec.replicas]}]
 goals:
 - goal: The same mistake no longer closes the shop, and the group can still stop its copy.
-  feedback: "`kubectl get clusterrolebindings -o wide | grep $(group)` shows what the group has in every namespace."
+  feedback: >-
+    Permissions add up, and a ClusterRoleBinding applies in every namespace. `kubectl get clusterrolebindings -o wide | grep $(group)` shows
+    what the group has in every namespace.
   causes:
   - when: [{can_i: {user: kim, groups: [$(group)], verb: patch, api_group: apps, resource: deployments, namespace: default, allowed: true}}]
     text: Kim may still change the Deployments in `default`, so the same command has closed the shop again.
@@ -36,7 +38,7 @@ goals:
   - Delete the ClusterRoleBinding `$(group)`. Then grant `edit` with a RoleBinding in `$(copy)`.
 - goal: The group can list the Deployments and Pods of the real shop, and the nodes.
   after: [1]
-  feedback: Try `kubectl get deployments,pods,nodes --as=kim --as-group=$(group)`.
+  feedback: A RoleBinding applies only in its namespace, and nodes are in none. Try `kubectl get deployments,pods,nodes --as=kim --as-group=$(group)`.
   expect:
   - can_i: {user: kim, groups: [$(group)], verb: list, api_group: apps, resource: deployments, namespace: default, allowed: true}
   - can_i: {user: kim, groups: [$(group)], verb: list, resource: pods, namespace: default, allowed: true}
@@ -46,7 +48,7 @@ goals:
   - Write a ClusterRole for `nodes`, and grant it with a ClusterRoleBinding.
 - goal: Outside `$(copy)`, the group can change nothing and read no Secret.
   after: [1]
-  feedback: Read `kubectl auth can-i --list --as=kim --as-group=$(group)`.
+  feedback: A ClusterRoleBinding grants its role in every namespace. Read `kubectl auth can-i --list --as=kim --as-group=$(group)`.
   expect:
   - permissions:
       permitted:

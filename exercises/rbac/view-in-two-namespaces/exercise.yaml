@@ -31,7 +31,7 @@ goals:
   points: 5
   goal: In both namespaces, the group can get and list Pods, Deployments, Services, ConfigMaps and events, and read Pod logs.
   explanation: The group can read both namespaces.
-  feedback: The group lacks a required permission in $(spaces.0) or $(spaces.1). Check the kinds of the subject and the role.
+  feedback: Check the kinds of the subject and the role, and the namespace of each binding.
   expect:
   - permissions:
       required:
@@ -50,7 +50,7 @@ goals:
   goal: The group has no access to any other namespace, and no other subject gains anything.
   after: [can-read]
   explanation: Nothing was granted in other namespaces or to other subjects.
-  feedback: Permissions were granted in another namespace or to another subject. Which kind of binding applies in one namespace?
+  feedback: Which kind of binding applies in one namespace?
   expect:
   - permissions:
       permitted: [{subject: group $(team), namespaces: [$(spaces.0), $(spaces.1)], cluster_role: cluster-admin}]
@@ -62,7 +62,7 @@ goals:
   goal: The group has no permission that the default role `view` lacks.
   after: [can-read]
   explanation: The group has no permissions beyond view.
-  feedback: A subject has permissions that the task does not allow.
+  feedback: "`view` leaves out Secrets, and allows no changes."
   expect:
   - permissions: {permitted: [{subject: group $(team), cluster_role: view}]}
   hints:

@@ -35,13 +35,14 @@ rules:
   allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`http://shop.example/$(name)` goes to `$(name)`."
+  feedback: Each entry of `rules` is one rule, whose `matches` lead to its own `backendRefs`.
   expect: [{traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}}]
   hints:
   - Compare with the rules of the route in the lesson.
   - Add a second item to `rules`, with `matches` and `backendRefs`. Then run `kubectl apply -f route.yaml`.
 - goal: All other paths go to `web`, including `/$(name)/help`.
   after: [1]
-  feedback: Which type of match covers only one path?
+  feedback: "`PathPrefix`, which is the default, also matches every path below its value."
   expect:
   - traffic: {url: "http://shop.example/$(name)/help", gateway: default/public, pods: "app=web"}
   - traffic: {url: "http://shop.example/$(name)/7", gateway: default/public, pods: "app=web"}

@@ -36,7 +36,7 @@ goals:
   - "Write `replicas: {{ .Values.replicaCount }}`."
 - goal: Without that option, it has two.
   after: [1]
-  feedback: Defaults are in `gallery/values.yaml`.
+  feedback: A template reads each default from `gallery/values.yaml` by its whole path, so the indentation matters.
   do: [{shell: "helm template demo ./gallery 2>&1 | grep -E -o 'replicas:.*|Error.*' | tr -s ' ' 2>&1; true"}]
   expect: [{output: {stdout: "replicas: 2"}}]
   hints:

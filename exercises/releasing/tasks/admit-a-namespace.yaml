@@ -63,7 +63,9 @@ rules:
   allow: [{kind: Gateway, name: public}, {kind: Namespace, name: shop, fields: [metadata.labels]}]
 goals:
 - goal: "`http://shop.example/` goes to `web`."
-  feedback: "`kubectl describe httproute shop -n shop` says whether the route is accepted."
+  feedback: >-
+    A listener's selector matches the labels of namespaces, and not those of routes. `kubectl describe httproute shop -n shop` says whether the
+    route is accepted.
   expect: [{traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web"}}]
   hints:
   - Add `allowedRoutes` to the listener, with a selector.

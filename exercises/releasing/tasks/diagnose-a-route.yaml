@@ -51,21 +51,23 @@ rules:
   allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`http://shop.example/` goes to `web`."
-  feedback: What does `kubectl describe httproute shop -n shop` show as the status?
+  feedback: >-
+    A route must name its Gateway, with the namespace if that is another one, and the port of the Service. What does `kubectl describe httproute
+    shop -n shop` show as the status?
   expect: [{traffic: {url: "http://shop.example/", gateway: infra/public, pods: "app=web"}}]
   hints:
   - A route without a status has no parent. Compare `parentRefs` with `kubectl get gateways -A`.
   - Add the namespace of the Gateway to `parentRefs`.
 - goal: "`http://shop.example/pay` goes to `payments` in `$(namespace)`."
   after: [1]
-  feedback: Read the condition `ResolvedRefs`.
+  feedback: A backend in another namespace needs a permission from that namespace. Read the condition `ResolvedRefs`.
   expect: [{traffic: {url: "http://shop.example/pay", gateway: infra/public, pods: "app=payments"}}]
   hints:
   - Read the conditions in `kubectl describe httproute shop -n shop`.
   - Write a ReferenceGrant in `$(namespace)` that names the one Service.
 - goal: A route in `shop` could not publish `ledger`.
   after: [2]
-  feedback: Which Services does your permission cover?
+  feedback: A ReferenceGrant without a name covers every Service in its namespace.
   do:
   - create:
       apiVersion: gateway.networking.k8s.io/v1

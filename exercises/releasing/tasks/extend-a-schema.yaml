@@ -42,13 +42,15 @@ rules:
   allow: [{kind: CustomResourceDefinition, name: albums.shop.example}]
 goals:
 - goal: "The Album `wedding` exists, with `visibility: private`."
-  feedback: Apply the definition first, and then the album.
+  feedback: >-
+    The server accepts only the fields that the schema lists, at the place where it lists them. Apply the definition first, and then the album.
   expect: [{field: {apiVersion: shop.example/v1, kind: Album, name: wedding, path: spec.visibility, equals: private}}]
   hints:
   - The API server accepts only the fields that the CustomResourceDefinition lists.
   - Add `visibility` next to `owner` and `replicas`, with a `type` and an `enum`.
 - goal: The API server also accepts the value `public`.
   after: [1]
+  feedback: An `enum` allows exactly the values that it lists.
   do:
   - shell: |
       echo '{apiVersion: shop.example/v1, kind: Album, metadata: {name: try}, spec: {owner: bo, visibility: public}}' |
@@ -58,6 +60,7 @@ goals:
   - The `enum` must list both values.
 - goal: It rejects any other value, such as `secret`.
   after: [1]
+  feedback: A field without an `enum` accepts every value of its type.
   do:
   - shell: |
       result=rejected

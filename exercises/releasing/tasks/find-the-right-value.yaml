@@ -14,7 +14,7 @@ rules:
   allow: [{kind: Deployment, name: blog-website}, {kind: Service, name: blog-website}, {kind: ConfigMap, name: blog-website}, {kind: Secret}]
 goals:
 - goal: "`blog-website` has two ready Pods with the memory limit `128Mi`."
-  feedback: Compare the file with `helm show values course/website`.
+  feedback: Helm silently ignores a value that the chart's templates do not read. Compare the file with `helm show values course/website`.
   expect:
   - field: {kind: Deployment, name: blog-website, path: status.readyReplicas, equals: 2}
   - field: {kind: Deployment, name: blog-website, path: "spec.template.spec.containers[0].resources.limits.memory", equals: 128Mi}
@@ -24,16 +24,17 @@ goals:
   - &hint-1 Put both values into the file, and run `helm upgrade blog course/website --version 1.0.0 -f blog-values.yaml`.
 - goal: The release is still at version 1.0.0, and `blog-values.yaml` produces what it has applied.
   after: [1]
-  feedback: Correct the file, and upgrade with that file and that version.
+  feedback: "`helm upgrade` takes the newest chart unless you name a version, and `--set` and kubectl do not change your file."
   do:
   - shell: |
       wanted=$(helm template blog course/website --version 1.0.0 -f blog-values.yaml 2>&1)
-      [ "$wanted" = "$(helm get manifest blog)" ] && echo "$wanted" | grep -q 128Mi && echo the same || echo a difference
+      [ "$wanted" = "$(helm get manifest blog)" ] && echo "$wanted" | grep -q 128Mi && echo the same || echo a difference between the file and the release
   expect: [{output: {stdout: the same}}]
   hints:
   - *hint-1
 - goal: The page still shows `Our blog`.
   after: [1]
+  feedback: An upgrade with values of its own replaces all earlier ones.
   do: [{shell: "kubectl exec deployment/blog-website -- curl -s localhost 2>&1; true"}]
   expect: [{output: {contains: Our blog}}]
   hints:

@@ -10,7 +10,7 @@ files: {blog-values.yaml: ""}
 opening: [helm search repo course --versions]
 goals:
 - goal: The release `$(name)` uses version 1.1.0 of the chart.
-  feedback: "`helm list` shows the version. After a mistake, `helm uninstall $(name)` lets you begin again."
+  feedback: Helm takes the newest chart unless you name a version. `helm list` shows it, and `helm uninstall $(name)` lets you begin again.
   do: [{shell: "helm history $(name) 2>/dev/null | tail -n 1 | grep -E -o website-..... 2>&1; true"}]
   expect: [{output: {stdout: website-1.1.0}}]
   hints:
@@ -18,7 +18,9 @@ goals:
   - "`helm install $(name) course/website --version 1.1.0 -f blog-values.yaml`"
 - goal: It has three ready Pods, and its values say so.
   after: [1]
-  feedback: "`helm show values course/website` shows the name of the value."
+  feedback: >-
+    Helm silently ignores a value that the chart does not read, and does not record what kubectl changes. `helm show values course/website`
+    shows the names.
   do: [{shell: "helm get values $(name) --all -o json | jq -r .replicaCount"}]
   expect:
   - field: {kind: Deployment, name: $(name)-website, path: status.readyReplicas, equals: 3}
@@ -28,7 +30,7 @@ goals:
   - "Set `replicaCount: 3`, and pass the file to `helm upgrade` with the same version."
 - goal: Its Service has the port $(port).
   after: [1]
-  feedback: "`helm show values course/website` shows how the keys are nested."
+  feedback: Helm silently ignores a value that the chart does not read. `helm show values course/website` shows how the keys are nested.
   expect: [{field: {kind: Service, name: $(name)-website, path: "spec.ports[0].port", equals: $(port)}}]
   hints:
   - *hint-1

@@ -129,7 +129,7 @@ goals:
   do:
   # kubectl diff overlooks what the files do not mention, so the objects are also created again.
   - shell: |
-      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo differences)
+      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo a difference between the overlay and the cluster)
       { kubectl delete deployments,services,httproutes --all -n production; kubectl apply -k overlays/production; sleep 60; } > /dev/null 2>&1
       echo $result
   expect:

@@ -21,7 +21,7 @@ files: {route.yaml: ""}
 opening: [kubectl get gateway, kubectl describe ingress shop]
 goals:
 - goal: At the Gateway, `shop.example/$(name)` and everything below it goes to `$(name)`.
-  feedback: Status 404 means that no rule matches, and 500 that the backend is invalid. Which port does the Ingress use?
+  feedback: Status 404 means that no rule of an attached route matches, and 500 that the backend is invalid. A backend needs the port of the Service.
   expect:
   - traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/items", gateway: default/public, pods: "app=$(name)"}
@@ -29,6 +29,7 @@ goals:
   - Begin with `route.yaml` from the lesson.
   - 'Test with `curl -s -H "Host: shop.example" http://192.0.2.1/$(name)`.'
 - goal: All other paths of `shop.example` go to `web`.
+  feedback: A request that matches no rule gets status 404.
   expect:
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web"}
   - traffic: {url: "http://shop.example/albums/7", gateway: default/public, pods: "app=web"}

@@ -32,7 +32,7 @@ goals:
   - "`kubectl explain ingress.spec.rules.http.paths --recursive` shows the whole structure, including the new field `pathType`."
 - goal: "`kubectl apply -f ingress.yaml` succeeds."
   after: [1]
-  do: [{shell: "kubectl apply --dry-run=server -f ingress.yaml > /dev/null 2>&1 && echo success || echo an error"}]
+  do: [{shell: "kubectl apply --dry-run=server -f ingress.yaml > /dev/null 2>&1 && echo success || echo an error for the file"}]
   expect: [{output: {stdout: success}}]
   hints:
   - Make your changes in `ingress.yaml` itself, and read the error when you apply it.

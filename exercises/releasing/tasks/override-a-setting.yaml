@@ -59,7 +59,7 @@ goals:
   do:
   # kubectl diff overlooks what the files do not mention, so the objects are also created again.
   - shell: |
-      result=$(kubectl diff -k overlays/staging > /dev/null 2>&1 && echo no differences || echo differences)
+      result=$(kubectl diff -k overlays/staging > /dev/null 2>&1 && echo no differences || echo a difference between the overlay and the cluster)
       { kubectl delete deployments --all -n staging; kubectl apply -k overlays/staging; sleep 60; } > /dev/null 2>&1
       echo $result, $(kubectl exec -n staging deployment/web -- printenv GREETING 2>&1)
   expect:
@@ -73,7 +73,7 @@ goals:
   - shell: |
       before=$(kubectl get deployment web -n production -o jsonpath='{.spec}')
       kubectl apply -k overlays/production > /dev/null && after=$(kubectl get deployment web -n production -o jsonpath='{.spec}')
-      [ "$before" = "$after" ] && echo no differences || echo differences
+      [ "$before" = "$after" ] && echo no differences || echo a difference between the overlay and the cluster
   - check: [{output: {stdout: no differences}}]
   - kubectl: {command: exec -n production deployment/web -- printenv GREETING, may_fail: true}
   expect:

@@ -43,7 +43,9 @@ rules:
   allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`/$(old)/7` is redirected to `/albums/7` with status 301, and so are the other paths below `/$(old)`."
-  feedback: Read the status and `Location` with `curl -si`.
+  feedback: >-
+    A redirect has status 302 by default, and replaces either the whole path or only the matched prefix. Read the status and `Location` with
+    `curl -si`.
   expect:
   - traffic: {url: "http://shop.example/$(old)/7", status: 301, location: "http://shop.example/albums/7"}
   - traffic: {url: "http://shop.example/$(old)/2026/1", status: 301, location: "http://shop.example/albums/2026/1"}
@@ -51,7 +53,9 @@ goals:
   - The redirect needs a new rule, without `backendRefs`.
   - "Use a `RequestRedirect` filter with `statusCode: 301` and `ReplacePrefixMatch`."
 - goal: "`/$(name)` and `/$(name)/index.html` are answered by `$(name)` with status 200, and a page that it does not have with 404."
-  feedback: "`kubectl logs deployment/$(name)` shows which path the server receives."
+  feedback: >-
+    A rewrite changes the path that the server receives, either as a whole or only in the matched prefix. `kubectl logs deployment/$(name)`
+    shows it.
   expect:
   - traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/index.html", gateway: default/public, pods: "app=$(name)"}

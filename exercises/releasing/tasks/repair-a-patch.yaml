@@ -60,7 +60,9 @@ files:
 opening: [kubectl apply -k overlays/staging, kubectl apply -k overlays/production]
 goals:
 - goal: In `production`, `web` has a ready Pod with one container, whose memory limit is `$(limit)`.
-  feedback: Read the list of containers in the output of `kubectl kustomize overlays/production`.
+  feedback: >-
+    A patch finds a container by its name, and adds one if there is none of that name. Read the output of `kubectl kustomize
+    overlays/production`.
   expect:
   - field: {kind: Deployment, namespace: production, name: web, path: status.readyReplicas, equals: 1}
   - field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(limit)}
@@ -70,11 +72,11 @@ goals:
   - A patch finds a container by its name. With an unknown name, it adds a container.
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [1]
-  feedback: Put the change into the overlay, and apply it again.
+  feedback: A change with kubectl does not reach the files, and a change in a file reaches the cluster only when you apply the overlay.
   do:
   # kubectl diff overlooks what the files do not mention, so the objects are also created again.
   - shell: |
-      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo differences)
+      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo a difference between the overlay and the cluster)
       { kubectl delete deployments --all -n production; kubectl apply -k overlays/production; sleep 60; } > /dev/null 2>&1
       echo $result
   expect:
@@ -84,12 +86,12 @@ goals:
   - Run that command. Put each difference into the overlay, and apply it.
 - goal: Staging has no limit, and applying its overlay would change nothing.
   after: [2]
-  feedback: Compare the output of `kubectl kustomize` for both overlays.
+  feedback: Both overlays build on the base, so a change there reaches staging too.
   do:
   - shell: |
       before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
       kubectl apply -k overlays/staging > /dev/null && after=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
-      [ "$before" = "$after" ] && echo no differences || echo differences
+      [ "$before" = "$after" ] && echo no differences || echo a difference between the overlay and the cluster
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].resources.limits", absent: true}

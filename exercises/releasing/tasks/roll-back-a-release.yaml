@@ -15,7 +15,9 @@ rules:
   allow: [{kind: Deployment, name: front-website}, {kind: Service, name: front-website}, {kind: ConfigMap, name: front-website}, {kind: Secret}]
 goals:
 - goal: All Pods of the release are ready, and the page shows `Spring sale`.
-  feedback: "`helm get values NAME -n NAMESPACE --revision N` shows the values of each revision."
+  feedback: >-
+    `helm rollback` goes back by one revision unless you name another. `helm get values NAME -n NAMESPACE --revision N` shows the values of each
+    revision.
   do: [{shell: "kubectl exec client -- wget -qO- -T 2 http://front-website.shop 2>&1; true"}]
   expect:
   - output: {contains: Spring sale}
@@ -26,6 +28,7 @@ goals:
   - Read each revision with `helm get values --revision`, and pass the right number to `helm rollback`.
 - goal: The release's values are those of that revision, so Helm knows about the repair.
   after: [1]
+  feedback: Helm does not record what kubectl changes, so its next upgrade would use the old values.
   do: [{shell: "helm get values front -n shop -o json | jq -c . 2>&1; true"}]
   expect: [{output: {stdout: '{"message":"Spring sale"}'}}]
   hints:

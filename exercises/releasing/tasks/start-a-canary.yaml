@@ -36,7 +36,7 @@ rules:
   allow: [{kind: HTTPRoute, name: shop}]
 goals:
 - goal: "`web-v2` gets 25 percent of the requests for `shop.example`, and `web-v1` the rest."
-  feedback: Compare the name and the weight of each backend with the **Traffic** picture.
+  feedback: A backend's share is its weight divided by the sum of all weights in its rule, and the default weight is 1.
   expect:
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v2", percent: 25}
   - traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v1", percent: 75}
@@ -45,6 +45,9 @@ goals:
   - Weights are relative, so 75 and 25 work, and so do 3 and 1.
 - goal: "Requests with the header `X-Customer: $(customer)` always go to `web-v1`."
   after: [1]
+  feedback: >-
+    A rule with a header match wins over one without. The conditions in one entry of `matches` must all hold, and one of several entries is
+    enough.
   expect: [{traffic: {url: "http://shop.example/", gateway: default/public, pods: "app=web-v1", headers: {X-Customer: $(customer)}}}]
   hints:
   - The header needs a rule of its own, whose match has a list `headers`.

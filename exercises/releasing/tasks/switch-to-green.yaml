@@ -55,7 +55,8 @@ goals:
   - Scale first, and switch when the Pods are ready.
   - Use `kubectl scale deployment web-green`.
 - goal: All requests go to `web-green`.
-  feedback: Compare the selector of the Service with `kubectl get pods --show-labels`.
+  feedback: >-
+    A Service spreads its requests over all ready Pods that have every label of its selector. Compare it with `kubectl get pods --show-labels`.
   expect: [{traffic: {url: "http://shop.example/", gateway: default/public, pods: "color=green"}}]
   hints:
   - Compare the selector of `web` with `kubectl get pods --show-labels`.

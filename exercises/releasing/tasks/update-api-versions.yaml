@@ -41,7 +41,7 @@ goals:
   - "Use `apiVersion: autoscaling/v2`."
 - goal: "`kubectl apply -f old.yaml` succeeds."
   after: [1, 2]
-  do: [{shell: "kubectl apply --dry-run=server -f old.yaml > /dev/null 2>&1 && echo success || echo an error"}]
+  do: [{shell: "kubectl apply --dry-run=server -f old.yaml > /dev/null 2>&1 && echo success || echo an error for the file"}]
   expect: [{output: {stdout: success}}]
   hints:
   - Correct both versions in `old.yaml` itself.

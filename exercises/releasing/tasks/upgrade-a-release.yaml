@@ -9,7 +9,7 @@ rules:
   allow: [{kind: Deployment, name: shop-website}, {kind: Service, name: shop-website}, {kind: ConfigMap, name: shop-website}, {kind: Secret}]
 goals:
 - goal: The release `shop` uses version 1.2.0, and still has its first revision.
-  feedback: "`helm history shop` lists the revisions. Uninstalling a release deletes them."
+  feedback: Helm takes the newest chart unless you name a version. `helm history shop` lists the revisions. Uninstalling a release deletes them.
   do:
   - shell: |
       versions=$(helm history shop 2>/dev/null | grep -E -o website-.....)
@@ -19,6 +19,7 @@ goals:
   - &hint-1 "`helm get values shop -o yaml > shop-values.yaml` saves the present values."
   - Run `helm upgrade` with `--version 1.2.0` and that file.
 - goal: It has three ready Pods, and its values say so.
+  feedback: Helm silently ignores a value that the chart does not read, and does not record what kubectl changes.
   do: [{shell: "helm get values shop --all -o json | jq -r .replicaCount"}]
   expect:
   - field: {kind: Deployment, name: shop-website, path: status.readyReplicas, equals: 3}
@@ -28,7 +29,7 @@ goals:
   - Change `replicaCount` in that file, and pass it to `helm upgrade` with `-f`.
 - goal: The colleague's page and port still work.
   after: [1]
-  feedback: "`helm get values shop --revision 1` shows the first values."
+  feedback: An upgrade with values of its own replaces all earlier ones. `helm get values shop --revision 1` shows the first values.
   do: [{shell: "kubectl exec client -- wget -qO- -T 2 http://shop-website:8080 2>&1; true"}]
   expect: [{output: {contains: Photos}}]
   hints:

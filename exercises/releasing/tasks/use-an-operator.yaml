@@ -10,7 +10,7 @@ panels: [Owners, Cluster]
 wait: 3m
 goals:
 - goal: A custom resource named `$(name)` asks for three members of version `v3.6.5`.
-  feedback: "`kubectl explain` marks the required fields."
+  feedback: The operator acts only on objects of its own kind. `kubectl api-resources` lists it, and `kubectl explain` marks the required fields.
   expect:
   - field: {kind: EtcdCluster, name: $(name), path: spec.size, equals: 3}
   - field: {kind: EtcdCluster, name: $(name), path: spec.version, equals: v3.6.5}

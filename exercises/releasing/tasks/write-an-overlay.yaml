@@ -40,24 +40,27 @@ files:
 opening: [kubectl apply -k overlays/staging]
 goals:
 - goal: The Deployment `web` in `production` has three ready Pods.
+  feedback: An overlay finds a workload by the name that it has in the base. Read the output of `kubectl kustomize overlays/production`.
   expect: [{field: {kind: Deployment, namespace: production, name: web, path: status.readyReplicas, equals: 3}}]
   hints:
   - Begin with a copy of the staging overlay, and add `replicas` and `images` as in the lesson.
   - "Set `namespace: production`, and apply the overlay with `kubectl apply -k overlays/production`."
 - goal: They run `nginx:1.26`.
   after: [1]
-  feedback: Read the image in the output of `kubectl kustomize overlays/production`.
+  feedback: >-
+    An entry of `images` finds an image by its name, and not by that of the container. Read the output of `kubectl kustomize
+    overlays/production`.
   expect: [{field: {kind: Deployment, namespace: production, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.26"}}]
   hints:
   - "`kubectl kustomize overlays/production` shows the resulting image."
   - 'A tag is a string, so write `newTag: "1.26"`. Apply the overlay with `kubectl apply -k overlays/production`.'
 - goal: "The overlay alone produces this state, and `kubectl diff -k overlays/production` finds no differences."
   after: [2]
-  feedback: Put each change into the overlay, and apply it again.
+  feedback: A change with kubectl does not reach the files, and a change in a file reaches the cluster only when you apply the overlay.
   do:
   # kubectl diff overlooks what the files do not mention, so the objects are also created again.
   - shell: |
-      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo differences)
+      result=$(kubectl diff -k overlays/production > /dev/null 2>&1 && echo no differences || echo a difference between the overlay and the cluster)
       { kubectl delete deployments --all -n production; kubectl apply -k overlays/production; sleep 60; } > /dev/null 2>&1
       echo $result
   expect:
@@ -67,12 +70,12 @@ goals:
   - Run that command. Put each difference into the overlay, and apply it.
 - goal: Staging keeps one Pod with `nginx:1.27`, and applying its overlay would change nothing.
   after: [3]
-  feedback: Compare the output of `kubectl kustomize` for both overlays.
+  feedback: Both overlays build on the base, so a change there reaches staging too.
   do:
   - shell: |
       before=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
       kubectl apply -k overlays/staging > /dev/null && after=$(kubectl get deployment web -n staging -o jsonpath='{.spec}')
-      [ "$before" = "$after" ] && echo no differences || echo differences
+      [ "$before" = "$after" ] && echo no differences || echo a difference between the overlay and the cluster
   expect:
   - output: {stdout: no differences}
   - field: {kind: Deployment, namespace: staging, name: web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27"}

@@ -157,7 +157,7 @@ goals:
   goal: Pods that use either class start in the zone that their node selector requires.
   field: volumeBindingMode
   explanation: All Pods run, in both zones.
-  feedback: Some Pods do not run. Check the provisioner, and when each class creates its volumes.
+  feedback: Check the provisioner, and when each class creates its volumes.
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 8}
   hints:
@@ -169,7 +169,7 @@ goals:
   field: allowVolumeExpansion
   after: [pods-run]
   explanation: A database volume was expanded.
-  feedback: A database volume could not be expanded.
+  feedback: A volume can be expanded only if its class allows it.
   do:
   - kubectl: {command: 'patch pvc data-1 -p ''{"spec":{"resources":{"requests":{"storage":"9Gi"}}}}''', may_fail: true}
   - run: 1m
@@ -184,7 +184,7 @@ goals:
   field: reclaimPolicy
   after: [pods-run]
   explanation: The database volumes remain after their claims are deleted.
-  feedback: The database volumes were deleted with their claims.
+  feedback: A volume gets the reclaim policy of its class, which is `Delete` by default.
   do:
   - kubectl: delete pods --all
   - kubectl: delete pvc --all
@@ -200,7 +200,7 @@ goals:
   field: reclaimPolicy
   after: [pods-run]
   explanation: The thumbnail volumes are deleted with their claims.
-  feedback: The thumbnail volumes remain after their claims are deleted.
+  feedback: A volume gets the reclaim policy of its class.
   do:
   - kubectl: delete pods --all
   - kubectl: delete pvc --all

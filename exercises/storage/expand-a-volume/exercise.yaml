@@ -42,7 +42,7 @@ goals:
   points: 8
   goal: The claim, its volume and the file system have exactly $(size).
   explanation: The volume and its file system have $(size).
-  feedback: The volume does not have $(size). Check the request in the claim, and whether the class allows expansion.
+  feedback: Check the request in the claim, and whether the class allows expansion.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.capacity.storage, equals: $(size)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.resources.requests.storage, equals: $(size)}
@@ -58,7 +58,7 @@ goals:
   goal: The Pod keeps running, on the same volume.
   after: [expanded]
   explanation: The Pod kept running on the same volume.
-  feedback: The Pod was stopped, or another volume was created.
+  feedback: A volume can grow while its Pod runs, and a new claim gets a new volume.
   expect:
   - count: {kind: Pod, selector: first=yes, where: {status.phase: Running}, equals: 1}
   - count: {kind: PersistentVolume, equals: 1}

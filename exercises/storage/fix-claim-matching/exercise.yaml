@@ -111,7 +111,7 @@ goals:
   points: 3
   goal: The claim `videos` requests 100Gi and is bound to its volume.
   explanation: The claim videos is bound to its volume.
-  feedback: The claim videos is not bound to its volume, or its request has changed. Compare the two class names.
+  feedback: Compare the two class names.
   expect:
   - field: {kind: PersistentVolumeClaim, name: videos, path: spec.volumeName, equals: videos}
   - field: {kind: PersistentVolumeClaim, name: videos, path: status.phase, equals: Bound}
@@ -125,7 +125,7 @@ goals:
   points: 3
   goal: The claim `invoices` requests 10Gi and is bound to its volume.
   explanation: The claim invoices is bound to its volume.
-  feedback: The claim invoices is not bound to its volume, or its request has changed. Which class does a claim get if it omits the field?
+  feedback: Which class does a claim get if it omits the field?
   expect:
   - field: {kind: PersistentVolumeClaim, name: invoices, path: spec.volumeName, equals: invoices}
   - field: {kind: PersistentVolumeClaim, name: invoices, path: status.phase, equals: Bound}
@@ -137,7 +137,7 @@ goals:
   points: 3
   goal: The claim `maps` requests 20Gi and is bound to its volume.
   explanation: The claim maps is bound to its volume.
-  feedback: The claim maps is not bound to its volume, or its request has changed. Does the volume support the requested access mode?
+  feedback: Does the volume support the requested access mode?
   expect:
   - field: {kind: PersistentVolumeClaim, name: maps, path: spec.volumeName, equals: maps}
   - field: {kind: PersistentVolumeClaim, name: maps, path: status.phase, equals: Bound}
@@ -149,7 +149,7 @@ goals:
   points: 3
   goal: The claim `backups` requests 40Gi and is bound to its volume.
   explanation: The claim backups is bound to its volume.
-  feedback: The claim backups is not bound to its volume, or its request has changed. Does the selector match the volume's labels?
+  feedback: Does the selector match the volume's labels?
   expect:
   - field: {kind: PersistentVolumeClaim, name: backups, path: spec.volumeName, equals: backups}
   - field: {kind: PersistentVolumeClaim, name: backups, path: status.phase, equals: Bound}

@@ -61,7 +61,7 @@ goals:
   points: 8
   goal: The claim `$(app)` is bound to the volume `$(volume)`, with its old data.
   explanation: The claim is bound to its old volume.
-  feedback: The claim is not bound to its old volume.
+  feedback: A volume that is free goes to any claim that matches it. Compare `kubectl get pv` with `kubectl get pvc`.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(app), path: spec.volumeName, equals: $(volume)}
   - field: {kind: PersistentVolumeClaim, name: $(app), path: status.phase, equals: Bound}

@@ -76,7 +76,7 @@ goals:
   field: spec.persistentVolumeClaimRetentionPolicy.whenScaled
   after: [own-volumes]
   explanation: A replica finds its data after scaling down and up.
-  feedback: A file in /data was lost after scaling down and up.
+  feedback: The name in `volumeMounts` must be that of the claim template, and the claims must outlast scaling down.
   do:
   - kubectl: {command: exec $(app)-2 -- sh -c 'echo saved > /data/note', may_fail: true}
   - kubectl: {command: scale statefulset $(app) --replicas=1, may_fail: true}
@@ -94,7 +94,7 @@ goals:
   field: spec.persistentVolumeClaimRetentionPolicy.whenDeleted
   after: [own-volumes]
   explanation: No volume remains after the StatefulSet is deleted.
-  feedback: Volumes remain after the StatefulSet is deleted.
+  feedback: By default, a StatefulSet keeps all claims.
   do:
   - kubectl: {command: delete statefulset --all, may_fail: true}
   - run: 10m

@@ -63,7 +63,7 @@ goals:
   field: spec.hard
   after: [other-classes]
   explanation: A claim that exceeds the limit by one byte is rejected.
-  feedback: The namespace can request more than $(limit.all) of the class $(gold).
+  feedback: The key of a limit for one class begins with that class's name.
   do:
   - kubectl:
       command: apply -f -
@@ -106,7 +106,7 @@ goals:
   field: spec.hard
   after: [limit-enforced]
   explanation: The namespace can request the full $(limit.all).
-  feedback: The namespace cannot request the full $(limit.all) of the class $(gold).
+  feedback: "`G` is a smaller unit than `Gi`."
   do:
   - kubectl:
       command: apply -f -

@@ -20,7 +20,7 @@ rules:
   allow: [{kind: StorageClass}, {kind: PersistentVolumeClaim, name: pictures}, {kind: Deployment, name: albums}, {kind: Pod}]
 goals:
 - goal: The photographer can upload pictures, and visitors see them.
-  feedback: Read `kubectl events --for pvc/pictures`.
+  feedback: A claim names its class exactly, and the class names its driver. Read `kubectl events --for pvc/pictures`.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl exec photographer -- curl -s -m 3 -X POST http://albums/samples || true
@@ -32,8 +32,8 @@ goals:
 - goal: The pictures have a disk of $(plan.size) that costs at most $(plan.budget) dollars a month.
   after: [1]
   feedback: >-
-    A disk keeps the type with which it was created, even if you replace its class. Select **Undo** until the disk is gone, and choose
-    another type.
+    A disk keeps the type with which it was created, even if you replace its class. Without a type, the driver chooses `gp3`. Only **Undo**
+    takes a disk back.
   expect:
   - provisioned: {claim: pictures, parameter: type, default: gp3, one_of: $(plan.types)}
   - field: {kind: PersistentVolumeClaim, name: pictures, path: status.capacity.storage, equals: $(plan.size)}

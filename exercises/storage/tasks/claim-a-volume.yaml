@@ -52,7 +52,9 @@ rules:
     fields: [spec.claimRef]
 goals:
 - goal: The claim `$(name)` is bound.
-  feedback: Compare the claim with the column `STORAGECLASS`. To change a claim that exists, delete it first.
+  feedback: >-
+    A claim binds only to a volume of its own class that has its access mode and at least its size. To change a claim that exists, delete it
+    first.
   expect:
   - field: {kind: PersistentVolumeClaim, name: $(name), path: status.phase, equals: Bound}
   hints:

@@ -42,7 +42,9 @@ rules:
   allow: [{kind: PersistentVolume}, {kind: PersistentVolumeClaim, name: pictures}, {kind: Deployment, name: albums}, {kind: Pod}]
 goals:
 - goal: Visitors see all seven pictures, also after the Pod of `albums` is replaced.
-  feedback: Follow the way from `/data` in the container to a disk, with `kubectl describe pod -l app=albums` and `kubectl get pv`.
+  feedback: >-
+    A new claim gets a new, empty disk, unless a volume is free for it. Follow the way from `/data` in the container to a disk, with `kubectl
+    describe pod -l app=albums` and `kubectl get pv`.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=albums; sleep 30

@@ -55,7 +55,9 @@ opening:
 - kubectl get pods
 goals:
 - goal: The Pod `uploads` runs, with a volume that the driver has created for the class `$(name)`.
-  feedback: Read the events of the claim, and compare them with `kubectl get csidrivers`.
+  feedback: >-
+    Each link needs the exact name, and neither a claim's class nor a class's driver can be changed afterward. Read the events of the claim, and
+    compare them with `kubectl get csidrivers`.
   expect:
   - condition: {kind: Pod, name: uploads, type: Ready}
   - field: {kind: PersistentVolumeClaim, name: uploads, path: spec.storageClassName, equals: $(name)}

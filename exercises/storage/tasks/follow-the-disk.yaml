@@ -81,7 +81,7 @@ opening:
 - kubectl get pods
 goals:
 - goal: "`orders` runs and finds `/data/orders.txt`."
-  feedback: Compare the node affinity in `kubectl describe pv` with the zones of the nodes.
+  feedback: A disk can be attached only to a node in its own zone. Compare the node affinity in `kubectl describe pv` with the zones of the nodes.
   do:
   - shell: kubectl exec deploy/orders -- cat /data/orders.txt 2>&1 || true
   expect:

@@ -79,7 +79,7 @@ rules:
     fields: [spec.template.metadata.annotations]
 goals:
 - goal: "`$(name)` has three ready replicas. The controller may need some minutes to try again."
-  feedback: Read the events of the StatefulSet, and then list the claims.
+  feedback: A quota counts every claim, whether a Pod uses it or not. Read the events of the StatefulSet, and then list the claims.
   expect:
   - field: {kind: StatefulSet, name: $(name), path: status.readyReplicas, equals: 3}
   hints:

@@ -42,6 +42,7 @@ opening:
 - kubectl apply -f $(name).yaml
 goals:
 - goal: Each replica has its own bound claim of $(size).
+  feedback: All replicas share a claim that the Pod template names. A StatefulSet creates one for each replica only from a claim template.
   expect:
   - count:
       kind: PersistentVolumeClaim
@@ -66,7 +67,7 @@ goals:
   - The entry in `volumeMounts` must have the name of the claim template, and the path `/data`.
 - goal: Scaling down deletes the claim of the removed replica, so that it costs nothing.
   after: [1]
-  feedback: By default, a StatefulSet keeps all claims.
+  feedback: By default, a StatefulSet keeps all claims. Its retention policy has one setting for scaling down, and another for its own deletion.
   do:
   - kubectl: scale statefulset $(name) --replicas=1
   - run: 1m

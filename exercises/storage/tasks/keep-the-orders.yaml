@@ -26,7 +26,9 @@ rules:
   allow: [{kind: Deployment, name: redis}, {kind: Pod}]
 goals:
 - goal: Orders that are waiting when the Pod of Redis is deleted are still printed.
-  feedback: In the picture, look at where the orders are when the Pod is deleted.
+  feedback: >-
+    A claim keeps only the files under the path at which it is mounted, and a mount refers to its volume by name. The picture shows where the
+    orders are.
   causes:
   - when:
     - field: {kind: Deployment, name: redis, path: "spec.template.spec.volumes", equals: [{name: data, emptyDir: {}}]}
@@ -45,7 +47,7 @@ goals:
   - Write a claim in `orders.yaml`. In `redis.yaml`, make it the source of the volume `data`, in place of the present one. Apply both files.
 - goal: Redis has a disk of its own, so that a full gallery cannot stop the orders.
   after: [1]
-  feedback: Redis and `albums` use the same claim. Give Redis another one.
+  feedback: All Pods that name one claim share its disk, and a `hostPath` shares the disk of the node.
   do: [{kubectl: {command: "exec deployment/redis -- ls /data", may_fail: true}}]
   expect: [{output: {not_contains: .svg}}, {on_volume: {pictures: 6}}]
   hints: [Every claim gets a disk of its own.]

@@ -52,7 +52,7 @@ rules:
     fields: [allowVolumeExpansion]
 goals:
 - goal: The Pod `$(name)` runs, and the claim `$(name)-data` is bound.
-  feedback: Read `kubectl describe pvc $(name)-data`. The second error appears only after you have fixed the first.
+  feedback: Read `kubectl describe pvc $(name)-data`. It shows one error at a time.
   expect:
   - condition: {kind: Pod, name: $(name), type: Ready}
   - field: {kind: PersistentVolumeClaim, name: $(name)-data, path: status.phase, equals: Bound}
@@ -62,7 +62,7 @@ goals:
   - Use the class `fast-storage`, and the access mode `ReadWriteOnce`.
 - goal: What Redis writes to `/data` is stored on the volume.
   after: [1]
-  feedback: This error causes no event. Read the `Mounts` in `kubectl describe pod $(name)`.
+  feedback: A volume that is mounted at the wrong path causes no event. Read the `Mounts` in `kubectl describe pod $(name)`.
   do:
   - shell: |
       kubectl get pod $(name) -o json | jq -r '.spec

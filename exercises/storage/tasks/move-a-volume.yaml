@@ -75,7 +75,9 @@ rules:
     fields: [spec.claimRef]
 goals:
 - goal: The Pod `reader` can read the old file `/data/invoices.txt`.
-  feedback: If `kubectl get pv` lists two volumes, the claim got a new, empty disk. `kubectl get pv` shows the claim of each volume.
+  feedback: >-
+    A `Released` volume is still reserved for its old claim, by namespace, name and UID, so a new claim gets a new, empty disk. `kubectl get pv`
+    shows the claim of each volume.
   do:
   - shell: kubectl exec -n $(name) reader -- cat /data/invoices.txt 2>&1 || true
   expect:

@@ -13,7 +13,9 @@ rules:
   allow: [{kind: PersistentVolume}, {kind: StorageClass}, {kind: Pod}]
 goals:
 - goal: The $(count) orders are still on a volume after Redis and its claim are deleted.
-  feedback: Compare `VOLUME` in `kubectl get pvc` with `RECLAIM POLICY` in `kubectl get pv`.
+  feedback: >-
+    A volume's own reclaim policy decides what happens after its claim is deleted. Compare `VOLUME` in `kubectl get pvc` with `RECLAIM POLICY`
+    in `kubectl get pv`.
   causes:
   - when: [{field: {kind: StorageClass, name: standard, path: reclaimPolicy, equals: Retain}}]
     text: >-

@@ -26,7 +26,9 @@ rules:
   allow: [{kind: Deployment, name: redis}, {kind: Pod}]
 goals:
 - goal: This update finishes, and Redis still has its 3 printed orders.
-  feedback: Read `kubectl events --types=Warning`. Then recall when a rolling update stops an old Pod.
+  feedback: >-
+    A `ReadWriteOnce` disk is attached to one node at a time, and a rolling update keeps an old Pod until the new one is ready, unless its
+    strategy allows otherwise.
   expect:
   - count: {kind: Pod, selector: app=redis, equals: 1}
   - field: {kind: Deployment, name: redis, path: "spec.template.spec.containers[0].resources.limits.memory", equals: $(memory)}

@@ -35,7 +35,8 @@ goals:
   - 'Its `parameters` need `type: gp3` and `encrypted: "true"`.'
 - goal: A new claim that names no class gets this one.
   after: [1]
-  feedback: "`kubectl get storageclass` marks the default class."
+  feedback: >-
+    A class is the default only by an annotation with the value `"true"`, and the newest of several wins. `kubectl get storageclass` marks them.
   do:
   - apply:
       apiVersion: v1
@@ -52,6 +53,7 @@ goals:
   - Annotate your class with `storageclass.kubernetes.io/is-default-class=true`.
 - goal: It is the only default class.
   after: [2]
+  feedback: A new default does not take the annotation from the old one.
   do:
   - kubectl: get storageclass $(old) --ignore-not-found
   expect:

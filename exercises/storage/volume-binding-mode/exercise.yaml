@@ -140,7 +140,7 @@ goals:
   goal: Six new Pods, two in each zone, all run with new claims of the class `$(class)`.
   field: volumeBindingMode
   explanation: All six Pods run in the zones of their volumes.
-  feedback: Some Pods do not run. Is each volume created before or after the node of its Pod is known?
+  feedback: Is each volume created before or after the node of its Pod is known?
   expect:
   - count: {kind: Pod, where: {status.phase: Running}, equals: 6}
   hints:
@@ -153,7 +153,7 @@ goals:
   field: volumeBindingMode
   after: [pods-run]
   explanation: No volume was created for the unused claim.
-  feedback: A volume was created for a claim that no Pod uses.
+  feedback: By default, a volume is created as soon as its claim exists.
   expect:
   - count: {kind: PersistentVolume, equals: 6}
   hints:

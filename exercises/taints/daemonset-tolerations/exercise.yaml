@@ -64,7 +64,7 @@ goals:
   goal: The DaemonSet `$(app)` has a Pod with the label `app=$(app)` on `n1` and on `n3`.
   field: spec.template.spec
   explanation: The DaemonSet runs on n1 and on the cordoned node n3.
-  feedback: The DaemonSet does not run on both n1 and n3. Check what else in the template restricts the nodes.
+  feedback: Check what else in the template restricts the nodes.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
@@ -78,7 +78,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [ordinary-nodes]
   explanation: The DaemonSet runs on the control plane node.
-  feedback: The DaemonSet does not run on n2. The control plane taint is not tolerated automatically.
+  feedback: The control plane taint is not tolerated automatically.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n2, status.phase: Running}, equals: 1}
   hints:
@@ -90,7 +90,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [ordinary-nodes]
   explanation: The DaemonSet runs on n4.
-  feedback: The DaemonSet does not run on n4. Custom taints are not tolerated automatically.
+  feedback: Custom taints are not tolerated automatically.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n4, status.phase: Running}, equals: 1}
   hints:

@@ -72,7 +72,7 @@ goals:
   goal: The Pods of `$(app)` request 2 CPUs each. They can use both nodes and no other, even when the pool is full.
   field: spec.template.spec
   explanation: With six replicas, four Pods fill the pool and the others stay Pending.
-  feedback: With six replicas, the Pods do not fill the pool, or some run outside it.
+  feedback: A toleration allows a node, but does not keep the Pod off the others.
   do:
   - kubectl: {command: scale deployment $(app) --replicas=6, may_fail: true}
   expect:
@@ -92,7 +92,6 @@ goals:
   field: spec.replicas
   after: [stays-in-pool]
   explanation: Two replicas are running.
-  feedback: The number of running replicas is not two.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 2}
   hints:
@@ -102,7 +101,7 @@ goals:
   goal: New Pods of other applications are never scheduled on the two nodes.
   after: [stays-in-pool]
   explanation: Other Pods stay off the pool, even when the other nodes are full.
-  feedback: Other Pods are scheduled on the pool when the other nodes are full.
+  feedback: "`PreferNoSchedule` gives way when the other nodes are full, and a label keeps no Pod away."
   do:
   - create:
       apiVersion: apps/v1
@@ -126,7 +125,7 @@ goals:
   goal: The Pod `monitor`, which already runs on `$(nodes.0)`, keeps running.
   after: [stays-in-pool]
   explanation: The Pod `monitor` keeps running.
-  feedback: The Pod `monitor` was evicted. Choose an effect that does not affect running Pods.
+  feedback: "`NoExecute` also evicts the Pods that already run on the node."
   expect:
   - exists: {kind: Pod, name: monitor}
   hints:

@@ -56,7 +56,7 @@ goals:
   points: 4
   goal: Three replicas of `$(app)` run on other nodes, and none is left on `n1`.
   explanation: All three replicas run on other nodes.
-  feedback: A replica is still on n1, or fewer than three run on other nodes.
+  feedback: An eviction is refused while it would leave fewer ready Pods than the budget requires.
   expect:
   - count: {kind: Pod, where: {spec.nodeName: n1, "spec.containers[0].image": "registry.example/$(app):8.2"}, equals: 0}
   - count: {kind: Pod, selector: app=$(app), where: {status.phase: Running}, equals: 3}
@@ -70,7 +70,7 @@ goals:
   points: 4
   goal: At least two replicas were ready at every moment.
   after: [drained]
-  feedback: Fewer than two replicas were ready at some moment. Only evictions through the Eviction API respect a PodDisruptionBudget.
+  feedback: Only evictions through the Eviction API respect a PodDisruptionBudget.
   expect:
   - ready_pods: {selector: app=$(app), at_least: 2}
   hints:
@@ -81,7 +81,7 @@ goals:
   goal: "`n1` accepts no new Pods."
   after: [drained]
   explanation: n1 accepts no new Pods.
-  feedback: A new Pod can still be scheduled on n1.
+  feedback: A drain begins by cordoning the node.
   do:
   - create:
       apiVersion: v1
@@ -97,7 +97,7 @@ goals:
   goal: The `agent` Pod on `n1` keeps running, and the other nodes still accept Pods.
   after: [drained]
   explanation: The agent still runs on n1, and the other nodes accept Pods.
-  feedback: The agent was removed from n1, the number of replicas changed, or another node rejects Pods.
+  feedback: A drain leaves the Pods of a DaemonSet, and the number of replicas must stay as it is.
   do:
   - create:
       apiVersion: v1

@@ -70,7 +70,7 @@ goals:
   goal: The Pod of `$(slow)` is not restricted to particular nodes, and stays on `n1` if that is unreachable for up to $(outage.minutes) minutes.
   field: spec.template.spec.tolerations
   explanation: "`$(slow)` stays when the node is unreachable for $(outage.minutes) minutes."
-  feedback: "`$(slow)` is evicted when the node is unreachable for $(outage.minutes) minutes. The default toleration lasts 300 seconds."
+  feedback: The default toleration lasts 300 seconds.
   do:
   - patch:
       kind: Node
@@ -109,7 +109,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [slow-stays-unreachable]
   explanation: "`$(slow)` also stays when the node is not ready."
-  feedback: "`$(slow)` is evicted too early when the node is not ready. This failure has its own taint."
+  feedback: A node that is not ready has its own taint.
   do:
   - patch:
       kind: Node
@@ -138,7 +138,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [slow-stays-unreachable]
   explanation: "`$(slow)` is replaced when the node stays unreachable."
-  feedback: "`$(slow)` is not replaced after the node has been unreachable for 15 minutes."
+  feedback: A toleration without `tolerationSeconds` lasts forever.
   do:
   - patch:
       kind: Node
@@ -156,7 +156,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [slow-replaced-unreachable]
   explanation: "`$(slow)` is also replaced when the node stays not ready."
-  feedback: "`$(slow)` is not replaced after the node has been not ready for 15 minutes."
+  feedback: A node that is not ready has its own taint, and a toleration without `tolerationSeconds` lasts forever.
   do:
   - patch:
       kind: Node
@@ -173,7 +173,7 @@ goals:
   goal: The Pod of `$(fast)` is not restricted either, and a replacement runs on `n2` once `n1` has been unreachable for 30 seconds.
   field: spec.template.spec.tolerations
   explanation: "`$(fast)` is replaced in time when the node is unreachable."
-  feedback: "`$(fast)` does not run on n2 after the node has been unreachable for 30 seconds."
+  feedback: A Pod is evicted when its `tolerationSeconds` are over, which are 300 by default.
   do:
   - patch:
       kind: Node
@@ -199,7 +199,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [fast-replaced-unreachable]
   explanation: "`$(fast)` is also replaced in time when the node is not ready."
-  feedback: "`$(fast)` is replaced too late when the node is not ready. This failure has its own taint."
+  feedback: A node that is not ready has its own taint.
   do:
   - patch:
       kind: Node
@@ -217,7 +217,7 @@ goals:
   field: spec.template.spec.tolerations
   after: [fast-replaced-unreachable]
   explanation: "`$(fast)` stays during a failure of 10 seconds."
-  feedback: "`$(fast)` is evicted during a failure of only 10 seconds."
+  feedback: A Pod is evicted as soon as its `tolerationSeconds` are over.
   do:
   - patch:
       kind: Node

@@ -72,7 +72,7 @@ goals:
   goal: One replica runs on each of `n1`, `n2` and `n3`.
   field: spec.template.spec.tolerations
   explanation: One replica runs on each of the three nodes.
-  feedback: There is not exactly one replica on each of n1, n2 and n3.
+  feedback: The events of a `Pending` Pod give the reason for each node.
   expect:
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=$(app), where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
@@ -87,7 +87,7 @@ goals:
   goal: Two replicas never share a node.
   field: spec.template.spec.affinity
   after: [three-nodes]
-  feedback: When n2 becomes unavailable, two replicas share a node.
+  feedback: A preferred anti-affinity gives way when no other node is available.
   do:
   - kubectl: taint nodes n2 closed:NoExecute
   expect:

@@ -43,13 +43,13 @@ rules:
   - {kind: Pod}
 goals:
 - goal: "`n1` accepts no new Pods."
-  feedback: "Look at the STATUS column of `kubectl get nodes`."
+  feedback: A drain begins by cordoning the node, which the column `STATUS` of `kubectl get nodes` shows.
   expect:
   - field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}
   hints:
   - A drain begins by cordoning the node. Try `kubectl drain n1 --ignore-daemonsets --timeout=60s`.
 - goal: Only the DaemonSet's Pod is left on `n1`.
-  feedback: Run `kubectl get pdb`. What would have to change for one disruption to be allowed?
+  feedback: Cordoning moves no Pod, and an eviction is refused while it would leave fewer ready Pods than the budget requires. Run `kubectl get pdb`.
   expect:
   - count:
       kind: Pod
@@ -61,6 +61,7 @@ goals:
   - &hint-1 The only replica cannot be evicted while one must stay available.
   - Scale `$(name)` to two replicas. Then drain the node with `--ignore-daemonsets`.
 - goal: The budget of `$(name)` is met and allows a disruption, so the next drain will finish too.
+  feedback: A budget allows as many disruptions as there are ready Pods above its minimum.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, greater_than: 0}
   hints:

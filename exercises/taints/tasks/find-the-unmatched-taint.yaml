@@ -34,7 +34,8 @@ opening:
 goals:
 - goal: "`$(name)` runs on `gpu-1`, and its tolerations let the scheduler place it there."
   feedback: >-
-    Check each taint separately. More than one toleration can be wrong. Recreate the Pod with `kubectl replace --force -f $(name).yaml`.
+    Each taint needs a toleration with the same key, value and effect, where an empty value also counts, and `nodeName` bypasses the scheduler.
+    Recreate the Pod with `kubectl replace --force -f $(name).yaml`.
   do:
   - check: [{scheduled: {pod: $(name), node: gpu-1}}]
   - shell: |
@@ -46,6 +47,7 @@ goals:
   - Without `operator`, a toleration uses `Equal`, and a missing value does not equal `true`.
 - goal: It would still be kept off a node with any other taint.
   after: [1]
+  feedback: "A toleration with `operator: Exists` and no key matches every taint."
   do:
   - shell: kubectl get pod $(name) -o jsonpath='{range .spec.tolerations[*]}key={.key};{end}'
   expect:

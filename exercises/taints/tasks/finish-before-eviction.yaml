@@ -32,7 +32,9 @@ rules:
     fields: [spec.taints]
 goals:
 - goal: Three minutes after the taint is added, the `uploads` Pod still runs.
-  feedback: Does the Pod tolerate this key with this effect?
+  feedback: >-
+    A `NoExecute` taint evicts a Pod at once unless a toleration matches it, and otherwise after `tolerationSeconds`. The test keeps the
+    replacement off the node.
   do:
   - kubectl: cordon n1
   - kubectl: taint nodes n1 $(key)=disk:NoExecute --overwrite

@@ -48,7 +48,8 @@ rules:
 goals:
 - goal: All four `$(name)` Pods run on the secure nodes.
   feedback: >-
-    Read the column `NODE` of `kubectl get pods -o wide`. If Pods are `Pending`, compare your selector with `kubectl get nodes --show-labels`.
+    A toleration allows a node, but does not keep the Pod off the others. A node selector matches the labels of nodes, and not their taints. See
+    `kubectl get nodes --show-labels`.
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 4}
   - count:
@@ -66,7 +67,7 @@ goals:
   - &hint-1 Give both nodes a label of your choice with `kubectl label nodes`, and add a `nodeSelector` with that label to the Pod template.
 - goal: If `secure-1` is closed for new Pods, replacements run on `secure-2`, and the other way around.
   after: [1]
-  feedback: The Pods must be able to use both secure nodes, and no others.
+  feedback: A selector limits the Pods to the nodes that have its label, and a host name belongs to only one.
   do:
   - kubectl: cordon secure-1
   - kubectl: delete pods -l app=$(name)
@@ -92,6 +93,7 @@ goals:
   - *hint-1
 - goal: If both are closed, replacements wait.
   after: [2]
+  feedback: A preferred affinity lets the scheduler use other nodes when the preferred ones are closed.
   do:
   - kubectl: cordon secure-1 secure-2
   - kubectl: delete pods -l app=$(name)

@@ -91,7 +91,7 @@ goals:
     delete the class and create it again.
 - goal: With four replicas, `$(name)` would displace all `reports` Pods, but never the database `orders`.
   after: [1]
-  feedback: "`$(name)` must be less important than the database."
+  feedback: A Pod may preempt every Pod whose priority is lower than its own. Compare the values in `kubectl get priorityclasses`.
   do:
   - kubectl: scale deployment $(name) --replicas=4
   - run: 1m

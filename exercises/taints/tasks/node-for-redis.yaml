@@ -17,7 +17,7 @@ rules:
   allow: [{kind: Node, name: $(node), fields: [spec.taints, metadata.labels]}, {kind: Deployment, name: redis}, {kind: Pod}]
 goals:
 - goal: Redis runs on `$(node)`, and would never be placed on another node.
-  feedback: "`kubectl get pods -o wide` shows the node of each Pod. What makes the scheduler choose it?"
+  feedback: A toleration allows a node, but does not keep the Pod off the others. A node selector matches the labels of nodes, and not their taints.
   do:
   - check: [{count: {kind: Pod, selector: app=redis, where: {spec.nodeName: $(node), status.phase: Running}, equals: 1}}]
   - shell: kubectl cordon $(node); kubectl delete pods -l app=redis; sleep 20
@@ -26,7 +26,9 @@ goals:
   - Label the node, and require that label in the Pod template of Redis. If the node has a taint, Redis must also tolerate it.
 - goal: In the next sale, no Pod of the shop except Redis is on that node, and orders are printed.
   after: [1]
-  feedback: One mechanism keeps new Pods away. Those that were there before it must be replaced.
+  feedback: >-
+    A `NoSchedule` taint keeps new Pods away, but leaves those that already run there. `PreferNoSchedule` gives way when the other nodes are
+    full.
   do:
   - shell: kubectl scale deployment web --replicas=12; sleep 30
   - show: The **sale** begins, and `web` is scaled to twelve replicas.

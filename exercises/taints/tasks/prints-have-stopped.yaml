@@ -35,7 +35,9 @@ rules:
   allow: [{kind: Deployment, name: worker}, {kind: Pod}]
 goals:
 - goal: Orders are printed again.
-  feedback: Compare `Taints` in `kubectl describe node gpu-2` with the tolerations in `worker.yaml`.
+  feedback: >-
+    Each taint needs a toleration with the same key, value and effect. Compare `Taints` in `kubectl describe node gpu-2` with the tolerations in
+    `worker.yaml`.
   do:
   - order_prints: 2
   - show: Customers order **two more prints**.

@@ -28,7 +28,7 @@ rules:
     fields: [spec.template.metadata.annotations]
 goals:
 - goal: The healthy node accepts Pods again.
-  feedback: List the taints of all nodes. Which of them did Kubernetes add?
+  feedback: Kubernetes adds a taint for a node's condition, and adds it again while that condition lasts. List the taints of all nodes.
   do:
   - shell: |
       [ -z "$(kubectl get node n3 -o jsonpath='{.spec.taints[*].key}')" ] && echo no taint || echo still tainted

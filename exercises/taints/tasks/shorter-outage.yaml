@@ -15,7 +15,9 @@ rules:
   allow: [{kind: Deployment, name: web, fields: [spec.template.spec.tolerations]}, {kind: Pod}]
 goals:
 - goal: Visitors see the gallery again $(limit.seconds) seconds after the node of the Pod loses power.
-  feedback: The failure is noticed after about 50 seconds. What decides how long the Pod stays after that?
+  feedback: >-
+    The failure is noticed after about 50 seconds, and the Pod then stays for as long as it tolerates the taint of an unreachable node. The
+    default is five minutes.
   do:
   - fail_node: {of: app=web}
   - run: 10s

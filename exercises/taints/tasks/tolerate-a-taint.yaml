@@ -49,7 +49,7 @@ opening:
 - kubectl get pods
 goals:
 - goal: The scheduler has placed an `upscaler` Pod on `gpu-1`, where it runs.
-  feedback: Compare the key, the value and the effect with `kubectl describe node gpu-1`.
+  feedback: A toleration must match the taint's key, value and effect exactly. Compare them with `kubectl describe node gpu-1`.
   expect:
   - count:
       kind: Pod
@@ -67,6 +67,7 @@ goals:
     hint: The whole key and the whole value of the toleration must equal those of the taint. Correct the file, and apply it.
 - goal: The node keeps its taint.
   after: [1]
+  feedback: A taint keeps all other Pods off the node, so removing it opens the node to everyone.
   expect:
   - field:
       kind: Node
@@ -77,6 +78,7 @@ goals:
   - The taint belongs to the other team. Select Undo, and change the Pod template instead.
 - goal: Any other taint would still keep the Pod off the node.
   after: [1]
+  feedback: "A toleration with `operator: Exists` matches every value, and without a key it matches every taint."
   do:
   - kubectl: taint nodes gpu-1 $(fault.other_taint):NoSchedule --overwrite
   - kubectl: delete pods -l app=upscaler

@@ -45,7 +45,7 @@ opening:
 wait: 2m
 goals:
 - goal: A `$(name)` Pod runs on `n1` and on `n2`, but not on `vault`.
-  feedback: Compare the toleration with the taints of all three nodes.
+  feedback: "`Equal`, the default operator, matches one exact value and knows no wildcard. A toleration without a key matches every taint."
   expect:
   - count:
       kind: Pod
@@ -67,6 +67,7 @@ goals:
   - With `Exists`, the toleration must not have a `value`. Keep the `key`.
 - goal: A node of a team that does not exist yet would also get one.
   after: [1]
+  feedback: A list of today's values does not match a new one.
   do:
   - kubectl: taint nodes n2 team=video:NoSchedule --overwrite
   - kubectl: delete pods -l app=$(name)

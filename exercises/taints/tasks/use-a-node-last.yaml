@@ -33,7 +33,7 @@ rules:
     fields: [spec.replicas]
 goals:
 - goal: With two replicas, both run on `owned`.
-  feedback: Without a taint, the scheduler spreads the replicas.
+  feedback: The scheduler spreads the replicas over all nodes that are equally good, and a taint counts against the node that has it.
   do:
   - kubectl: scale deployment render --replicas=0
   - run: 10s
@@ -50,6 +50,7 @@ goals:
   - Taint the other node with the effect `PreferNoSchedule`.
 - goal: With four replicas, all four run.
   after: [1]
+  feedback: "`NoSchedule`, `NoExecute` and a cordon keep Pods away even when all other nodes are full."
   do:
   - kubectl: scale deployment render --replicas=4
   - run: 20s

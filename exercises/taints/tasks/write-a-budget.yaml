@@ -13,7 +13,7 @@ opening:
 - kubectl get pods --show-labels
 goals:
 - goal: A PodDisruptionBudget named `$(name)` covers the five Pods.
-  feedback: Compare its selector with the labels of the Pods.
+  feedback: A budget covers the Pods whose labels its selector matches. Compare it with `kubectl get pods --show-labels`.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.expectedPods, equals: 5}
   hints:
@@ -21,7 +21,9 @@ goals:
   - Its selector must match the labels in `kubectl get pods --show-labels`.
 - goal: It allows as many disruptions as are safe, and no more.
   after: [1]
-  feedback: Read the column `ALLOWED DISRUPTIONS` of `kubectl get pdb`.
+  feedback: >-
+    `minAvailable` counts the Pods that must stay, and `maxUnavailable` those that may go. `kubectl get pdb` shows the result under `ALLOWED
+    DISRUPTIONS`.
   expect:
   - field: {kind: PodDisruptionBudget, name: $(name), path: status.disruptionsAllowed, equals: 2}
   hints:

@@ -60,7 +60,7 @@ rules:
     fields: [spec.replicas]
 goals:
 - goal: When `web` is scaled to three replicas, all three run.
-  feedback: Which priority does a Pod without a class have?
+  feedback: A Pod preempts only Pods of a lower priority, and one without a class has the priority 0. A Pod gets its priority when it is created.
   do:
   - kubectl: scale deployment web --replicas=3
   - run: 1m

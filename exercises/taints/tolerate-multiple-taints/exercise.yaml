@@ -56,7 +56,7 @@ goals:
   goal: The scheduler places the Pod `$(app)` on `n2`, without the help of `nodeName`.
   field: spec.tolerations
   explanation: The scheduler places the Pod on n2.
-  feedback: The scheduler does not place the Pod on n2.
+  feedback: Every taint of a node needs a matching toleration.
   expect:
   - scheduled: {pod: $(app), node: n2}
   - event: {kind: Pod, name: $(app), reason: Scheduled}
@@ -72,7 +72,7 @@ goals:
   field: spec.tolerations
   after: [scheduled]
   explanation: The Pod is never evicted.
-  feedback: The Pod is evicted from n2 later. Check the time limit of the NoExecute toleration.
+  feedback: "`tolerationSeconds` limits how long a `NoExecute` taint is tolerated."
   do:
   - run: 720h
   - kubectl: {command: "get pod $(app) -o jsonpath='{.spec.tolerations[?(@.key==\"team\")].tolerationSeconds}'", may_fail: true}
@@ -87,7 +87,7 @@ goals:
   field: spec.tolerations
   after: [scheduled]
   explanation: The Pod tolerates no other taints.
-  feedback: The Pod also tolerates taints with other keys.
+  feedback: "A toleration with `operator: Exists` and no key matches every taint."
   do:
   - kubectl: get pod $(app) -o jsonpath='{.spec.tolerations[*].key}'
   - check: [{output: {matches: '(($(key)|team|node\.kubernetes\.io/\S+)\s*)+'}}]

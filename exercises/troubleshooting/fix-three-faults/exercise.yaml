@@ -79,7 +79,7 @@ goals:
   points: 4
   goal: The Pod `client` can fetch `http://shop`, which the two replicas of the Deployment `shop` serve.
   explanation: The Pod `client` gets a response from `shop`.
-  feedback: "The two replicas of `shop` do not serve `http://shop`. Check whether the Service has endpoints."
+  feedback: Check whether the Service has endpoints.
   do: [{kubectl: {command: "exec client -- wget --spider -T 2 http://shop", may_fail: true}}]
   expect:
   - output: {exit: 0}
@@ -92,7 +92,7 @@ goals:
   points: 4
   goal: The two Pods of `search` run on `n2`, the only node with the label `pool=fast`.
   explanation: Both Pods of `search` run on `n2`.
-  feedback: The two Pods of `search` do not both run on `n2`. Read their events.
+  feedback: Read the events of the Pods.
   expect: [{count: {kind: Pod, selector: app=search, where: {spec.nodeName: n2, status.phase: Running}, equals: 2}}]
   hints:
   - Compare the events of the `search` Pods with `kubectl describe node n2`.
@@ -101,7 +101,7 @@ goals:
   points: 4
   goal: The Deployment `prints` has one running Pod, with the same image as yesterday.
   explanation: "`prints` runs its previous image again."
-  feedback: "`prints` does not run yesterday's image. Read the Pod's events and the rollout history."
+  feedback: Read the Pod's events and the rollout history.
   expect:
   - count: {kind: Pod, selector: app=prints, where: {status.phase: Running}, equals: 1}
   - field: {kind: Deployment, name: prints, path: "spec.template.spec.containers[0].image", equals: "registry.example/prints:7"}

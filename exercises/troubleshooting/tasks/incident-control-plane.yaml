@@ -11,7 +11,9 @@ setup:
 opening: [kubectl get pods]
 goals:
 - goal: Both Pods of `web` are ready.
-  feedback: The Pods have no events at all. Which component should have reported first?
+  feedback: >-
+    The kubelet runs the control plane from the files in one directory, while a Pod that is created with kubectl needs the scheduler. Which
+    component should have written a Pod's first event?
   causes:
   - when: [{field: {kind: Pod, namespace: kube-system, name: kube-scheduler, path: status.phase, equals: Pending}}]
     text: A Pod that you apply needs a scheduler itself. The control plane runs as static Pods, which the kubelet reads from a folder.

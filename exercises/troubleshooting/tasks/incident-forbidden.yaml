@@ -12,13 +12,16 @@ rules:
   allow: [{kind: RoleBinding, namespace: default}]
 goals:
 - goal: The ServiceAccount can list the Pods in `default`.
-  feedback: Reproduce it with `kubectl auth can-i` and `--as`. If the Role is correct, what connects it to the account?
+  feedback: >-
+    A role applies only to the subjects of a binding, which must match in kind, name and namespace. Reproduce it with `kubectl auth can-i` and
+    `--as`.
   expect: [{can_i: {user: "system:serviceaccount:ci:$(name)", verb: list, resource: pods, namespace: default, allowed: true}}]
   hints:
   - Read the subject in `kubectl describe rolebinding $(name)`.
   - A ServiceAccount is identified by its name and its namespace. Correct the binding with `kubectl edit`.
 - goal: It has no more permissions than the Role grants, and nobody else gains any.
   after: [1]
+  feedback: Permissions add up, so a second binding or a wider role grants more, and a group includes all of its members.
   expect:
   - permissions:
       permitted:

@@ -53,7 +53,9 @@ rules:
   - {kind: Pod}
 goals:
 - goal: "`client` gets a page from `http://$(name)`."
-  feedback: Follow the request from `kubectl describe service $(name)` to the Pods.
+  feedback: >-
+    A Service forwards to the `targetPort` of the ready Pods that its selector matches. Follow the request from `kubectl describe service
+    $(name)` to the Pods.
   do: [{shell: "kubectl exec client -- curl -sSf -m 5 http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: Welcome to nginx}}]
   hints:
@@ -66,7 +68,7 @@ goals:
     hint: The selector matches no Pod. Correct it with `kubectl edit service $(name)`.
 - goal: The Pods still get traffic only after an HTTP request for `/` has succeeded.
   after: [1]
-  feedback: A fix must keep the purpose of the object.
+  feedback: Without an HTTP readiness probe, a Pod gets traffic even if its server does not respond.
   expect: [{field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].readinessProbe.httpGet.path", equals: /}}]
   hints:
   - Keep the readiness probe, with an `httpGet` for `/`.

@@ -25,7 +25,7 @@ rules:
   allow: [{kind: NetworkPolicy}]
 goals:
 - goal: "`checkout` gets a response from `http://$(name)`."
-  feedback: A timeout suggests dropped packets. On which port do they arrive at the Pod?
+  feedback: A timeout suggests dropped packets. A policy sees the labels of the Pods, and the port on which a packet arrives at the Pod.
   do: [{shell: "kubectl exec checkout -- curl -sS -m 5 -o /dev/null -w 'status %{http_code}' http://$(name) 2>&1 || true"}]
   expect: [{output: {contains: status 200}}]
   hints:
@@ -33,7 +33,7 @@ goals:
   - A policy sees the port of the Pod, not the port of the Service.
 - goal: No other Pod can connect to `$(name)`, and no port that it does not use has been opened.
   after: [1]
-  feedback: Keep the purpose of the policy.
+  feedback: Without the policy, or with a rule that has no peers or no ports, more than `checkout` gets in.
   expect:
   - connections:
       permitted:

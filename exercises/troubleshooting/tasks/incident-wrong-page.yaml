@@ -22,7 +22,9 @@ rules:
   - {kind: Deployment, name: $(name), fields: [spec.template.metadata.labels]}
 goals:
 - goal: The Service sends requests to the two Pods of the Deployment `$(name)`, and to nothing else.
-  feedback: List the Service's endpoints, and compare their addresses with `kubectl get pods -o wide`.
+  feedback: >-
+    A Service sends requests to every ready Pod that its selector matches, whoever owns it. List the Service's endpoints, and compare their
+    addresses with `kubectl get pods -o wide`.
   do:
   - shell: kubectl get endpointslices -l kubernetes.io/service-name=$(name) -o jsonpath='{.items[*].endpoints[*].targetRef.name}'
   expect: [{output: {matches: '$(name)-\S+ $(name)-\S+'}}]
@@ -34,7 +36,7 @@ goals:
     hint: Change the label `app` of the Pod that does not belong there, with `kubectl label --overwrite`.
 - goal: No Pod that belongs to somebody else has been deleted.
   after: [1]
-  feedback: Somebody may still need that Pod. Select Undo, and find a smaller change.
+  feedback: Somebody may still need a Pod that is not yours. **Undo** brings it back.
   expect: [{exists: {kind: Pod, name: $(other)}}]
   hints:
   - Select Undo. A Pod leaves a Service as soon as the selector no longer matches its labels.

@@ -10,12 +10,13 @@ given:
 opening: [kubectl get pv]
 goals:
 - goal: "`before.yaml` contains the volume as it is now."
+  feedback: "`kubectl get` prints a table unless you ask for another format, and `>` saves what it prints."
   do: [{shell: cat before.yaml 2>&1 || true}]
   expect: [{output: {contains: ["name: $(name)", "persistentVolumeReclaimPolicy: Delete"]}}]
   hints:
   - Save the object with `kubectl get pv $(name) -o yaml`. It shows you the name of the field.
 - goal: "`after.yaml` contains the volume as it would be after the change."
-  feedback: With `-o yaml`, a dry run prints the resulting object.
+  feedback: A dry run prints only a short message, unless `-o yaml` asks for the resulting object.
   do: [{shell: cat after.yaml 2>&1 || true}]
   expect: [{output: {contains: ["name: $(name)", "persistentVolumeReclaimPolicy: Retain"]}}]
   hints:
@@ -23,7 +24,7 @@ goals:
   - Add `--dry-run=server -o yaml > after.yaml` to a `kubectl patch` command.
 - goal: The volume itself is unchanged.
   after: [2]
-  feedback: "`kubectl get pv` shows the reclaim policy. Undo takes back a change."
+  feedback: Only a command with `--dry-run` leaves the object as it is. **Undo** takes back a change.
   expect: [{field: {kind: PersistentVolume, name: $(name), path: spec.persistentVolumeReclaimPolicy, equals: Delete}}]
   hints:
   - Without `--dry-run`, a patch changes the volume. Select Undo.

@@ -26,7 +26,7 @@ goals:
   - id: running
     points: 6
     goal: $(replicas) Pods are running.
-    feedback: The number of running Pods is not $(replicas).
+    feedback: Look at the READY column of `kubectl get deployments`.
     expect:
       - count: {kind: Pod, where: {status.phase: Running}, equals: $(replicas)}
     hints:
@@ -37,7 +37,7 @@ goals:
     points: 4
     after: [running]
     explanation: The Deployment replaces all Pods that are deleted.
-    feedback: Some Pods are not replaced when they are deleted, so they do not belong to the Deployment.
+    feedback: A deleted Pod is replaced only if it belongs to the Deployment.
     do:
       - kubectl: delete pods --all
       - run: 1m
