@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.apiserver.request import Response
     from k8scourse.kube.kubectl import Output
     from k8scourse.kube.kubectl.output import CommandFailure
+    from k8scourse.simulation.journal import Reason
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,8 @@ class ActionResponse:
     exit_code: int | None = None
     events: Sequence[Mapping[str, Any]] = ()
     failures: Sequence[CommandFailure] = ()
+    reason: Reason | None = None
+    """Why a traced request failed."""
 
     @classmethod
     def from_response(cls, response: Response) -> ActionResponse:

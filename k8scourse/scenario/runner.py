@@ -192,6 +192,8 @@ class ScenarioRun:
         now = self.context.backend.now if self.context is not None else None
         elapsed = now - self.start if now is not None else None
         line = self.scenario.file.line(path)
+        if isinstance(stop.found, ActionResponse):
+            reason = stop.found.reason
         return Failure(stop.kind, show_path(inside), line, stop.expected, stop.found, now, elapsed, why, reason)
 
 

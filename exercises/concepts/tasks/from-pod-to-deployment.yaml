@@ -19,7 +19,12 @@ rules:
   allow: [{kind: Pod}]
 goals:
 - goal: After all Pods are deleted, visitors get the same page again, with its design and its heading.
-  feedback: "`kubectl describe pod shop` shows the labels, the image and the variables that your template needs."
+  feedback: >-
+    New Pods have only what the template gives them, and the Service finds them by their labels. `kubectl describe pod shop` shows the labels,
+    the image and the variables that your template needs.
+  causes:
+  - when: [{absent: {kind: Pod, name: shop}}, {count: {kind: Deployment, equals: 0}}]
+    text: The Pod `shop` is gone, and no Deployment has replaced it. To see how it was set up, select **Undo** until it is back.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods --all; sleep 30

@@ -73,7 +73,7 @@ def dry_run(cluster: BaseCluster, text: str, source: str = "<text>") -> DryRun:
             elif error := _error_in_new_object(fork, document):
                 errors.append(_mark_field(text, document, error, "error"))
             else:
-                refusal = _refusal(fork, document, output.status or {"message": output.stderr})
+                refusal = refusal_of(fork, document, output.status or {"message": output.stderr})
                 refusal = refusal._replace(text=f"Apply would fail: {refusal.text}")
                 refusals.append(_mark_field(text, document, refusal, "warning"))
     except StepLimitError:
@@ -111,10 +111,10 @@ def _error_in_new_object(fork: BaseCluster, document: Document) -> FieldError | 
     return rejection_errors(fork, document.value, status)[0]
 
 
-def _refusal(fork: BaseCluster, document: Document, status: Mapping[str, Any]) -> FieldError:
+def refusal_of(fork: BaseCluster, document: Document, status: Mapping[str, Any]) -> FieldError:
     """Return why an update is rejected. For an immutable field, the server may name only `spec`, so try each change."""
-    if is_about_immutable_field(status):
-        (live,) = json.loads(_send(fork, "get -o json", document).stdout)["items"]
+    if is_about_immutable_field(status) and (stored := _send(fork, "get -o json", document)).ok:
+        (live,) = json.loads(stored.stdout)["items"]
         for path in islice(_changed_paths(document.value, live), _MAX_TRIED_CHANGES):
             changed = set_path(live, path, get_path(document.value, path))
             output = _send(fork, "replace --dry-run=server", replace(document, value=changed))

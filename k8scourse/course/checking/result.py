@@ -57,8 +57,8 @@ class Diagnosis:
     """Why a goal is not met. The texts are Markdown.
 
     Attributes:
-        cause: What was observed, and the recorded reason for it.
-        remedy: A correction that has worked on a fork, or else where to look.
+        cause: What was observed, the recorded reason for it, and the task's tip.
+        remedy: A correction that has helped on a fork.
         way: How that correction reached the cluster, or "" if there is none.
         file: The file that has the mistake.
         line: The 1-based line in that file.

@@ -113,7 +113,7 @@ class Goal:
     explanation: str
     """Shown when the goal is met."""
     feedback: str
-    """Where to look. It is shown if the goal is not met and no cause is found."""
+    """The concept, or where to look. Check shows it as a tip after what it has tested."""
     after: tuple[str, ...]
     """The goals that must pass before this one is evaluated."""
     field: str

@@ -97,13 +97,14 @@ def describe_actual(found: object, expected: object = "", *, is_alone: bool = Fa
     return str(found)
 
 
-def describe_observation(failure: Failure, expected: str, command: str) -> str:
+def describe_observation(failure: Failure, expected: str, step: Argument, known: str) -> str:
     """Describe a failure in a clause that stands alone, or return "" if it is about a step that nobody has seen.
 
     Args:
         failure: The failure.
         expected: Its result of `describe_expected`, or "".
-        command: The command whose output was read, or "".
+        step: The step whose output was read, which may be empty.
+        known: What the learner has been told.
     """
     found = failure.found
     word, argument = "", {}
@@ -112,9 +113,12 @@ def describe_observation(failure: Failure, expected: str, command: str) -> str:
     actual = describe_actual(found, failure.expected, is_alone=True)
     match found:
         case CommandOutput():
-            return responses.describe_run(command, found) if command else ""
+            return responses.describe_run(step, found, argument, known)
         case ActionResponse() if isinstance(failure.expected, FailedAction):
-            return f"a request is {actual}" if found.status else ""
+            if found.status or found.exit_code is None:
+                return f"a request is {actual}" if found.status else ""
+            output = CommandOutput(found.exit_code, found.stdout or "", found.stderr or "")
+            return responses.describe_run({failure.expected.word: failure.expected.argument}, output, {}, known)
         case PodUnbound():
             return f"the {objects.title(argument)} is not scheduled"
         case PodBound():
@@ -134,7 +138,8 @@ def describe_observation(failure: Failure, expected: str, command: str) -> str:
         case str() if word == "absent":
             return f"the {objects.title(argument)} still exists"
         case ObjectCount() if argument["kind"] != "EndpointSlice" and not objects.count(argument):
-            return f"the goal counts {len(found.matching)} objects of the kind {argument['kind']}"
+            names = listed([plain(name) for name in found.names])
+            return f"the goal finds {'the' if names else 'no such'} {argument['kind']} {names}".strip()
         case str() if word == "load_report":
             return f"the load results in {actual}"
         case str() if word == "raft.role":

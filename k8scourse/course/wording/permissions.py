@@ -6,7 +6,7 @@ import re
 
 from k8scourse.course.wording.fields import Argument, plain
 from k8scourse.kube.apiserver.request import Request, RequestInfo, read_url
-from k8scourse.scenario.findings import AccessReviewResult
+from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
 
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([^:]+):([^:]+)")
 _ANY = "any"
@@ -31,6 +31,18 @@ def can_i(argument: Argument) -> str | None:
 def request_clause(argument: Argument) -> str:
     """Describe what an access review asks for, such as " to list secrets in gamma"."""
     return f" to {argument['verb']} {argument.get('url') or _resource(argument) + _namespace_suffix(argument)}"
+
+
+def review_command(expected: FailedExpectation) -> str:
+    """Return the command with which a learner can repeat an access review, or "" for another expectation."""
+    argument = expected.argument
+    if expected.word != "can_i" or "resource" not in argument:
+        return ""
+    resource = argument["resource"] + (f"/{argument['name']}" if "name" in argument else "")
+    words = ["kubectl auth can-i", argument["verb"], resource, f"--as={argument['user']}"]
+    words += [f"--as-group={group}" for group in argument.get("groups", ()) if not group.startswith("system:")]
+    words += [f"--{key}={argument[key]}" for key in ("subresource", "namespace") if argument.get(key)]
+    return " ".join(words)
 
 
 def can_request(argument: Argument) -> str | None:

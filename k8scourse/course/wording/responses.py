@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 from k8scourse.course.wording.fields import Argument, plain
@@ -30,12 +31,43 @@ def output(argument: Argument, command: str) -> str | None:
     return f"`kubectl {command}` {' and '.join(parts)}"
 
 
-def describe_run(command: str, found: CommandOutput) -> str:
-    """Describe what a command did, such as "`kubectl logs web` prints nothing"."""
+def describe_run(step: Argument, found: CommandOutput, expected: Argument, known: str) -> str:
+    """Describe what a step did, such as "`kubectl logs web` prints nothing", or return "" if that would mean nothing.
+
+    Of the *expected* output, it shows only words that the text *known* has.
+    """
+    if not (command := _typed_command(step)):
+        # A script may end by saying in its author's words what it has found.
+        script, line = str(step.get("shell", "")), found.stdout.rpartition("\n")[2]
+        is_worded = "echo" in script and any(word.isalpha() and word in script for word in line.split())
+        return f"the test reports {plain(line)}" if is_worded else ""
     printed = _first_lines(found).replace("`", "'")
     if found.exit_code:
         return f"`{command}` fails" + (f" with `{printed}`" if printed else "")
-    return f"`{command}` prints " + (f"`{printed}`" if printed else "nothing")
+    return f"`{command}` prints " + (f"`{printed}`{contrast(found.stdout, expected, known)}" if printed else "nothing")
+
+
+def _typed_command(step: Argument) -> str:
+    """Return the command of a step, if it is one that a learner might type."""
+    if command := step.get("kubectl"):
+        return f"kubectl {command['command'] if isinstance(command, dict) else command}"
+    script = re.sub(r" 2>(&1|/dev/null)|( \|\||;) true$", "", str(step.get("shell", "")).strip())
+    return "" if re.search(r"[;&${\n]|\|.*\|", script) else script
+
+
+def contrast(printed: str, expected: Argument, known: str = "") -> str:
+    """Return a clause with what an output must not have, or else with what it lacks of the words in *known*."""
+    known_words = set(re.findall(r"\w+", known))
+    for key, value in expected.items():
+        for text in map(str, value if isinstance(value, list) else [value]):
+            is_known = bool(known) and known_words.issuperset(re.findall(r"\w+", text))
+            if key == "not_contains" and text in printed:
+                return f", in which {plain(text)} must not appear"
+            if is_known and key == "contains" and text not in printed:
+                return f", without {plain(text)}"
+            if is_known and key == "stdout" and text.strip() != printed.strip():
+                return f", and not {plain(text)}"
+    return ""
 
 
 def _first_lines(found: CommandOutput) -> str:

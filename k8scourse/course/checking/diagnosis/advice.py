@@ -14,6 +14,7 @@ from dataclasses import replace
 from difflib import SequenceMatcher
 from typing import Any
 
+from k8scourse.course.checking.diagnosis.causes import has_helped
 from k8scourse.course.checking.diagnosis.changes import (
     Change,
     Guess,
@@ -26,7 +27,7 @@ from k8scourse.course.checking.diagnosis.changes import (
 from k8scourse.course.checking.diagnosis.command_lines import flag_and_value
 from k8scourse.course.checking.diagnosis.object_differences import NAME, NAMESPACE
 from k8scourse.course.checking.diagnosis.snapshot import Case, Source, documents_of
-from k8scourse.course.checking.diagnosis.trials import Correction, Trial
+from k8scourse.course.checking.diagnosis.trials import Correction, Trial, Trials
 from k8scourse.course.checking.diagnosis.wording import (
     at_command,
     at_field,
@@ -39,6 +40,7 @@ from k8scourse.course.checking.diagnosis.wording import (
     setting,
     title,
 )
+from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
@@ -52,32 +54,17 @@ _IDENTIFIER = re.compile(r"(?i).*(port|number|code|user|group|mode|tag|version|b
 """The names of numbers that are not amounts."""
 
 
-def shown_guesses(case: Case, correction: Correction) -> list[Guess]:
+def _shown_guesses(case: Case, correction: Correction) -> list[Guess]:
     """Return the edits that may be named: those of the learner's own work, or else of a value that they have left."""
+    own = [guess for guess in correction.guesses if guess.is_own]
     remaining = [guess for guess in correction.guesses if not guess.is_own]
-    # A value that the remaining steps of the solution introduce is one design, and the learner's may be another.
-    introduced = {word for guess in remaining for word in _WORD.findall(str(guess.changes[0].new).replace("=", " "))}
-    chosen = [guess.changes[0].target for guess in correction.guesses if _free_value(case, guess) in introduced]
-    own = [guess for guess in correction.guesses if guess.is_own and guess.changes[0].target not in chosen]
+    if not own:
+        left = [guess for guess in remaining if _is_stated(case, guess.changes[0])]
+        # Several of them would be a list of the remaining steps.
+        return left if len(left) == 1 and not case.hides_faults else []
     # A field that the learner has set in one entry and not in another is their own omission.
-    keys = {guess.changes[0].path[-1:] for guess in own}
-    guesses = [*own, *(one for one in remaining if one.changes[0].path[-1:] in keys and not one.changes[0].old)]
-    left = [guess for guess in remaining if _is_stated(case, guess.changes[0])]
-    # Several of them would be a list of the remaining steps.
-    if not own and len(left) == 1 and not case.hides_faults:
-        return left
-    if guesses and (first := guesses[0].changes[0].target).kind == "command":
-        return [guess for guess in guesses if guess.changes[0].target == first]
-    return guesses
-
-
-def _free_value(case: Case, guess: Guess) -> str:
-    """Return the solution's value for one of the learner's names, unless the task prescribes it."""
-    change = guess.changes[0]
-    if guess.rank is not Rank.WRONG_VALUE or not (isinstance(change.old, str) and isinstance(change.new, str)):
-        return ""
-    value = flag_and_value(change.new)[1]
-    return "" if value in case.stated_words or value.isdigit() else value
+    keys = {guess.changes[0].path[-1:] for guess in own if guess.changes[0].path}
+    return [*own, *(one for one in remaining if one.changes[0].path[-1:] in keys and not one.changes[0].old)]
 
 
 def _is_stated(case: Case, change: Change) -> bool:
@@ -89,52 +76,52 @@ def _is_stated(case: Case, change: Change) -> bool:
     return change.target.kind == "lines" or get_path(case.version(change.target).stated, change.path) is not MISSING
 
 
-def advice(case: Case, correction: Correction) -> Diagnosis | None:
-    """Return the place of the mistake, if one may be named, and the remedy if it breaks no rule, without a cause."""
-    guesses = shown_guesses(case, correction)
-    if not guesses:
-        return None
-    located = locate(case, guesses[0].changes[0])
-    followers = [guess for guess in guesses[1:] if guess.changes[0].target.kind == "before" and guess.is_own]
-    guesses = [guess for guess in guesses if guess not in followers]
-    guesses = [guess for guess in guesses if locate(case, guess.changes[0]).file == located.file][:_MAX_EDITS]
-    if correction.breaks_rule:
+def advice(case: Case, trials: Trials, correction: Correction) -> Steps[Diagnosis | None]:
+    """Return the place of the mistake, if one may be named, and the remedy if it does no harm, without a cause.
+
+    A correction may do no more than replace the learner's design with that of the solution. So a part of it is named
+    only if it helps alone, and so is each of several values that the learner would have to choose anew.
+    """
+    shown = _shown_guesses(case, correction)
+    edits = [guess for guess in shown if guess.changes[0].target.kind != "before"]
+    targets = [guess.changes[0].target for guess in edits]
+    files = {locate(case, guess.changes[0]).file for guess in edits}
+    is_one_place = len(files) == 1 and (len(set(targets)) == 1 or targets[0].kind != "command")
+    is_whole = is_one_place and len(shown) == len(correction.guesses) and len(edits) <= _MAX_EDITS
+    doubtful = [guess for guess in edits if not is_whole or (len(edits) > 1 and guess.rank is Rank.WRONG_VALUE)]
+    helpful = []
+    for guess in doubtful[:_MAX_EDITS]:
+        alone = yield from trials.make([guess], undoes=correction.trial.undone is not None)
+        is_slip = is_misspelling(guess.changes[0].old, guess.changes[0].new)
+        if alone and (is_slip or has_helped(case, alone, correction)):
+            helpful.append(alone)
+        if helpful and not is_whole:
+            break
+    if is_whole and len(helpful) == len(doubtful):
+        return _worded(case, correction, edits)
+    if helpful:
+        return _worded(case, helpful[0], helpful[0].guesses)
+    return _worded(case, correction, []) if is_whole else None
+
+
+def _worded(case: Case, correction: Correction, named: Sequence[Guess]) -> Diagnosis:
+    """Return the place of a correction, and a remedy that spells out the *named* edits."""
+    first = (named or correction.guesses)[0]
+    located = locate(case, first.changes[0])
+    if not (first.is_own or located.file):
+        located = Diagnosis("")  # No command has caused a value that was there before.
+    # The learner does not know the manifest with which the trial has created a deleted object again.
+    is_possible = correction.trial.undone or (named and not first.restores_object)
+    if not is_possible or correction.broken_rules or not correction.keeps_goals:
         return located
-    if guesses[0].restores_object and not correction.trial.undone:
-        return located  # The learner does not know the manifest with which the trial has created it again.
-    is_partial = len(guesses) + len(followers) < len(correction.guesses)
-    is_joint = is_partial or len(guesses) > 1
-    doubtful = {guess.changes[0].target for guess in guesses if is_joint and _needs_the_rest(case, guess, is_partial)}
-    named = [guess for guess in guesses if guess.changes[0].target not in doubtful]
-    if not (named or correction.trial.undone):
-        return None if is_partial else located
-    is_partial |= len(named) < len(guesses) and bool(named)
     edits = ", and ".join(dict.fromkeys(filter(None, (edit_clause(case, guess) for guess in named))))
-    remedy = _with_way(case, correction.trial, edits, located, guesses[0])
-    remedy += "".join(f" After that, run {code(guess.changes[0].new)}." for guess in followers)
-    if is_partial:
+    remedy = _with_way(case, correction.trial, edits, located, first)
+    for change in (guess.changes[0] for guess in correction.guesses):
+        if change.target.kind == "before":
+            remedy += f" After that, run {code(change.new)}."
+    if correction.result.verdict != "passed":
         remedy += " More remains to be done after that."
     return replace(located, remedy=remedy, way=correction.trial.way)
-
-
-def _needs_the_rest(case: Case, guess: Guess, is_partial: bool) -> bool:
-    """Return whether only the other edits show something to be wrong, so that changing it alone is no advice.
-
-    The edits together may just replace the learner's design with that of the solution.
-    """
-    change = guess.changes[0]
-    if not change.path:
-        return False
-    if change.target.kind not in ("command", "lines"):
-        # What gives way to a step that is not named must not be taken away before it.
-        return is_partial and change.new is MISSING and (len(guess.changes) == 1 or isinstance(change.path[-1], int))
-    if guess.rank is Rank.NEAR_MISS:
-        return False
-    if change.new is MISSING:
-        return is_partial or change.target.kind == "command"
-    if change.target.kind == "command":
-        return flag_and_value(change.new)[1] not in case.stated_words
-    return set(_WORD.findall(change.new)).difference(_WORD.findall(change.old or "")).isdisjoint(case.stated_words)
 
 
 def way_to_apply(case: Case, trial: Trial, located: Diagnosis) -> str:
@@ -143,7 +130,7 @@ def way_to_apply(case: Case, trial: Trial, located: Diagnosis) -> str:
     if trial.replacement:
         step = f"run {code(trial.replacement)}, which deletes its objects and creates them again"
     if trial.undone:
-        return sentence(f"{undo_clause(case, trial.undone, located)}. Then make your changes again, and {step}")
+        return sentence(f"{_undo_clause(case, trial.undone, located)}. Then make your changes again, and {step}")
     return sentence(f"delete {_names(trial.deleted)} from an earlier version, and {step}" if trial.deleted else step)
 
 
@@ -151,7 +138,7 @@ def _names(objects: Sequence[Object]) -> str:
     return " and ".join(f"the {title(obj)}" for obj in objects[:_MAX_EDITS])
 
 
-def undo_clause(case: Case, command: CommandRecord, located: Diagnosis) -> str:
+def _undo_clause(case: Case, command: CommandRecord, located: Diagnosis) -> str:
     """Return the instruction to go back to before a command."""
     quoted = at_command(command).quoted
     runs = sum(other.text == command.text and other.start >= command.start for other in case.answer.commands)
@@ -162,7 +149,7 @@ def undo_clause(case: Case, command: CommandRecord, located: Diagnosis) -> str:
 
 def _with_way(case: Case, trial: Trial, edits: str, located: Diagnosis, first: Guess) -> str:
     if trial.undone:
-        return sentence(undo_clause(case, trial.undone, located)) + (edits and f" Then {edits}.")
+        return sentence(_undo_clause(case, trial.undone, located)) + (edits and f" {sentence(edits)}")
     steps = []
     is_deletion = not first.changes[0].path and first.changes[0].new is MISSING
     if trial.deleted and not is_deletion:
@@ -286,9 +273,8 @@ def _move_clause(case: Case, surplus: Change, needed: Change, owner: str) -> str
         return _replacement(case, f"{'the key in ' if is_key else ''}{quoted}{owner}", "name", key, wanted)
     depth = next((depth for depth, part in enumerate(surplus.path) if (part,) != needed.path[depth : depth + 1]), 0)
     if isinstance(surplus.path[depth], int) or (isinstance(wanted, int) and needed.path[:-1] == surplus.path[:depth]):
-        return (
-            f"regroup the entries of {section(surplus.path[:depth])}{owner}, where each hyphen starts a separate entry"
-        )
+        entries = section(surplus.path[:depth])
+        return f"regroup the entries of {entries}{owner}, where each hyphen starts a separate entry"
     if key == wanted:
         origin, destination = (
             section(path[:-1]) if field_names(path[:-1]) else "the top level" for path in (surplus.path, needed.path)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterator, Mapping
+from dataclasses import replace
 from itertools import islice
 
 from k8scourse.analysis.access.denials import denial_reason
@@ -33,6 +34,8 @@ _MAX_OBJECTS = 10
 _MAX_LENGTH = 600
 _SHOP_EXPECTATIONS = ("gallery", "page", "printed", "failed_requests")
 """These depend on all workloads and Services of the shop."""
+_MOMENTARY_EXPECTATIONS = ("field", "replicas", "condition", "count", "names")
+"""These look only at the end of a test, so a wait that is over by then does not explain them."""
 _DECIDING_KINDS = {
     "can_i can_request permissions": RBAC_KINDS,
     "connect connections": ("NetworkPolicy",),
@@ -59,6 +62,26 @@ def why(case: Case, correction: Correction | None) -> Diagnosis:
             command = inspect_command(obj, [link.subject[0] for link in finding.chain]) if obj and is_visible else ""
             return Diagnosis(shorten(finding.text, _MAX_LENGTH), command=command)
     return Diagnosis("")
+
+
+def has_helped(case: Case, part: Correction, whole: Correction) -> bool:
+    """Return whether a part of a correction lets the goal's test get further, or removes the reason for its failure."""
+    failure = part.runner.failures.get(case.goal.id)
+    if failure is None or case.failure is None:
+        return part.result.verdict == "passed"
+    before, after = ([step.zfill(9) for step in re.findall(r"\w+", one.place)] for one in (case.failure, failure))
+    if before != after:
+        return after > before
+    problem = next(_problems(case, whole), None)
+    edited = replace(case, runner=part.runner, result=part.result)
+    return problem is not None and problem not in _problems(edited, whole)
+
+
+def _problems(case: Case, correction: Correction) -> Iterator[Hashable]:
+    """Yield the kind of each serious finding. The same kind with other values is no progress."""
+    for finding, _ in _findings(case, correction):
+        if finding.severity >= Severity.WARNING:
+            yield finding.chain[-1].code if finding.chain else finding.lead
 
 
 def _findings(case: Case, correction: Correction | None) -> Iterator[tuple[Finding, Object | None]]:
@@ -147,13 +170,10 @@ def _dependencies(case: Case, correction: Correction | None, stored: Mapping[str
     for key, obj in stored.items():
         is_named = obj["metadata"]["name"] in named and (obj["kind"] == "Service" or pod_spec(obj))
         is_shop = case.expectation.word in _SHOP_EXPECTATIONS and obj["kind"] in (*WORKLOADS, "Service")
-        if (is_named or (is_shop and not _is_system(obj))) and not is_about_access:
+        is_system = obj["metadata"].get("namespace", "").startswith("kube-") or obj["metadata"]["name"] == "kubernetes"
+        if (is_named or (is_shop and not is_system)) and not is_about_access:
             keys.append(key)
     return list(dict.fromkeys(filter(None, keys)))
-
-
-def _is_system(obj: Object) -> bool:
-    return obj["metadata"]["namespace"].startswith("kube-") or obj["metadata"]["name"] == "kubernetes"
 
 
 def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reason]:
@@ -169,8 +189,11 @@ def _decisions(case: Case, correction: Correction, keys: list[str]) -> list[Reas
     edited = set()
     for change in (change for guess in correction.guesses for change in guess.changes):
         edited |= {*field_names(change.path)[-1:], str(change.old)}
+    waits_from = 0 if is_new else case.answer.cluster.now
+    if case.expectation.word in _MOMENTARY_EXPECTATIONS:
+        waits_from = case.end.now
     reasons = []
-    for reason in _reasons(case.end, start, waits_from=0 if is_new else case.answer.cluster.now):
+    for reason in _reasons(case.end, start, waits_from):
         mentioned = Finding(Severity.NORMAL, (reason,)).values | {reason.subject[2]}
         is_related = any(f"-{name}-" in f"-{text}-" for text in mentioned for name in names)
         symptom, cause, _ = word(reason)

@@ -48,6 +48,17 @@ def flag_and_value(word: str) -> tuple[str, str]:
     return _LONG_FLAGS.get(flag, flag), re.sub("['\"]", "", value)
 
 
+def arguments(text: str) -> list[str]:
+    """Return the words of a command other than its flags and redirections."""
+    return [word for word in split_words(text) if not flag_and_value(word)[0]]
+
+
+def overwritten_file(text: str) -> str:
+    """Return the file that a command line replaces with its output, or ""."""
+    match = re.search(r"[^>]> *([^\s>&]+)$", text)
+    return match[1] if match else ""
+
+
 @lru_cache(maxsize=256)
 def command_name(text: str) -> str:
     """Return the program and its subcommand, such as `kubectl rollout undo`."""

@@ -35,6 +35,8 @@ _OTHER_GROUP = {"labels": "annotations", "annotations": "labels"}
 def near_misses(case: Case) -> list[Guess]:
     """Return edits toward the words of the task. They need no reference solution, so they also work in a handout."""
     words = list(dict.fromkeys([*case.stated_words, *case.goal_words]))
+    solved_objects = case.reference.objects if case.reference else {}
+    correct = {str(value) for _, value in scalars([solved.obj for solved in solved_objects.values()])}
     changes = []
     for written in case.objects.values():
         target = written.target
@@ -42,14 +44,14 @@ def near_misses(case: Case) -> list[Guess]:
         for path, value in islice(scalars(version.stated or {}), _MAX_OWN_VALUES):
             if not path or path[-1] in ("kind", "apiVersion") or not version.is_own(path):
                 continue
-            if word := _intended(value, words):
+            if str(value) not in correct and (word := _intended(value, words)):
                 changes.append(Change(target, path, value, word))
             if path[-3:-2] == ("metadata",) and path[-2] in _OTHER_GROUP and not case.reference:
                 key = _intended(path[-1], words)
                 other = (*path[:-1], key) if key else (*path[:-2], _OTHER_GROUP[str(path[-2])], path[-1])
                 if other[-1] in words:
                     changes += [Change(target, path, value, MISSING), Change(target, other, MISSING, value)]
-            solved = case.reference.objects.get(target.key) if case.reference else None
+            solved = solved_objects.get(target.key)
             is_in_doubt = written.given and not (solved and get_path(solved.obj, path) == value)
             if path[0] == "metadata" and len(path) == 3 and get_path(written.obj, "spec.template") and is_in_doubt:
                 # An object's own labels and annotations do not reach its Pods.

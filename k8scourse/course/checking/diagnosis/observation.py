@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-import re
+from collections.abc import Mapping
 from itertools import pairwise
+from typing import Any
 
 from k8scourse.analysis.reasons.words import enumeration
+from k8scourse.course.checking.diagnosis.command_lines import overwritten_file
 from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.objects import WORKLOADS
 from k8scourse.course.wording.expectations import describe_observation
+from k8scourse.course.wording.responses import contrast
 from k8scourse.kube.machinery.reasons import subject_of
 
 _MAX_LENGTH = 330
@@ -32,8 +35,8 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     kind = argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.
-    text = shorten(describe_observation(case.failure, case.result.expected, _shown_command(case)), _MAX_LENGTH)
-    if not text:
+    text = describe_observation(case.failure, case.result.expected, _reading_step(case), case.visible_text)
+    if not (text := shorten(text, _MAX_LENGTH)):
         return ""
     namesakes = [obj for obj in case.stored.values() if subject_of(obj)[::2] == (kind, argument.get("name"))]
     if namesakes and case.result.source not in case.stored:
@@ -47,39 +50,25 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     return sentence(text)
 
 
-def _shown_command(case: Case) -> str:
-    """Return the command whose output the goal has read, if it is one that a learner might type."""
+def _reading_step(case: Case) -> Mapping[str, Any]:
+    """Return the step whose output the goal has read."""
     steps = [step.value for step in case.goal.do] + [{"check": [step.value for step in case.goal.expect]}]
+    steps = [step for step in steps if "show" not in step and "run" not in step]
     failed = {"output": case.expectation.argument}
-    step = next((before for before, after in pairwise(steps) if failed in after.get("check", ())), {})
-    if command := step.get("kubectl"):
-        return shorten(f"kubectl {command['command'] if isinstance(command, dict) else command}")
-    script = str(step.get("shell", "")).removesuffix(" || true").removesuffix(" 2>&1")
-    return "" if re.search(r"[;|&${\n]", script) else shorten(script)
+    return next((before for before, after in pairwise(steps) if failed in after.get("check", ())), {})
 
 
 def _saved_output(case: Case) -> str:
     """Describe a file that the goal reads, and in which the learner was to save something."""
     answer = case.answer
     for name in case.output_files:
-        writes = [command for command in answer.commands if re.search(rf"[^>]> *{re.escape(name)}$", command.text)]
+        writes = [command for command in answer.commands if overwritten_file(command.text) == name]
         if name not in answer.files:
             folder = answer.cluster.workspace.absolute(name).removesuffix(name)
             return f"The file {code(name)} " + (f"must be in {code(folder)}." if writes else "does not exist yet.")
         if not case.reference or case.reference.files.get(name) != answer.files[name]:
             text = answer.files[name].strip()
             overwritten = " Each `>` replaces what the file had before." if len(writes) > 1 else ""
-            return f"The file {code(name)} {f'contains {code(text)}' if text else 'is empty'}.{overwritten}"
+            content = f"contains {code(text)}{contrast(text, case.expectation.argument)}" if text else "is empty"
+            return f"The file {code(name)} {content}.{overwritten}"
     return ""
-
-
-def revealing_command(case: Case) -> str:
-    """Return the command with which the learner can repeat a check of permissions, or ""."""
-    argument = case.expectation.argument
-    if case.expectation.word != "can_i" or "resource" not in argument:
-        return ""
-    resource = argument["resource"] + (f"/{argument['name']}" if "name" in argument else "")
-    words = ["kubectl auth can-i", argument["verb"], resource, f"--as={argument['user']}"]
-    words += [f"--as-group={group}" for group in argument.get("groups", ()) if not group.startswith("system:")]
-    words += [f"--{key}={argument[key]}" for key in ("subresource", "namespace") if argument.get(key)]
-    return " ".join(words)

@@ -10,18 +10,25 @@ from dataclasses import replace
 from http import HTTPStatus
 from typing import NamedTuple
 
-from k8scourse.analysis.manifests.errors import field_error, repeated_key, syntax_remedy, validation_errors
+from k8scourse.analysis.manifests.dry_run import refusal_of
+from k8scourse.analysis.manifests.errors import (
+    field_error,
+    is_about_immutable_field,
+    repeated_key,
+    syntax_remedy,
+    validation_errors,
+)
 from k8scourse.course.checking.diagnosis.advice import way_to_apply
-from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Target, compare, is_misspelling
+from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, is_misspelling
 from k8scourse.course.checking.diagnosis.command_lines import (
     FIELD_EDITORS,
+    arguments,
     command_name,
-    flag_and_value,
     only_reads,
     split_words,
 )
 from k8scourse.course.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, Source, documents_of, find_source
-from k8scourse.course.checking.diagnosis.trials import Trial, Trials
+from k8scourse.course.checking.diagnosis.trials import Correction, Trial, Trials
 from k8scourse.course.checking.diagnosis.wording import at_command, at_field, at_line, code, sentence, shorten
 from k8scourse.course.checking.objects import is_object, manifest_objects, object_id
 from k8scourse.course.checking.result import Diagnosis
@@ -29,7 +36,7 @@ from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import invalid_fields
-from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, Path, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, get_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
 from k8scourse.session.actions import Action
@@ -95,15 +102,17 @@ def _rejected(case: Case, trials: Trials, path: str, use: CommandRecord) -> Diag
 def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis) -> Diagnosis:
     """Add the way in which a file, as it is, meets the goal, or else the first that changes the goal's result."""
     fallback = None
+    present = Correction(case, (), Trial(case.answer.session))
     for trial in _ways(case, trials, path):
         with suppress(K8sCourseError):
-            if (result := trials.outcome(trial)) is None:
+            correction = Correction(case, (), trial)
+            if correction.broken_rules - present.broken_rules or not correction.keeps_goals:
                 continue
             advised = replace(diagnosis, remedy=way_to_apply(case, trial, diagnosis), way=trial.way)
             # A mere Apply loses nothing, and the next check explains what remains.
-            if result.verdict == "passed" or trial.way == "apply":
+            if trial.way == "apply" or correction.result.verdict == "passed":
                 return advised
-            if result.found != case.result.found:
+            if correction.result.found != case.result.found:
                 fallback = fallback or advised
     return fallback or diagnosis
 
@@ -177,25 +186,14 @@ def _rejection(case: Case, path: str, result: Output) -> Diagnosis | None:
     details = status.get("details") or {}
     source = max(sources, key=lambda source: _resemblance(source.document.value, details))
     errors = validation_errors(status, source.document.value)
-    field = _changed_field(case, source, errors[0].path) if errors else ()
+    if is_about_immutable_field(status):
+        errors = [refusal_of(case.cluster.fork(), source.document, status)]
     texts = list(dict.fromkeys(error.text for error in errors))[:2] or [_error_text(result)]
-    return at_field(answer, source, field, sentence(f"{lead} {'. Also, '.join(texts)}"))
+    return at_field(answer, source, errors[0].path if errors else (), sentence(f"{lead} {'. Also, '.join(texts)}"))
 
 
 def _resemblance(obj: object, details: dict[str, str]) -> tuple[bool, bool]:
     return get_path(obj, "metadata.name") == details.get("name"), get_path(obj, "kind") == details.get("kind")
-
-
-def _changed_field(case: Case, source: Source, within: Path) -> Path:
-    """Return the field that a manifest tries to change, where the API server names only its section."""
-    stated = source.document.value
-    files = {source.file: case.answer.files[source.file]}
-    for obj in case.stored.values():
-        if obj["metadata"]["name"] == get_path(stated, "metadata.name") and find_source(files, obj) == source:
-            for change in compare(Target("object", ""), get_path(stated, within), get_path(obj, within), within):
-                if change.old is not MISSING and change.path[-1:] != ("image",):
-                    return change.path
-    return within
 
 
 def _unreadable(case: Case, path: str) -> Diagnosis | None:
@@ -260,12 +258,8 @@ def _failed_commands(case: Case) -> Iterator[Obstacle]:
         )
         # It is usual to delete an object before applying it, whether it exists or not.
         is_cleanup = command_name(command.text) == "kubectl delete" and any(other.used_files for other in later)
-        if (
-            is_outdated
-            or is_cleanup
-            or _has_made_room(case, command)
-            or any(_is_retry(other, command) for other in later)
-        ):
+        is_abandoned = answer.is_superseded(command) or any(_is_retry(other, command) for other in later)
+        if is_outdated or is_cleanup or is_abandoned or _has_made_room(case, command):
             continue
         if command.has_failed and not any(_is_written_later(case, path, command.end) for path, _ in files):
             is_latest = all(other.has_failed or other.used_files for other in later) and not files
@@ -307,8 +301,8 @@ def _is_retry(later: CommandRecord, command: CommandRecord) -> bool:
     name = command_name(command.text)
     if command_name(later.text) != name:
         return is_misspelling(name, command_name(later.text)) or command.result.is_unknown_command
-    arguments = {word for word in later_words if not flag_and_value(word)[0]}
-    return arguments <= words or len(words - later_words) <= 1 or len(words & later_words) >= 0.7 * len(words)
+    is_similar = len(words - later_words) <= 1 or len(words & later_words) >= 0.7 * len(words)
+    return is_similar or words.issuperset(arguments(later.text))
 
 
 def _command_error(case: Case, command: CommandRecord) -> str:

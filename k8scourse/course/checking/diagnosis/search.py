@@ -13,15 +13,14 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import islice, pairwise
+from itertools import islice
 
-from k8scourse.analysis.reasons.links import describe, open_findings
-from k8scourse.course.checking.diagnosis.advice import advice, shown_guesses, undo_clause
+from k8scourse.course.checking.diagnosis.advice import advice
 from k8scourse.course.checking.diagnosis.causes import why
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Rank, Target, scalars
-from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads, split_words
+from k8scourse.course.checking.diagnosis.command_lines import command_name, only_reads
 from k8scourse.course.checking.diagnosis.object_differences import near_misses, object_guesses
-from k8scourse.course.checking.diagnosis.observation import observation, revealing_command
+from k8scourse.course.checking.diagnosis.observation import observation
 from k8scourse.course.checking.diagnosis.requests import Obstacle, obstacles
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.course.checking.diagnosis.text_differences import command_guesses, file_guesses
@@ -30,12 +29,13 @@ from k8scourse.course.checking.diagnosis.wording import at_command, code, title
 from k8scourse.course.checking.goal_runner import Steps
 from k8scourse.course.checking.objects import WORKLOADS, object_id, pod_spec
 from k8scourse.course.checking.result import Diagnosis
-from k8scourse.kube.machinery.fieldpath import MISSING, get_path
+from k8scourse.course.wording import permissions
+from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.kube.machinery.objects import controller_of
 from k8scourse.kube.machinery.reasons import subject_of
 
 UNKNOWN = "This goal is not met yet."
-_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "kubectl delete", "etcd")
+_INDIRECT_COMMANDS = ("helm", "kubectl rollout undo", "kubectl drain", "kubectl debug", "etcd")
 """Commands whose words say more to the learner than the fields that they change."""
 _WAITS = ("sleep", "raft run")
 _MAX_REFERENCES = 4
@@ -48,7 +48,7 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
         return (yield from _diagnose(case, Trials(case)))
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
-        return Diagnosis(case.goal.feedback or UNKNOWN)
+        return Diagnosis(_tip(case) or UNKNOWN)
 
 
 def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
@@ -59,15 +59,19 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
         # An incident says what went wrong. The design is the learner's, and each trial would take seconds.
         return blocked[0].diagnosis if blocked else Diagnosis(case.result.found)
     if latest := next((obstacle for obstacle in blocked if obstacle.is_latest), None):
-        return (yield from _with_mistake(case, trials, latest))
+        diagnosis = yield from _with_mistake(case, trials, latest)
+        is_plain = diagnosis.file or diagnosis.way or latest.command is None
+        return diagnosis if is_plain else replace(diagnosis, cause=f"{diagnosis.cause} {_tip(case)}".strip())
     correction = (yield from _first_correction(case, trials, _candidates(case))) if _has_work(case) else None
-    diagnosis = _explained(case, correction)
+    diagnosis = yield from _explained(case, trials, correction)
+    if correction and all(guess.is_own for guess in correction.guesses):
+        # The goal can be met without the commands that failed, so the learner has found another way.
+        blocked = [one for one in blocked if one.diagnosis.file or one.diagnosis.quoted == diagnosis.quoted]
     if not blocked:
         return diagnosis
     earlier = blocked[0].diagnosis
-    return replace(
-        diagnosis if diagnosis.place else earlier, cause=f"{earlier.cause} {diagnosis.cause}", remedy=diagnosis.remedy
-    )
+    located = diagnosis if diagnosis.place else replace(earlier, remedy=diagnosis.remedy)
+    return replace(located, cause=f"{earlier.cause} {diagnosis.cause.removeprefix(UNKNOWN)}".strip())
 
 
 def _has_work(case: Case) -> bool:
@@ -80,8 +84,8 @@ def _has_work(case: Case) -> bool:
 def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis]:
     """Add the word or line that made a command fail, because an error such as a timeout does not name it."""
     diagnosis, command = obstacle.diagnosis, obstacle.command
-    is_manifest = case.answer.is_manifest(diagnosis.file)
-    if command is None or case.reference is None or diagnosis.way or (is_manifest and diagnosis.command):
+    is_explained = diagnosis.way or (case.answer.is_manifest(diagnosis.file) and diagnosis.command)
+    if command is None or is_explained or case.reference is None:
         return diagnosis
     compare = file_guesses if diagnosis.file else command_guesses
     correction = yield from _first_correction(case, trials, [compare(case, case.reference)])
@@ -90,7 +94,7 @@ def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagn
     change = correction.guesses[0].changes[0]
     if change.target == Target("command", command.start) and "{" in str(change.old):
         return diagnosis  # Repeating a whole patch adds nothing to its error.
-    return replace(advice(case, correction) or diagnosis, cause=diagnosis.cause)
+    return replace((yield from advice(case, trials, correction)) or diagnosis, cause=diagnosis.cause)
 
 
 # Locating the mistake
@@ -107,6 +111,9 @@ def _first_correction(case: Case, trials: Trials, candidates: Iterable[list[Gues
         # Another form of the same differences is only worth a trial for a slip.
         slips = [guess for guess in guesses if guess.rank is Rank.NEAR_MISS]
         correction = yield from trials.smallest(slips[:1] if unfinished else guesses)
+        if not correction and _is_indirect(case) and any(one.changes[0].target.kind == "command" for one in guesses):
+            # Editing the objects instead would bypass the tool that the task is about.
+            correction = yield from trials.smallest(guesses, undoes=True)
         if correction and any(guess.is_own for guess in correction.guesses):
             if not (failed and _only_takes_back(case, correction)):
                 return correction
@@ -157,20 +164,24 @@ def _candidates(case: Case) -> Iterator[list[Guess]]:
         yield [guess for guess in guesses if guess.changes[0].target.key.rpartition("/")[2] in names]
         return
     yield from ([guess] for guess in _next_steps(case))
-    if not is_rendered and (reference is None or len(object_guesses(case, reference)) > 1):
+    if not (is_rendered or _is_indirect(case)) and (reference is None or len(object_guesses(case, reference)) > 1):
         yield near_misses(case)
     if reference is None:
         return
     comparisons = [object_guesses, file_guesses, command_guesses]
-    names = [command_name(command.text) for command in answer.commands if not only_reads(command.text)]
+    names = {command_name(command.text) for command in answer.commands if not only_reads(command.text)}
     if is_rendered:
         comparisons = [file_guesses, command_guesses, object_guesses]
-    elif not reference.objects or (names and all(name.startswith(_INDIRECT_COMMANDS) for name in names)):
+    elif not reference.objects or names == {"kubectl delete"} or _is_indirect(case):
         comparisons = [command_guesses, object_guesses, file_guesses]
     if answer.task.project or not case.runner.work.checkpoint.stages:
         comparisons.remove(command_guesses)
     for comparison in comparisons:
         yield comparison(case, reference)
+
+
+def _is_indirect(case: Case) -> bool:
+    return any(command_name(command.text).startswith(_INDIRECT_COMMANDS) for command in case.answer.commands)
 
 
 def _next_steps(case: Case) -> Iterator[Guess]:
@@ -192,15 +203,10 @@ def _restarts(case: Case) -> list[Guess]:
     for key, written in {} if answer.task.project else case.objects.items():
         used, namespace, name = subject_of(written.latest)
         for obj in case.stored.values() if written.obj and used in ("ConfigMap", "Secret", "ServiceAccount") else ():
-            is_older = obj["kind"] in WORKLOADS and steps.get(object_id(obj), -1) < steps[key]
-            if (
-                is_older
-                and subject_of(obj)[1] == namespace
-                and any(name == value for _, value in scalars(pod_spec(obj)))
-            ):
-                commands.append(
-                    f"kubectl rollout restart {obj['kind'].lower()}/{obj['metadata']['name']} -n {namespace}"
-                )
+            kind, place, workload = subject_of(obj)
+            is_older = kind in WORKLOADS and place == namespace and steps.get(object_id(obj), -1) < steps[key]
+            if is_older and any(name == value for _, value in scalars(pod_spec(obj))):
+                commands.append(f"kubectl rollout restart {kind.lower()}/{workload} -n {namespace}")
     return [_step(case, text) for text in dict.fromkeys(commands)]
 
 
@@ -225,71 +231,41 @@ def _closest_reference(case: Case) -> Snapshot | None:
 # The message
 
 
-def _explained(case: Case, correction: Correction | None) -> Diagnosis:
-    is_own_mistake = correction is not None and all(guess.is_own for guess in correction.guesses)
+def _explained(case: Case, trials: Trials, correction: Correction | None) -> Steps[Diagnosis]:
+    own = [guess.is_own for guess in correction.guesses] if correction else [False]
     reason = why(case, correction)
-    observed = observation(case, is_own_mistake=is_own_mistake)
+    observed = observation(case, is_own_mistake=all(own))
     # A long observation would bury the reason, which begins with its own symptom.
     parts = [reason.cause] if reason.cause and len(observed) > _MAX_OBSERVATION_LENGTH else [observed, reason.cause]
-    # Without a recorded reason, the task's own feedback has the concept that the observation lacks.
-    cause = " ".join(filter(None, parts if reason.cause else [observed, case.goal.feedback])) or UNKNOWN
-    rules = (_next_step, _own_edit, _overruled, _remaining_edit, _lost_evidence)
-    diagnosis = next(filter(None, (rule(case, correction) for rule in rules)), Diagnosis(""))
-    if reason.cause and not diagnosis.way:
-        diagnosis = replace(diagnosis, remedy=f"{diagnosis.remedy} {case.goal.feedback}".strip())
-    return replace(diagnosis, cause=cause, command=revealing_command(case) or reason.command)
+    advised = correction and (_next_step(correction) or (yield from advice(case, trials, correction)))
+    diagnosis = (advised if any(own) else None) or _overruled(case) or advised or Diagnosis("")
+    command = permissions.review_command(case.expectation) or reason.command
+    return replace(diagnosis, cause=" ".join(filter(None, [*parts, _tip(case)])) or UNKNOWN, command=command)
 
 
-def _next_step(_case: Case, correction: Correction | None) -> Diagnosis | None:
+def _tip(case: Case) -> str:
+    """Return the goal's feedback as what it is: its author wrote it for any answer, and nothing has tested it."""
+    return case.goal.feedback and f"Tip: {case.goal.feedback}"
+
+
+def _next_step(correction: Correction) -> Diagnosis | None:
     """Word a correction that comes from `_next_steps`."""
-    if correction is None:
-        return None
     guess = correction.guesses[0]
     change = guess.changes[0]
     if change.target.kind != "before" or not guess.is_own:
         return None
     remedy = "Let more time pass." if command_name(change.new) in _WAITS else f"Run {code(change.new)}."
-    return Diagnosis("") if correction.breaks_rule else Diagnosis("", remedy, "apply")
+    return Diagnosis("") if correction.broken_rules else Diagnosis("", remedy, "apply")
 
 
-def _own_edit(case: Case, correction: Correction | None) -> Diagnosis | None:
-    """Word the correction of something that the learner wrote."""
-    shown = shown_guesses(case, correction) if correction else []
-    return advice(case, correction) if correction and shown and shown[0].is_own else None
-
-
-def _overruled(case: Case, _correction: Correction | None) -> Diagnosis | None:
-    """Describe a deletion or a change of the learner that the cluster has not followed."""
+def _overruled(case: Case) -> Diagnosis | None:
+    """Point to the learner's last command if it has changed only a dependent, which its owner restores."""
     uids = {obj["metadata"].get("uid") for obj in case.stored.values()}
     for key, written in reversed(case.objects.items()):
         owner = controller_of(written.latest)
         command = case.command_for(key)
-        if written.obj is None and get_path(case.stored.get(key), "metadata.finalizers"):
-            findings = open_findings(case.cluster, subject_of(written.latest))
-            return replace(at_command(command), remedy=describe(findings))
         is_needed = case.reference is not None and key in case.reference.objects
         if owner and owner["uid"] in uids and not is_needed and command is case.answer.commands[-1]:
             remedy = f"The {title(written.latest)} belongs to the {owner['kind']} {code(owner['name'])}, which you have"
             return replace(at_command(command), remedy=f"{remedy} not changed.")
-    return None
-
-
-def _remaining_edit(case: Case, correction: Correction | None) -> Diagnosis | None:
-    """Word the correction of a value that the learner has left as it was."""
-    return advice(case, correction) if correction else None
-
-
-def _lost_evidence(case: Case, _correction: Correction | None) -> Diagnosis | None:
-    """Say how to get back a deleted object that the walkthrough examines before it changes anything."""
-    solution = case.answer.task.solution
-    steps = solution.walkthrough if solution else ()
-    looks = [split_words(step.get("run", "")) for step in steps if "diagnose" in step]
-    for key, written in case.objects.items():
-        kind, _, name = subject_of(written.latest)
-        command = case.command_for(key)
-        is_examined = any((kind.lower(), name) in pairwise(words) for words in looks)
-        if written.given and key not in case.stored and command and is_examined:
-            located = at_command(command)
-            remedy = f"To look at the {title(written.given)} again, {undo_clause(case, command, located)}."
-            return replace(located, remedy=remedy)
     return None

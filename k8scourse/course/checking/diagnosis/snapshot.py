@@ -14,6 +14,7 @@ from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_log import parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
 from k8scourse.course.checking.diagnosis.changes import MAX_ENTRIES, Change, Target, compare, scalars
+from k8scourse.course.checking.diagnosis.command_lines import arguments, command_name, overwritten_file
 from k8scourse.course.checking.goal_runner import Effort, GoalRunner
 from k8scourse.course.checking.objects import is_object, object_id, stored_objects
 from k8scourse.course.checking.replay import Replay, Submitted
@@ -128,6 +129,19 @@ class Snapshot:
     def command_at(self, step: int | None) -> CommandRecord | None:
         """Return the command to which an action belongs."""
         return next((command for command in self.commands if step in range(command.start, command.end)), None)
+
+    def is_superseded(self, command: CommandRecord) -> bool:
+        """Return whether later commands have overwritten or undone everything that a command did."""
+        later = [other for other in self.commands if other.start > command.start and not other.has_failed]
+        if file := overwritten_file(command.text):
+            return any(overwritten_file(other.text) == file for other in later)
+        writes = [(edit, write) for edit in self.edits for write in edit.writes if write.step == command.start]
+        if writes and all(edit.is_overwritten(write) for edit, write in writes):
+            return True
+        if writes and command_name(command.text).startswith("kubectl"):
+            return False
+        # The effects of other programs are not all writes, but a repetition with other flags replaces them.
+        return any(arguments(other.text) == arguments(command.text) and other.text != command.text for other in later)
 
     @cached_property
     def objects(self) -> dict[str, WrittenObject]:
@@ -247,9 +261,8 @@ class Case:
         """Return what the learner has made of an object or a YAML file."""
         if target.kind == "object":
             written = self.written(target.key)
-            return Version(
-                written.obj, written.source.document.value if written.source else written.obj, written.reversal
-            )
+            stated = written.source.document.value if written.source else written.obj
+            return Version(written.obj, stated, written.reversal)
         texts = self.answer.files[target.key], self.answer.given_files[target.key]
         own, given = ([document.value for document in documents_of(text)] for text in texts)
         return Version(own, own, list(compare(target, own, given)))

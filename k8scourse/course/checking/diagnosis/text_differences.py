@@ -29,7 +29,7 @@ def command_guesses(case: Case, reference: Snapshot) -> list[Guess]:
     needed = [command for command in _comparable(reference) if not _edits_file(reference, command)]
     needed = [command for command in needed if not only_reads(command.text) or command.text.startswith("sleep")]
     typed = _comparable(case.answer)
-    partners = _partners(needed, typed)
+    partners = _partners(needed, [command for command in typed if not case.answer.is_superseded(command)])
     position = len(case.answer.actions)
     guesses: list[Guess] = []
     for command in reversed(needed):
@@ -57,9 +57,8 @@ def command_guesses(case: Case, reference: Snapshot) -> list[Guess]:
 
 
 def _comparable(answer: Snapshot) -> list[CommandRecord]:
-    return [command for command in answer.commands if "\n" not in command.text and command_name(command.text)][
-        -MAX_ENTRIES:
-    ]
+    commands = [command for command in answer.commands if "\n" not in command.text and command_name(command.text)]
+    return commands[-MAX_ENTRIES:]
 
 
 def _edits_file(answer: Snapshot, command: CommandRecord) -> bool:

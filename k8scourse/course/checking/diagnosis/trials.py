@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 
 from k8scourse.api import Cluster
 from k8scourse.course.checking.diagnosis.changes import Change, Guess, Target, apply_changes, compare
@@ -108,18 +108,52 @@ class Trial:
         return self.run(f"kubectl {verb} -f - <<'END'\n{json.dumps(obj)}\nEND")
 
 
-class Correction(NamedTuple):
-    """Edits with which the goal is met, and no other goal is lost.
+@dataclass
+class Correction:
+    """Edits, and what the goals and the rules say about the trial in which they were made."""
 
-    Attributes:
-        end: The cluster in which the goal's test has passed.
-        breaks_rule: Whether the edits break a rule, so that they locate the mistake but are no advice.
-    """
-
+    case: Case
     guesses: Sequence[Guess]
     trial: Trial
-    end: Cluster
-    breaks_rule: bool
+
+    @cached_property
+    def runner(self) -> GoalRunner:
+        case = self.case
+        edited = {change.target.key for guess in self.guesses for change in guess.changes}
+        ignored = [obj for obj in case.runner.ignored if object_id(obj) not in edited]
+        effort = case.runner.effort
+        if case.goal.id not in case.runner.timing_dependent:
+            effort = effort._replace(phases=effort.phases[:1])  # This is the timing with which the goal has failed.
+        return GoalRunner(case.answer.task, self.trial.work, effort, ignored)
+
+    @cached_property
+    def result(self) -> GoalResult:
+        """The result of the goal that had failed."""
+        return self.runner.check(self.case.goal)
+
+    @property
+    def end(self) -> Cluster:
+        """The cluster in which the test of that goal has ended."""
+        return self.runner.ends.get(self.result.id, self.runner.final_state.cluster)
+
+    @cached_property
+    def keeps_goals(self) -> bool:
+        """Whether the goals that the learner had met are still met."""
+        goals = [goal for goal in self.case.met_goals if not goal.question and not goal.id.startswith(EARLIER)]
+        try:
+            return all(self.runner.check(goal).verdict == "passed" for goal in goals)
+        except K8sCourseError:
+            return False
+
+    @cached_property
+    def broken_rules(self) -> set[str]:
+        """The keys of the violations. A trial that deletes must lose nothing that the solution keeps."""
+        trial = self.trial
+        keys = {violation.key for violation in trial.work.checkpoint.violations if not violation.is_harmless}
+        if (trial.deleted or trial.replacement) and trial.losses:
+            reference = self.case.reference
+            keys |= trial.losses - (Trial(reference.session).losses if reference else set())
+        return keys
 
 
 class Trials:
@@ -153,19 +187,24 @@ class Trials:
         ordered = sorted(guesses, key=lambda guess: guess.rank)
         if not ordered:
             return None
-        correction = yield from self.attempt(ordered[:1], undoes=undoes)
         # If the remaining steps are enough, the learner's own choices are not at fault, however much they differ.
         remaining = [] if undoes else [guess for guess in ordered if not guess.is_own]
-        for group in filter(None, (remaining, ordered)):
-            if correction is None and (yield from self.attempt(group, undoes=undoes)):
+        correction = None
+        first = [] if _are_further_commands(ordered) else ordered[:1]
+        # The second of two would have to be tried alone after both, too.
+        second = ordered[1:] if first and len(ordered) == 2 else []
+        for group in filter(None, (first, remaining, second, ordered)):
+            correction = yield from self.attempt(group, undoes=undoes)
+            if correction and len(group) > 1 and not _are_further_commands(group):
                 needed = yield from self._needed([], group, undoes=undoes)
-                needed = yield from self._without_rewrites(needed, undoes=undoes)
                 correction = None if self.is_exhausted else (yield from self.attempt(needed, undoes=undoes))
+            if correction:
+                break
         # Only Undo gives the learner back what they have deleted.
         restores = correction and any(guess.restores_object for guess in correction.guesses)
-        if correction and (not restores if undoes else correction.breaks_rule or restores):
+        if correction and (not restores if undoes else correction.broken_rules or restores):
             other = yield from self.attempt(correction.guesses, undoes=not undoes)
-            return other if other and not other.breaks_rule else correction
+            return other if other and not other.broken_rules else correction
         return correction
 
     def _needed(self, kept: list[Guess], others: list[Guess], *, undoes: bool) -> Steps[list[Guess]]:
@@ -180,20 +219,17 @@ class Trials:
             return unlikely
         return [*(yield from self._needed([*kept, *unlikely], likely, undoes=undoes)), *unlikely]
 
-    def _without_rewrites(self, guesses: list[Guess], *, undoes: bool) -> Steps[list[Guess]]:
-        """Leave out edits of one file, object or command that need only each other, because they say the same anew."""
-        for target in dict.fromkeys(guess.changes[0].target for guess in guesses):
-            others = [guess for guess in guesses if guess.changes[0].target != target]
-            if 0 < len(others) < len(guesses) - 1 and (yield from self.attempt(others, undoes=undoes)):
-                guesses = others
-        return guesses
-
     @property
     def is_exhausted(self) -> bool:
         return len(self._results) >= MAX_TRIALS or self._steps >= MAX_STEPS
 
     def attempt(self, guesses: Sequence[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
-        """Make the edits of all *guesses*, and return them as a correction if they meet the goal."""
+        """Make the edits of all *guesses*, and return them if they meet the goal and lose no other."""
+        correction = yield from self.make(guesses, undoes=undoes)
+        return correction if correction and correction.result.verdict == "passed" and correction.keeps_goals else None
+
+    def make(self, guesses: Sequence[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
+        """Make the edits of all *guesses*, and check the goal. Return None if they cannot be made."""
         key = repr((sorted(map(repr, guesses)), undoes))
         if key not in self._results and not self.is_exhausted:
             yield
@@ -202,12 +238,15 @@ class Trials:
                 trial = self._after_undo(edits) if undoes else self._in_present(edits)
                 if trial is None:
                     return None
-                self._results[key] = self._judge(guesses, trial)
+                correction = self._results[key] = Correction(self._case, guesses, trial)
+                start = trial.session.first_step if trial.undone else self._case.answer.cluster.view.steps
+                self._steps += max(0, correction.end.view.steps - start)
             except (K8sCourseError, OSError):
                 # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
                 self._results[key] = None
-        correction = self._results.get(key)
-        return correction and correction._replace(guesses=guesses)
+        if correction := self._results.get(key):
+            correction.guesses = guesses
+        return correction
 
     def _in_present(self, edits: _Edits) -> Trial | None:
         if "" in edits.commands.values():
@@ -278,42 +317,10 @@ class Trials:
             return False
         return True
 
-    def _broken_rules(self, trial: Trial) -> set[str]:
-        """Return the keys of a trial's violations. One that deletes must lose nothing that the solution keeps."""
-        keys = {violation.key for violation in trial.work.checkpoint.violations if not violation.is_harmless}
-        if (trial.deleted or trial.replacement) and trial.losses:
-            reference = self._case.reference
-            keys |= trial.losses - (Trial(reference.session).losses if reference else set())
-        return keys
 
-    def outcome(self, trial: Trial) -> GoalResult | None:
-        """Return the goal's result after a trial, or None if that has broken a further rule or lost another goal."""
-        if not self._broken_rules(trial) <= self._broken_rules(Trial(self._case.answer.session)):
-            return None
-        runner = self._runner(trial, ())
-        return runner.check(self._case.goal) if self._keeps_goals(runner) else None
-
-    def _keeps_goals(self, runner: GoalRunner) -> bool:
-        goals = [goal for goal in self._case.met_goals if not goal.question and not goal.id.startswith(EARLIER)]
-        return all(runner.check(goal).verdict == "passed" for goal in goals)
-
-    def _runner(self, trial: Trial, guesses: Sequence[Guess]) -> GoalRunner:
-        case = self._case
-        edited = {change.target.key for guess in guesses for change in guess.changes}
-        ignored = [obj for obj in case.runner.ignored if object_id(obj) not in edited]
-        effort = case.runner.effort
-        if case.goal.id not in case.runner.timing_dependent:
-            effort = effort._replace(phases=effort.phases[:1])  # This is the timing with which the goal has failed.
-        return GoalRunner(case.answer.task, trial.work, effort, ignored)
-
-    def _judge(self, guesses: Sequence[Guess], trial: Trial) -> Correction | None:
-        case = self._case
-        runner = self._runner(trial, guesses)
-        is_met = runner.check(case.goal).verdict == "passed" and self._keeps_goals(runner)
-        end = runner.ends.get(case.goal.id, runner.final_state.cluster)
-        start = trial.session.first_step if trial.undone else case.answer.cluster.view.steps
-        self._steps += max(0, end.view.steps - start)
-        return Correction(guesses, trial, end, bool(self._broken_rules(trial))) if is_met else None
+def _are_further_commands(guesses: Sequence[Guess]) -> bool:
+    """Return whether guesses only go on with the solution. These are never named, so any surplus does not matter."""
+    return all(guess.changes[0].target.kind == "before" and not guess.is_own for guess in guesses)
 
 
 class _Edits:
@@ -359,9 +366,8 @@ class _Edits:
             self.insertions[target.key] = [change.new for change in changes]
         elif target.kind == "command":
             command = answer.command_at(target.key)
-            self.commands[target.key] = " ".join(
-                apply_changes(split_words(command.text if command else ""), changes) or ()
-            )
+            words = apply_changes(split_words(command.text if command else ""), changes)
+            self.commands[target.key] = " ".join(words or ())
         else:
             self._add_object(target.key, changes)
 

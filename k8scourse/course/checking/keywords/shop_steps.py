@@ -41,7 +41,7 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
         if trace is None:
             raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
         if trace.code != HTTPStatus.ACCEPTED:
-            return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1)
+            return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1, reason=trace.why)
         cluster.control.deliver(trace)
     cluster.control.settle()
     return ActionResponse(ok=True, exit_code=0)

@@ -90,6 +90,13 @@ class Edit:
                 return write.step
         return self.writes[-1].step
 
+    def is_overwritten(self, write: Write) -> bool:
+        """Return whether the learner's later writes have replaced each field that one of them changed."""
+        later = [change.field for other in self.writes if other.step > write.step for change in other.changes]
+        # A change that is not compared, such as the start of a deletion, ends only with the object.
+        fields = [change.field for change in write.changes] or [()]
+        return all(any(field[: len(outer)] == outer for outer in later) for field in fields)
+
     def _writes_to(self, change: FieldChange) -> list[Write]:
         """Return the learner's writes to a field since anyone else last changed it."""
         writes = []

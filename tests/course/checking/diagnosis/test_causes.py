@@ -163,8 +163,46 @@ def test_a_newline_at_the_end_of_a_secret_is_named() -> None:
     assert "newline" in str(diagnosis_of(result))
 
 
+def test_a_command_is_not_blamed_for_a_value_that_it_has_not_set() -> None:
+    diagnosis = diagnose(find_task("distroless-images/pin-a-tag"), "kubectl set image deployment/web nginx=nginx:1.27")
+    assert "imagePullPolicy" in diagnosis.remedy
+    assert not diagnosis.place
+
+
+@pytest.mark.parametrize(
+    ("name", "abandoned", "later"),
+    [
+        (
+            "concepts/save-filtered-output",
+            "kubectl get pods | grep CrashLoopBackoff > failing.txt",
+            "echo orders > failing.txt",
+        ),
+        ("concepts/find-a-pod-address", "kubectl get pod cach -o wide > address.txt", "echo 10.0.0.1 > address.txt"),
+        (
+            "releasing/upgrade-a-release",
+            "helm upgrade shop course/website --version 1.2.0 --set replicaCount=4",
+            "helm upgrade shop course/website --version 1.1.0 --reuse-values",
+        ),
+        (
+            "releasing/install-a-chart",
+            "helm install blog course/website --version 1.0.0 --set replicaCount=3 --set service.port=8080",
+            "helm uninstall blog",
+        ),
+    ],
+)
+def test_a_command_whose_effect_is_gone_is_not_blamed(name: str, abandoned: str, later: str) -> None:
+    assert diagnose(find_task(name), abandoned).quoted == abandoned
+    assert diagnose(find_task(name), f"{abandoned}\n{later}").quoted != abandoned
+
+
+def test_an_output_is_compared_only_with_what_the_task_has_said() -> None:
+    task = find_task("releasing/override-a-setting")
+    assert "`Testing EUR`" in diagnose(task, solution_of(task).replace("merge", "replace")).cause
+    assert "httpd" not in str(diagnose(find_task("garbage-collection/find-collectable-image"), "echo x > image.txt"))
+
+
 def test_an_authors_cause_is_shown_only_under_its_condition(own_task: Task) -> None:
-    assert diagnose(own_task, "kubectl create configmap web").cause.endswith("A ConfigMap runs nothing.")
+    assert "A ConfigMap runs nothing." in diagnose(own_task, "kubectl create configmap web").cause
     assert "runs nothing" not in str(diagnose(own_task, "kubectl create configmap other"))
 
 
@@ -285,12 +323,22 @@ def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, mo
 def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "obstacles", None)
     with pytest.warns(RuntimeWarning):
-        assert diagnose(own_task, "kubectl get nodes").cause == "Read the events."
+        assert diagnose(own_task, "kubectl get nodes").cause.endswith("Read the events.")
 
 
 def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: Path) -> None:
     result = Attempt.open("project/safe-updates", tmp_path).check(diagnoses=True)
     assert "500" in diagnosis_of(result).cause
+
+
+def test_a_step_of_the_test_that_fails_is_explained_by_its_request() -> None:
+    task = find_task("network-policies/protect-the-orders")
+    assert "6379" in diagnose(task, solution_of(task).replace("port: 6379", "port: 80")).cause
+
+
+def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> None:
+    task = find_task("releasing/install-a-chart")
+    assert "--set port=" in diagnose(task, solution_of(task).replace("service.port", "port")).remedy
 
 
 def test_the_observation_follows_what_the_test_has_done() -> None:

@@ -177,7 +177,6 @@ def test_a_wrong_setting_is_corrected_in_place_and_an_overcome_failure_is_forgot
     [
         ("network-policies/defaced-gallery", "kubectl delete networkpolicy public"),
         ("concepts/one-pod-does-the-work", "kubectl delete pod web-3"),
-        ("concepts/from-pod-to-deployment", "kubectl delete pod shop"),
     ],
 )
 def test_an_object_without_a_manifest_is_restored_with_undo(tmp_path: Path, name: str, command: str) -> None:
@@ -186,6 +185,27 @@ def test_an_object_without_a_manifest_is_restored_with_undo(tmp_path: Path, name
     diagnosis = advice_for(attempt)
     assert diagnosis.quoted == command
     assert "Undo" in diagnosis.remedy
+
+
+def test_undo_is_offered_for_a_pod_that_was_deleted_before_it_was_examined(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/from-pod-to-deployment", tmp_path)
+    assert "Undo" not in str(advice_for(attempt))
+    attempt.run("kubectl delete pod shop")
+    assert "Undo" in str(advice_for(attempt))
+
+
+def test_an_edit_is_advised_only_if_it_helps_alone(tmp_path: Path) -> None:
+    attempt = Attempt.open("garbage-collection/remove-one-finalizer", tmp_path)
+    attempt.run("""kubectl patch secret preview-tls --type=merge -p '{"metadata": {"finalizers": null}}'""")
+    diagnosis = advice_for(attempt)
+    assert diagnosis.way == "undo"
+    assert "--type" not in diagnosis.remedy
+
+
+def test_the_first_of_two_mistakes_is_advised_if_the_test_then_gets_further(tmp_path: Path) -> None:
+    attempt = Attempt.open("network-policies/narrow-an-ip-range", tmp_path)
+    apply_solution(attempt, "cidr: 0.0.0.0/0\n            except:\n              - 192.168.0.0/16", "cidr: 10.0.0.0/8")
+    assert "10.0.0.0/8" in advice_for(attempt).remedy
 
 
 def test_the_learners_own_keys_are_not_blamed_for_a_missing_step(tmp_path: Path) -> None:
