@@ -2,9 +2,8 @@
 
 python tools/generate_keda.py CHECKOUT
 
-Writes k8scourse/kube/addons/keda/data/scalers.json: names, types, defaults and error messages, in the order in which
-KEDA
-reads the parameters.
+Writes k8scourse/kube/component_helpers/keda/data/scalers.json: names, types, defaults and error messages,
+in the order in which KEDA reads the parameters.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-FOLDER = Path(__file__).resolve().parent.parent / "k8scourse" / "kube" / "addons" / "keda"
+FOLDER = Path(__file__).resolve().parent.parent / "k8scourse" / "kube" / "component_helpers" / "keda"
 ORDER = {
     "metadataVariableReadable": "triggerMetadata",
     "triggerAuthenticationVariableReadable": "authParams",

@@ -28,11 +28,16 @@ from k8scourse.kube.apiserver.routes import check_route
 from k8scourse.kube.apiserver.server_state import ServerState
 from k8scourse.kube.apiserver.storage import Storage
 from k8scourse.kube.apiserver.users import ANONYMOUS, UserInfo
+from k8scourse.kube.kinds.catalog import is_stored_only
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
 from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.machinery import status
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.simulation.engine import Engine
+
+_ONLY_STORED = "{kind} objects are only stored: the components that create, enforce or act on them are not simulated"
+_WITHOUT_CONTROLLER = ("apiservices", "podtemplates")
+"""Stored resources that need no warning: built-in APIServices are computed, and nothing acts on a real PodTemplate."""
 
 
 class APIServer(ServerState):
@@ -108,6 +113,8 @@ class APIServer(ServerState):
         check_route(info, resource)
         if resource.deprecation:
             request_metadata.warnings.append(resource.deprecation)
+        if is_stored_only(resource) and resource.plural not in _WITHOUT_CONTROLLER:
+            request_metadata.warnings.append(_ONLY_STORED.format(kind=resource.kind))
         call = RequestContext(self, request, info, user, resource, request_metadata)
         # Some resources store their objects in the form of another API.
         conversion = cohabitation.conversion_of(call)

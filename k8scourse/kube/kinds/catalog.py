@@ -144,11 +144,12 @@ def strategy_for(resource: ResourceInfo) -> Strategy:
     return _generic[traits]
 
 
+def is_stored_only(resource: ResourceInfo) -> bool:
+    """Return whether a resource is stored and validated by its metadata only."""
+    # Custom resources have columns, and rules in their schema.
+    return not resource.columns and (resource.group, resource.kind) not in SIMULATED
+
+
 def stored_only(registry: Registry) -> list[ResourceInfo]:
-    """Return the resources of *registry* that are stored and validated by their metadata only."""
-    return [
-        # Custom resources have columns, and rules in their schema.
-        resource
-        for resource in registry
-        if not resource.columns and (resource.group, resource.kind) not in SIMULATED
-    ]
+    """Return the resources of *registry* that are only stored."""
+    return list(filter(is_stored_only, registry))

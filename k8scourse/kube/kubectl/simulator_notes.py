@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo
-from k8scourse.kube.component_helpers.keda_scalers import FULLY_VALIDATED
+from k8scourse.kube.component_helpers.keda.scaler_rules import is_partly_validated
 from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.kinds.apiextensions.structural_schema import EMBEDDED
 from k8scourse.kube.kinds.catalog import stored_only
@@ -16,8 +16,6 @@ from k8scourse.kube.machinery.objects import Object
 
 _SYSTEM_NAMESPACE = "kube-system"
 _SYSTEM_NOTE = "a real cluster has more objects in kube-system; only some of its components are simulated as objects."
-_WITHOUT_CONTROLLER = ("apiservices", "podtemplates")
-"""Stored resources that need no note: built-in APIServices are computed, and nothing acts on a real PodTemplate."""
 _CREATED_BY_CLUSTER = ("csinodes",)
 _CLUSTER_RBAC = ("clusterroles", "clusterrolebindings")
 _COMPONENT_ROLES = ("system:controller:", "system:coredns", "system:kube-", "system:node", "system:volume-scheduler")
@@ -62,9 +60,7 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
     is_changed = info.verb in ("update", "patch", "delete")
     if is_changed and info.resource in _CLUSTER_RBAC and info.name.startswith(_COMPONENT_ROLES):
         yield "this has no effect on the simulated components of Kubernetes, whose permissions are not checked."
-    if kind := _stored_kinds().get((info.group, info.resource)):
-        yield f"{kind} objects are only stored; the components that create them or act on them are not simulated."
-    elif info.verb == "list":
+    if info.verb == "list":
         yield from _list_notes(request, info, body)
     elif info.verb in ("create", "update", "patch") and not info.subresource:
         if info.resource in _WRITE_NOTES:
@@ -77,7 +73,7 @@ def response_notes(request: Request, body: Any) -> Iterator[str]:
             yield "the field infrastructure is not simulated; no objects are created for a Gateway."
         if info.group == "keda.sh":
             scalers = {trigger["type"] for trigger in body.get("spec", {}).get("triggers") or ()}
-            for scaler in sorted(scalers - FULLY_VALIDATED):
+            for scaler in sorted(filter(is_partly_validated, scalers)):
                 yield f"the parameters of a {scaler} trigger are checked one by one; they are assumed to fit together."
         if info.group in _WORKLOAD_GROUPS:
             for name in _ignored_settings({part: body.get(part) for part in ("metadata", "spec")}):
@@ -92,10 +88,6 @@ def not_found_notes(request: Request) -> list[str]:
     return [_SYSTEM_NOTE] if info.namespace == _SYSTEM_NAMESPACE and info.verb != "create" else []
 
 
-@cache
-def _stored_kinds() -> dict[tuple[str, str], str]:
-    resources = stored_only(Registry())
-    return {(one.group, one.plural): one.kind for one in resources if one.plural not in _WITHOUT_CONTROLLER}
 
 
 def _is_component_config(config_map: Object) -> bool:

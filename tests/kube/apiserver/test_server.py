@@ -399,3 +399,16 @@ def test_a_patch_moves_no_object(cluster: Cluster, metadata: Object, text: str):
 def test_who_asks_for_a_deprecated_kind_is_warned(cluster: Cluster):
     answer = send(cluster, "GET", "/api/v1/endpoints")
     assert answer.warnings == ("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",)
+
+
+def test_every_client_is_warned_about_a_kind_that_is_only_stored(cluster: Cluster):
+    group, kind = "admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy"
+    policy = {"apiVersion": group, "kind": kind, "metadata": {"name": "deny"}, "spec": {}}
+    created = send(cluster, "POST", f"/apis/{group}/validatingadmissionpolicies", policy)
+    (warning,) = created.warnings
+    assert created.code == 201
+    assert kind in warning
+    listed = cluster.kubectl("get validatingadmissionpolicies")
+    assert listed.stderr.count(warning) == 1
+    assert not listed.notes
+    assert not send(cluster, "POST", MAPS, config_map("plain")).warnings

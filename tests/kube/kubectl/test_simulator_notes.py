@@ -26,8 +26,6 @@ def deployed() -> Cluster:
         ("""kubectl patch deploy app -p '{"spec":{"template":{"spec":{"os":{"name":"windows"}}}}}'""", "field os"),
         ("""kubectl patch svc app -p '{"spec":{"trafficDistribution":"PreferSameNode"}}'""", "trafficDistribution"),
         ("kubectl annotate svc app service.kubernetes.io/topology-mode=Auto", "topology-mode"),
-        ("kubectl get servicecidrs", "ServiceCIDR"),
-        ("kubectl get flowschemas", "FlowSchema"),
         ("kubectl get pods -A", "kube-system"),
         ("kubectl logs -n kube-system -l k8s-app=kube-dns", "kube-system"),
         ("kubectl get configmap coredns -n kube-system", "kube-system"),
@@ -117,7 +115,7 @@ def test_cluster_info_dump_is_reported_as_not_simulated(deployed: Cluster, flags
     assert deployed.fork().kubectl(f"cluster-info dump {flags}").missing
 
 
-@pytest.mark.parametrize(("scaler", "has_note"), [("postgresql", True), ("redis", False)])
+@pytest.mark.parametrize(("scaler", "has_note"), [("postgresql", True), ("redis", False), ("aws-sqs-queue", False), ("rediss", False)])
 def test_a_scaler_whose_parameters_are_only_partly_checked_gets_a_note(scaler: str, has_note: bool):
     cluster = Cluster(nodes=1)
     cluster.install("keda")

@@ -174,7 +174,7 @@ _CRON = (" ", ""), ("*", "x"), ("/", "Sl"), ("?", "Qm"), (",", "Cm")
 @cache
 def scaler_types() -> Mapping[str, ScalerType]:
     """Return all scaler definitions with their parameters, keyed by type."""
-    text = resources.files("k8scourse.kube.addons.keda").joinpath("data/scalers.json").read_text("utf-8")
+    text = resources.files("k8scourse.kube.component_helpers.keda").joinpath("data/scalers.json").read_text("utf-8")
     data: Mapping[str, Any] = json.loads(text)
     return {name: _with_generated_data(known, data[name]) for name, known in _TYPES.items()}
 

@@ -1,4 +1,4 @@
-"""Cross-field validation of scaler parameters. scalers.py validates individual parameters.
+"""Cross-field validation of scaler parameters. addons/keda/scalers.py validates individual parameters.
 
 As in KEDA, there are two stages. `cross_field_errors` runs during parsing (Validate). If it passes, `post_parse_error`
 checks for missing credentials. Only the most common scalers have these rules here.
@@ -12,7 +12,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from urllib.parse import urlsplit
 
-from k8scourse.kube.addons.keda.trigger_parameters import TriggerParameters, ValidationRule, Values
+from k8scourse.kube.component_helpers.keda.scaler_types import RESOURCES, scaler_types
+from k8scourse.kube.component_helpers.keda.trigger_parameters import TriggerParameters, ValidationRule, Values
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
 
@@ -244,23 +245,26 @@ def cross_field_errors(kind: str, given: TriggerParameters, *, is_source: bool) 
     return list(found)[:1]
 
 
-def post_parse_error(kind: str, given: TriggerParameters, environment: Values) -> str:
-    """Return the error that KEDA finds after all parameters have been parsed, or ""."""
-    if kind == "kubernetes-workload":
-        try:
-            parse_selector(given["podSelector"])
-        except SelectorError as error:
-            return f"error parsing pod selector: {error}"
-    if kind == "prometheus" and _modes_of(given) and given.identity:
-        return "pod identity cannot be enabled with other auth types"
-    if kind == "aws-sqs-queue":
-        url = urlsplit(given["queueURL"])
-        parts = url.path.split("/")
-        if url.scheme and (len(parts) != 3 or not parts[2]):
-            return "cannot get queueName from queueURL"
-        if not given.identity.startswith("aws"):
-            return _aws_auth_error(given.metadata, given.authentication, environment)
+def _pod_selector_error(given: TriggerParameters, environment: Values) -> str:
+    try:
+        parse_selector(given["podSelector"])
+    except SelectorError as error:
+        return f"error parsing pod selector: {error}"
     return ""
+
+
+def _pod_identity_error(given: TriggerParameters, environment: Values) -> str:
+    return "pod identity cannot be enabled with other auth types" if _modes_of(given) and given.identity else ""
+
+
+def _sqs_error(given: TriggerParameters, environment: Values) -> str:
+    url = urlsplit(given["queueURL"])
+    parts = url.path.split("/")
+    if url.scheme and (len(parts) != 3 or not parts[2]):
+        return "cannot get queueName from queueURL"
+    if given.identity.startswith("aws"):
+        return ""
+    return _aws_auth_error(given.metadata, given.authentication, environment)
 
 
 def _aws_auth_error(trigger: Values, authentication: Values, environment: Values) -> str:
@@ -272,3 +276,20 @@ def _aws_auth_error(trigger: Values, authentication: Values, environment: Values
     if not (trigger.get("awsAccessKeyID") or environment.get(trigger.get("awsAccessKeyIDFromEnv", ""))):
         return "awsAccessKeyID not found"
     return "" if environment.get(trigger.get("awsSecretAccessKeyFromEnv", "")) else "awsSecretAccessKey not found"
+
+
+_POST_PARSE_CHECKS: Mapping[str, Callable[[TriggerParameters, Values], str]] = {
+    "aws-sqs-queue": _sqs_error,
+    "kubernetes-workload": _pod_selector_error,
+    "prometheus": _pod_identity_error,
+}
+
+
+def post_parse_error(kind: str, given: TriggerParameters, environment: Values) -> str:
+    """Return the error that KEDA finds after all parameters have been parsed, or ""."""
+    return _POST_PARSE_CHECKS[kind](given, environment) if kind in _POST_PARSE_CHECKS else ""
+
+
+def is_partly_validated(kind: str) -> bool:
+    """Return whether *kind* is a scaler of KEDA whose combinations of parameters are not checked here."""
+    return kind in scaler_types() and kind not in {*RESOURCES, *_RULES, *_CUSTOM_VALIDATORS, *_POST_PARSE_CHECKS}
