@@ -18,7 +18,7 @@ from k8scourse import widgets
 
 WIDGETS = (
     "ManifestEditor", "LivePicture", "PolicyGraph", "RoleGraph", "StorageMap", "ObjectGraph", "MetadataView",
-    "TrafficSplit", "LayerStack", "RaftVisualizer", "AnnotationInspector", "MatchTable", "WhoCan", "EscalationGraph",
+    "TrafficSplit", "LayerStack", "RaftVisualizer", "MatchTable", "WhoCan", "EscalationGraph",
     "AccessMatrix", "DeletionSteps", "ScalingTimeline", "EtcdPerformance", "AttackSurface", "CommandExplorer",
 )  # fmt: skip
 PAGE_WIDTH = 880

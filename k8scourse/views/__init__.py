@@ -12,8 +12,6 @@ from k8scourse._lazy import lazy_exports
 
 if TYPE_CHECKING:
     from k8scourse.views import access, policies
-    from k8scourse.views.annotations.external_consumers import scale_down_blockers, scrape_targets
-    from k8scourse.views.annotations.inspector import inspect_annotations
     from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
     from k8scourse.views.autoscaling.forecast_comparison import compare_scaling
     from k8scourse.views.deletion.consequences import what_would_be_deleted
@@ -22,12 +20,9 @@ if TYPE_CHECKING:
 __all__ = [
     "access",
     "compare_scaling",
-    "inspect_annotations",
     "match_table",
     "policies",
-    "scale_down_blockers",
     "scaling_timeline",
-    "scrape_targets",
     "what_would_be_deleted",
 ]
 
@@ -35,9 +30,6 @@ _LAZY_IMPORTS = {
     "compare_scaling": "k8scourse.views.autoscaling.forecast_comparison",
     "scaling_timeline": "k8scourse.views.autoscaling.decision_timeline",
     "match_table": "k8scourse.views.storage.match_table",
-    "inspect_annotations": "k8scourse.views.annotations.inspector",
-    "scrape_targets": "k8scourse.views.annotations.external_consumers",
-    "scale_down_blockers": "k8scourse.views.annotations.external_consumers",
     "what_would_be_deleted": "k8scourse.views.deletion.consequences",
 }
 """Maps each public name to the submodule that defines it."""

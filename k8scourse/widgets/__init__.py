@@ -9,7 +9,6 @@ from k8scourse._lazy import lazy_exports
 
 if TYPE_CHECKING:
     from k8scourse.widgets.access_matrix import AccessMatrix
-    from k8scourse.widgets.annotation_inspector import AnnotationInspector
     from k8scourse.widgets.attack_surface import AttackSurface
     from k8scourse.widgets.command_explorer import CommandExplorer
     from k8scourse.widgets.deletion_steps import DeletionSteps
@@ -30,7 +29,6 @@ if TYPE_CHECKING:
 
 __all__ = [
     "AccessMatrix",
-    "AnnotationInspector",
     "AttackSurface",
     "CommandExplorer",
     "DeletionSteps",
@@ -57,7 +55,6 @@ __all__ = [
 
 _EXPORTS = {
     "AccessMatrix": "k8scourse.widgets.access_matrix",
-    "AnnotationInspector": "k8scourse.widgets.annotation_inspector",
     "AttackSurface": "k8scourse.widgets.attack_surface",
     "LivePicture": "k8scourse.widgets.live_picture",
     "CommandExplorer": "k8scourse.widgets.command_explorer",

@@ -1,1 +1,1 @@
-"""Finds the consumers of an annotation and the effects of changing it."""
+"""Finds the readers of an annotation."""

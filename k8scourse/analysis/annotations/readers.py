@@ -63,13 +63,6 @@ def readers_of(cluster: BaseCluster, obj: Object, key: str, *, in_template: bool
     return Readers(UNKNOWN_READERS, "people, or a tool that the simulator does not know, may read it")
 
 
-def recorded_reads(cluster: BaseCluster, obj: Object, key: str) -> list[str]:
-    """Return each reader of a live object's annotation and the time of its last read, from the journal."""
-    if not (obj.get("metadata") or {}).get("name") or not obj.get("kind"):
-        return []
-    start = cluster.view.config.clock
-    found = cluster.view.journal.field_reads(reference(obj))
-    return [f"{one.reader} at {format_elapsed(one.time - start)}" for one in found if one.field == annotation_path(key)]
 
 
 def annotation_read_steps(cluster: BaseCluster, obj: Object) -> list[ExplanationStep]:
@@ -85,14 +78,15 @@ def annotation_read_steps(cluster: BaseCluster, obj: Object) -> list[Explanation
     ]
 
 
-def unread_annotation_notes(cluster: BaseCluster, obj: Object) -> list[str]:
-    """Return a note for each annotation of *obj* that has no known reader."""
-    found = {key: readers_of(cluster, obj, key) for key in sorted(obj["metadata"].get("annotations") or {})}
-    return [
-        f"{key}: {readers.description} ({readers.effect})"
-        for key, readers in found.items()
-        if readers.description in (NO_READERS, UNKNOWN_READERS)
-    ]
+def annotation_notes(cluster: BaseCluster, obj: Object) -> Iterator[str]:
+    """Yield a note for each annotation of *obj* that has no known reader, or a value that its reader rejects."""
+    for key, value in sorted((obj["metadata"].get("annotations") or {}).items()):
+        readers = readers_of(cluster, obj, key)
+        if readers.description in (NO_READERS, UNKNOWN_READERS):
+            yield f"{key}: {readers.description} ({readers.effect})"
+        for consumer in readers.consumers:
+            if consumer.accepts is not None and not consumer.accepts(value):
+                yield f"{key}: {consumer.reader} expects {consumer.values}"
 
 
 def _describe_consumer(consumer: Consumer) -> str:

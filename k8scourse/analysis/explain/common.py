@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.annotations.readers import annotation_read_steps, unread_annotation_notes
+from k8scourse.analysis.annotations.readers import annotation_read_steps, annotation_notes
 from k8scourse.analysis.explain.checks import CHECKED_RESOURCES, find_problems
 from k8scourse.analysis.explain.containers import assumptions, pod_warnings, restart_notes
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
@@ -66,7 +66,7 @@ def explain_generic(
         *(finding.lead for finding in findings if is_bad and finding.severity is Severity.WAITING and finding.lead),
         *(() if is_bad else restarts),
         # The volume controller writes many annotations for itself.
-        *(() if resource.kind.startswith("PersistentVolume") else unread_annotation_notes(cluster, obj)),
+        *(() if resource.kind.startswith("PersistentVolume") else annotation_notes(cluster, obj)),
         *assumed,
         *(f"`{command}` shows this on any cluster." for command in commands(findings)[:_MAX_COMMANDS] if tone != GOOD),
     )

@@ -1,8 +1,4 @@
-"""Annotation validation, size limits and consumer lookup.
-
-Source: kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go (ValidateAnnotations,
-TotalAnnotationSizeLimitB); for the readers see `annotation_consumers`.
-"""
+"""Records the reads of annotations, and looks up their readers in `annotation_consumers`."""
 
 from __future__ import annotations
 
@@ -15,8 +11,6 @@ from k8scourse.kube.component_helpers.annotation_consumers import CONSUMERS, LAB
 from k8scourse.kube.machinery.names import is_qualified_name
 from k8scourse.simulation.journal import Subject
 
-SIZE_LIMIT = 256 * 1024
-"""The maximum total size in bytes of an object's annotation keys and values."""
 # Matches a single typo, but not a different key with the same prefix.
 _SIMILARITY_CUTOFF = 0.85
 # Stricter, because a tool's prefix also covers valid keys that are not listed here.
@@ -48,15 +42,8 @@ def read_annotation(obj: Mapping[str, Any], kind: str, key: str, reader: str, on
     return value
 
 
-def validate_key(key: str) -> list[str]:
-    """Return the API server's validation errors for an annotation key."""
-    # Upstream lowercases annotation keys first, so unlike labels they may have uppercase prefixes.
-    return is_qualified_name(key.lower())
 
 
-def size_of(annotations: Mapping[str, str]) -> int:
-    """Return the number of bytes that count toward SIZE_LIMIT."""
-    return sum(len(key.encode()) + len(value.encode()) for key, value in annotations.items())
 
 
 def find_consumers(key: str) -> tuple[Consumer, ...]:

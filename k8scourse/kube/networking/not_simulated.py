@@ -38,7 +38,7 @@ DIFFERENCES: Mapping[str, str] = {
         "every IngressClass is assumed to have a running controller, which does not publish an address"
     ),
     "auth-url": "an external service denies all requests; an in-cluster service allows a request if it responds",
-    "Prometheus, Cluster Autoscaler": "do not run; views.annotations shows how they would interpret the annotations",
+    "Prometheus, Cluster Autoscaler": "do not run; `explain` names the annotations that they would read",
     "names outside of the cluster": (
         "except in the terminal, the hosts of Ingresses and HTTPRoutes resolve to their controller or Gateway; other "
         "names with a common top-level domain are assumed to resolve to 203.0.113.10, which is the address that "

@@ -10,16 +10,15 @@ from k8scourse.kube.component_helpers.annotations import (
     consumers_of,
     find_consumers,
     label_note,
-    size_of,
     suggest_key,
-    validate_key,
 )
+from k8scourse.kube.machinery.names import is_qualified_name
 
 
 def test_each_key_has_one_entry_and_a_sound_syntax() -> None:
     keys = [consumer.key for consumer in CONSUMERS]
     assert len(set(keys)) == len(keys)
-    assert not [key for key in keys if validate_key(key.replace("*", "x"))]
+    assert not [key for key in keys if is_qualified_name(key.replace("*", "x"))]
 
 
 def test_a_key_is_read_on_the_kinds_of_its_reader_only() -> None:
@@ -49,13 +48,8 @@ def test_a_prefix_covers_unlisted_keys_but_not_typos_of_listed_ones() -> None:
     assert suggest_key(f"{prefix}auth-typ") == f"{prefix}auth-type"
 
 
-def test_annotation_prefixes_may_be_uppercase() -> None:
-    assert validate_key("Example.com/abc") == []
-    assert validate_key("a b")
 
 
-def test_the_size_is_that_of_keys_and_values_in_bytes() -> None:
-    assert size_of({"ab": "ü", "c": ""}) == 5
 
 
 def test_a_misspelt_key_has_a_nearest_one_and_a_known_or_strange_one_has_none() -> None:

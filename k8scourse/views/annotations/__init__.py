@@ -1,1 +1,0 @@
-"""Views of annotations, their readers, and their effects."""
