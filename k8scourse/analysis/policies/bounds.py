@@ -102,7 +102,7 @@ class PolicyComparison:
         """Return the (sources, destinations) that one direction allows, including those that it does not isolate."""
         pairs: list[Pair] = []
         unisolated = everything = self._classes.all
-        for grant in compiler.grants(book, direction, {}).values():
+        for grant in compiler.grants(book, direction):
             pairs += grant.pairs
             unisolated &= ~grant.isolated
         return [*pairs, (unisolated, everything) if direction == EGRESS else (everything, unisolated)]

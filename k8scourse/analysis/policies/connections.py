@@ -1,4 +1,4 @@
-"""Connectivity checks between two endpoints, with explanations and suggested edits."""
+"""Connectivity checks between two endpoints, with explanations."""
 
 from __future__ import annotations
 
@@ -45,8 +45,6 @@ class ConnectionCheck(Displayable):
     headline: str
     evidence: tuple[tuple[str, tuple[DirectionEvidence, ...]], ...]
     """The name of each destination endpoint, with the egress and ingress explanations."""
-    edits: tuple[EditDescription, ...] = ()
-    """The smallest edits that would allow a denied connection."""
     to_stop: tuple[str, ...] = ()
     """The changes that would block an allowed connection."""
     notes: tuple[str, ...] = ()
@@ -64,7 +62,6 @@ class ConnectionCheck(Displayable):
             "allowed": self.allowed,
             "headline": self.headline,
             "endpoints": [{"name": name, "sides": [side.to_dict() for side in sides]} for name, sides in self.evidence],
-            "edits": [edit.to_dict() for edit in self.edits],
             "to_stop": list(self.to_stop),
             "notes": list(self.notes),
         }
@@ -77,9 +74,6 @@ class ConnectionCheck(Displayable):
             for side in sides:
                 lines.append(f"  {side.direction}: {'allowed' if side.allowed else 'denied'}, {side.text}")
                 lines += [f"    {line}" for line in side.lines]
-        if self.edits:
-            lines.append("Smallest edits that would allow it:")
-            lines += [f"  {line}" for edit in self.edits for line in str(edit).split("\n")]
         lines += [f"To block it: {one}" for one in self.to_stop]
         return "\n".join([*lines, *(f"Note: {note}" for note in self.notes)])
 
@@ -87,7 +81,7 @@ class ConnectionCheck(Displayable):
 
 
 def connect(
-    cluster: BaseCluster, source: str, target: str, port: int, protocol: str = "TCP", *, edits: bool = True
+    cluster: BaseCluster, source: str, target: str, port: int, protocol: str = "TCP"
 ) -> ConnectionCheck:
     """Check whether network policies allow a new connection, whether or not anything listens on the port.
 
@@ -97,7 +91,6 @@ def connect(
         target: The same forms as *source*, or "svc/namespace/name".
         port: The destination port.
         protocol: "TCP", "UDP" or "SCTP".
-        edits: Whether to suggest edits if the connection is denied.
 
     Returns:
         The decision and its explanation, truthy if the connection is allowed.
@@ -109,9 +102,6 @@ def connect(
     found = check_connectivity(cluster.view.informers, network, source, target, port, protocol)
     through_service = any(verdict.connection.service_address for verdict in found.verdicts)
     prover = PolicyExplainer(cluster, port if through_service else None)
-    refused = next((verdict for verdict in found.verdicts if not verdict.allowed), None)
-    fixes = suggest_fixes(network, refused, limit=MAX_ATTEMPTS) if edits and refused is not None else []
-    ways = islice((fix for fix in fixes if not _breaks_something(cluster, fix)), MAX_SUGGESTIONS)
     return ConnectionCheck(
         source,
         target,
@@ -120,35 +110,11 @@ def connect(
         found.is_allowed,
         _headline(found),
         tuple((str(verdict.connection.destination), prover.sides(verdict)) for verdict in found.verdicts),
-        tuple(describe_edit(cluster, way) for way in ways),
         tuple(_blocking_changes(found.verdicts[0])) if found.is_allowed else (),
         tuple(_notes(found, network)),
     )
 
 
-def _breaks_something(cluster: BaseCluster, fix: ConnectionFix) -> bool:
-    """Return whether a fix changes a label that a Service or owner selects, or closes a port that a pod serves."""
-    if all(isinstance(change.path[-1], int) for change in fix.changes):  # New list items only allow more.
-        return False
-    network, images = cluster.view.network, cluster.view.config.images
-    for change in (one for one in fix.changes if one.obj["kind"] == "Pod"):
-        services = cluster.view.informers.list("services", change.obj["metadata"]["namespace"])
-        for selector in (get_path(one, ("spec", "selector")) for one in (*services, *lineage(cluster, {**change.obj}))):
-            if isinstance(selector, dict) and selector.get("matchLabels", selector).get(change.path[-1]) == change.old:
-                return True
-    servers: dict[tuple[int, str], set[str]] = {}
-    for pod, container in ((each, one) for each in network.pods for one in each["spec"]["containers"]):
-        declared = {(one["containerPort"], one.get("protocol", "TCP")) for one in container.get("ports") or ()}
-        for port in declared | {(number, "TCP") for number in listening_ports(container, images) or ()}:
-            servers.setdefault(port, set()).add(pod_key(pod))
-    after = network.with_objects((one.obj, set_path(one.obj, one.path, one.new)) for one in fix.changes)
-    interest = merge_matched_attributes(policy.interest for policy in (*network.book.policies, *after.book.policies))
-    for port, pods in servers.items():
-        before = network.reach(*port, interest=interest)
-        closed = difference(before, after.reach(*port, before=before, interest=interest)).closed
-        if any(target in pods for _, target in closed):
-            return True
-    return False
 
 
 def _headline(found: ConnectivityResult) -> str:

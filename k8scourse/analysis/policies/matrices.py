@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import permutations
 from typing import Any
 
 from k8scourse.analysis.display import Displayable
 from k8scourse.kube.kubectl.printers import tabwriter
-from k8scourse.kube.networking.policies.behavior import alternatives
+from k8scourse.kube.networking.policies.behavior import PluginBehavior, alternatives
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.reach import reach
+from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 
 YES, NO, SELF = "yes", "no", "-"
 PLUGIN_LEGEND = "?: depends on the network plugin"
@@ -85,20 +86,18 @@ def reach_matrix(
 ) -> ReachMatrix:
     """Compute the matrix for (display name, endpoint) pairs."""
     named = list(endpoints)
-    found = [end for _, end in named]
 
-    def denied(answer: Any) -> set[Pair]:
-        return {
-            (source, target)
-            for source, speaking in named
-            for target, listening in named
-            if source != target and not answer.allows(speaking, listening)
-        }
+    def denied(behavior: PluginBehavior) -> set[Pair]:
+        pairs: set[Pair] = set()
+        for (source, client), (target, server) in permutations(named, 2):
+            if not evaluate_connection(Connection(client, server, port, protocol), network.book, behavior).allowed:
+                pairs.add((source, target))
+        return pairs
 
-    refused = denied(reach(found, network.book, port, protocol, network.behaviour))
+    refused = denied(network.behaviour)
     differing: set[Pair] = set()
     if network.behaviour.enforces and network.policies:
         for _, other in alternatives(network.behaviour):
-            differing |= denied(reach(found, network.book, port, protocol, other)) ^ refused
+            differing |= denied(other) ^ refused
     ordered = tuple((a, b) for a, _ in named for b, _ in named if (a, b) in refused)
     return ReachMatrix(port, protocol, tuple(name for name, _ in named), ordered, frozenset(differing))

@@ -40,17 +40,6 @@ def matrix(
     return reach_matrix(network, named, port, protocol)
 
 
-def changes(before: BaseCluster, after: BaseCluster) -> PolicyChanges:
-    """Compare connectivity between two states of a cluster.
-
-    Args:
-        before: The earlier state.
-        after: The later state.
-
-    Returns:
-        The connections that were opened or closed, including external traffic.
-    """
-    return compare(before.view.network, after.view.network, [Endpoint(ADDRESS, OUTSIDE, addresses=(OUTSIDE_ADDRESS,))])
 
 
 def lint(cluster: BaseCluster, *, namespace: str | None = None) -> PolicyWarnings:

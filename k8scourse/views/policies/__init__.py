@@ -11,8 +11,7 @@ True
 """
 
 from k8scourse.analysis.policies.connections import connect
-from k8scourse.analysis.policies.packet_trace import trace
-from k8scourse.analysis.policies.queries import changes, lint, matrix
+from k8scourse.analysis.policies.queries import lint, matrix
 from k8scourse.views.policies import rendering as rendering  # registers the HTML renderers
 
-__all__ = ["changes", "connect", "lint", "matrix", "trace"]
+__all__ = ["connect", "lint", "matrix"]

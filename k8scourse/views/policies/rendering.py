@@ -27,13 +27,8 @@ from k8scourse.views.drawing.markup import (
 )
 from k8scourse.views.networking.request_path import path_step, path_view
 
-_LABEL = "Connections that change"
 
 
-@render_html.register
-def _render_policy_changes(result: PolicyChanges) -> str:
-    items = [element("li", str(one), class_="k8s-good" if one.opened else "k8s-bad") for one in result]
-    return view("reach", _LABEL, element("ul", items) if items else element("p", str(result)))
 
 
 _SIGNS = {True: Glyph("check", "good"), False: Glyph("cross", "bad")}
@@ -46,9 +41,6 @@ def _render_connection_check(result: ConnectionCheck) -> str:
         if len(result.evidence) > 1:
             parts.append(element("p", "endpoint ", element("code", name), ":"))
         parts.append(element("ul", map(_side_html, sides)))
-    if result.edits:
-        parts.append(element("p", "Smallest edits that would allow it:"))
-        parts.append(element("ul", map(_edit_html, result.edits)))
     parts += [muted_paragraph(f"To block it: {one}") for one in result.to_stop]
     parts += [muted_paragraph(f"Note: {note}") for note in result.notes]
     return view("connected", result.headline, *parts, style="access")
@@ -64,9 +56,6 @@ def _line_html(line: EvidenceLine) -> Html:
     return element("li", line.text, place, style=f"margin-left:{line.depth * 1.2 + 1.2:.1f}em")
 
 
-def _edit_html(edit: EditDescription) -> Html:
-    first, *others = str(edit).split("\n")
-    return element("li", first, [[element("br"), element("span", line.strip(), class_="k8s-soft")] for line in others])
 
 
 @render_html.register
@@ -100,7 +89,3 @@ def _render_warnings(result: PolicyWarnings) -> str:
     return view("reach", "Policy warnings", element("ul", items) if items else element("p", str(result)))
 
 
-@render_html.register
-def _render_packet_trace(result: PacketTrace) -> str:
-    steps = [path_step(stage.name, "", stage.state, stage.text) for stage in result.stages]
-    return path_view(f"{result.request.source} requests {result.request.url}", steps, element("p", result.symptom))

@@ -1,4 +1,4 @@
-"""Connection checks, with their evidence and suggested edits."""
+"""Connection checks, with their evidence."""
 
 import pytest
 
@@ -19,20 +19,12 @@ def test_a_rejection_names_side_policy_rule_part_and_line() -> None:
     assert "from[0] selects pods with app=web; shop/db has app=db" in str(found)
 
 
-def test_the_smallest_edit_comes_with_what_else_it_opens() -> None:
-    found = shop(FROM_WEB).connect("test/web", "shop/api", 8080)
-    edits = [str(edit) for edit in found.edits]
-    assert edits[0].startswith("NetworkPolicy shop/api: add to spec.ingress[0].from: {namespaceSelector: ")
-    assert edits[0].endswith("It changes no other connection on this port.")
-    wide = shop("db: {podSelector: {matchLabels: {app: db}}, ingress: []}").connect("shop/web", "shop/db", 5432)
-    assert any("It also" in str(edit) or "nothing else" in str(edit) for edit in wide.edits)
 
 
 def test_the_port_of_a_service_in_a_rule_is_distinguished_from_the_pods() -> None:
     rule = "api: {podSelector: {matchLabels: {app: api}}, ingress: [{ports: [{port: 80}]}]}"
     found = shop(rule).connect("shop/web", "svc/shop/api", 80)
     assert "80 is the Service port, but policies apply to the pod's port" in str(found)
-    assert found.edits[0].steps == ("NetworkPolicy shop/api: change spec.ingress[0].ports[0].port from 80 to 8080",)
 
 
 def test_what_passes_says_which_rules_would_all_have_to_go() -> None:
@@ -104,4 +96,3 @@ def test_a_cluster_deny_rule_is_not_cited_as_allowing_traffic() -> None:
     found = cluster.connect("shop/web", "shop/db", 5432)
     (line,) = found.evidence[0][1][1].lines
     assert not line.fits
-    assert found.edits[0].steps == ('ClusterNetworkPolicy c: change spec.ingress[0].action from "Deny" to "Pass"',)

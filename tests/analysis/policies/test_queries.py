@@ -1,4 +1,4 @@
-"""Matrices, changes, lint warnings, descriptions and packet traces."""
+"""Matrices, lint warnings and descriptions."""
 
 from __future__ import annotations
 
@@ -36,21 +36,8 @@ def test_cells_in_which_plugins_differ_are_marked() -> None:
     assert policies.matrix(shop(block, network_policy=False)).differing == frozenset()
 
 
-def changes_after(cluster: Cluster, manifest: str) -> PolicyChanges:
-    fork = cluster.fork()
-    fork.apply(manifest)
-    return policies.changes(cluster, fork)
 
 
-def test_changes_report_pairs_and_ports() -> None:
-    cluster = shop()
-    text = policy("db", "{podSelector: {matchLabels: {app: db}}, ingress: [{ports: [{port: 5432}]}]}")
-    found = changes_after(cluster, text)
-    assert str(found) == ("- shop/web, shop/api, test/web, outside -> shop/db: TCP except 5432, UDP, SCTP")
-    cluster.apply(text)
-    opened = changes_after(cluster, text.replace("port: 5432", "port: 5432, endPort: 5440"))
-    assert str(opened) == "+ shop/web, shop/api, test/web, outside -> shop/db: TCP 5433-5440"
-    assert str(changes_after(cluster, text)) == "No connection changes."
 
 
 REMARKS = {
@@ -135,31 +122,13 @@ def test_a_policy_is_described_in_sentences() -> None:
     assert [sentence for sentence in sentences if sentence not in explanation] == []
 
 
-@pytest.mark.parametrize(
-    ("rule", "url", "states"),
-    [
-        (DENY, "http://api", ["passed", "passed", "skipped", "stopped", "not reached"]),
-        ("out: {podSelector: {}, policyTypes: [Egress]}", "http://api", ["stopped", *["not reached"] * 4]),
-        (
-            "none: {podSelector: {matchLabels: {app: x}}}",
-            "http://api",
-            ["passed", "passed", "skipped", "skipped", "passed"],
-        ),
-    ],
-)
-def test_a_packet_has_a_story_that_ends_where_it_dies(rule: str, url: str, states: list[str]) -> None:
-    story = policies.trace(shop(rule), "shop/web", url)
-    assert [chapter.state for chapter in story.stages] == states
-    assert story.symptom in str(story)
 
 
 def test_every_answer_shows_as_a_page_in_which_no_tag_is_text() -> None:
     cluster = shop(DENY)
     answers = [
         policies.matrix(cluster),
-        changes_after(cluster, policy("more", "{podSelector: {}, ingress: [{}]}")),
         policies.lint(cluster),
-        policies.trace(cluster, "shop/web", "http://api"),
         cluster.connect("shop/web", "shop/db", 80),
     ]
     for answer in answers:

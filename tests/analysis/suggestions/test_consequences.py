@@ -102,21 +102,10 @@ def test_a_claim_must_stay_usable_for_its_pod() -> None:
     assert edits(cluster, "pvc/data") == []
 
 
-def policy_edits(rule: Spec, port: int, *objects: Spec) -> str:
-    spec = {"podSelector": {"matchLabels": {"app": "web"}}, "ingress": [rule]}
-    policy = manifest("NetworkPolicy", "web", spec, "networking.k8s.io/v1")
-    return str(connect(cluster_with(pod("web"), pod("client"), policy, *objects), "client", "web", port).edits)
 
 
-def test_a_policy_edit_does_not_close_a_port_that_is_served() -> None:
-    assert "from 8080 to 80" in policy_edits({"ports": [{"port": 8080}]}, 80)
-    assert "from 80 to 9113" not in policy_edits({"ports": [{"port": 80}]}, 9113)
 
 
-def test_a_policy_edit_does_not_remove_a_pod_from_its_service() -> None:
-    rule = {"from": [{"podSelector": {"matchLabels": {"app": "api"}}}]}
-    assert "set the label" in policy_edits(rule, 80)
-    assert "set the label" not in policy_edits(rule, 80, service("client"))
 
 
 def test_a_bare_interpreter_does_not_count_as_started() -> None:

@@ -20,13 +20,6 @@ from k8scourse.kube.networking.policies.rules import Block, MatchedAttributes, P
 FAMILIES = (4, 6)
 
 
-def bits(mask: int) -> Iterator[int]:
-    """Yield the indexes of the set bits in ascending order."""
-    text = bin(mask)[:1:-1]
-    place = text.find("1")
-    while place >= 0:
-        yield place
-        place = text.find("1", place + 1)
 
 
 class AddressPartition:
@@ -57,7 +50,7 @@ def _number(address: str) -> int:
 
 
 class EquivalenceClasses:
-    """The equivalence classes of a set of endpoints. Class numbers are stable across `with_endpoints`."""
+    """The equivalence classes of a set of endpoints."""
 
     def __init__(self, endpoints: Iterable[Endpoint], interest: MatchedAttributes, behaviour: PluginBehavior) -> None:
         """Classify the endpoints by the attributes in *interest*."""
@@ -77,7 +70,7 @@ class EquivalenceClasses:
 
     @property
     def count(self) -> int:
-        """The number of classes, including those that have become empty."""
+        """The number of classes."""
         return len(self._numbers)
 
     @property
@@ -85,23 +78,7 @@ class EquivalenceClasses:
         """The set of all classes."""
         return (1 << self.count) - 1
 
-    def numbers_differ(self, other: EquivalenceClasses) -> bool:
-        """Return whether the two objects number their classes incompatibly."""
-        return any(other._numbers.get(key, number) != number for key, number in self._numbers.items()) or (
-            self.interest != other.interest
-        )
 
-    def with_endpoints(self, endpoints: Sequence[Endpoint]) -> EquivalenceClasses:
-        """Return the classes for an updated list of endpoints, preserving existing class numbers."""
-        carried = EquivalenceClasses((), self.interest, self._behaviour)
-        carried._numbers, carried._index, carried.pods = dict(self._numbers), dict(self._index), self.pods
-        carried.namespace_labels = dict(self.namespace_labels)
-        known = self.number_of
-        carried.number_of = {end: known[end] for end in endpoints if end in known}
-        if len(carried.number_of) != len(endpoints):
-            carried._add(end for end in endpoints if end not in known)
-            carried.number_of = {end: carried.number_of[end] for end in endpoints}
-        return carried
 
     def _add(self, endpoints: Iterable[Endpoint]) -> None:
         for end in endpoints:

@@ -22,13 +22,8 @@ class Grant(NamedTuple):
     """The classes that some policy selects."""
     pairs: tuple[Pair, ...]
 
-    def restrict_to(self, classes: int) -> Grant:
-        """Return this grant restricted to *classes*."""
-        pairs = ((sources & classes, targets & classes) for sources, targets in self.pairs)
-        return Grant(self.isolated & classes, tuple(pair for pair in pairs if pair[0] and pair[1]))
 
 
-EMPTY_GRANT = Grant(0, ())
 
 
 class RuleCompiler:
@@ -40,12 +35,9 @@ class RuleCompiler:
         self._port, self._protocol = port, protocol
         self._behaviour = behaviour
 
-    def grants(self, book: PolicyIndex, direction: str, known: Mapping[Policies, Grant]) -> dict[str, Grant]:
-        """Return each namespace's grant in *direction*, reusing the still-valid results in *known*."""
-        return {
-            name: known.get(policies) or self._grant(policies, direction)
-            for name, policies in book.by_namespace.items()
-        }
+    def grants(self, book: PolicyIndex, direction: str) -> list[Grant]:
+        """Return each namespace's grant in *direction*."""
+        return [self._grant(policies, direction) for policies in book.by_namespace.values()]
 
     def _grant(self, policies: Policies, direction: str) -> Grant:
         isolated, pairs = 0, dict[int, int]()
@@ -63,9 +55,6 @@ class RuleCompiler:
         found = pairs.items() if direction == INGRESS else ((value, key) for key, value in pairs.items())
         return Grant(isolated, tuple((sources, targets) for sources, targets in found if sources and targets))
 
-    def subjects(self, policy: Policy) -> int:
-        """Return the classes that *policy* selects."""
-        return self._selection.of(policy.subject)
 
     def pairs(self, policy: Policy, rule: Rule, subjects: int, direction: str) -> Iterator[Pair]:
         """Yield the (sources, destinations) pairs that *rule* matches."""
@@ -110,9 +99,3 @@ class RuleCompiler:
         return found
 
 
-def isolated_classes(grants: Mapping[str, Grant]) -> int:
-    """Return the classes that any of *grants* isolates."""
-    found = 0
-    for grant in grants.values():
-        found |= grant.isolated
-    return found

@@ -35,7 +35,7 @@ class ParsedNetwork(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class ClusterNetwork:
-    """An immutable set of pods, namespaces, nodes, and policies. `with_objects` returns a modified copy."""
+    """An immutable set of pods, namespaces, nodes, and policies."""
 
     pods: Sequence[Object]
     namespaces: Sequence[Object] = ()
@@ -105,31 +105,8 @@ class ClusterNetwork:
         """Evaluate a connection and return the decision with the rules behind it."""
         return evaluate_connection(connection, self.book, self.behaviour)
 
-    def reach(
-        self,
-        port: int,
-        protocol: str = "TCP",
-        *,
-        before: Reachability | None = None,
-        interest: MatchedAttributes | None = None,
-    ) -> Reachability:
-        """Compute reachability between all pods on a port."""
-        return reach(self.endpoints, self.book, port, protocol, self.behaviour, before=before, interest=interest)
 
-    def with_objects(self, changes: Iterable[tuple[Object, Object | None]]) -> ClusterNetwork:
-        """Return a copy with the (old, new) replacements applied. A new object of None means deletion."""
-        new = {id(old): changed for old, changed in changes}
 
-        def renewed(objects: Sequence[Object]) -> list[Object]:
-            found = (new.get(id(item), item) for item in objects)
-            return [item for item in found if item is not None]
-
-        parts = {name: renewed(getattr(self, name)) for name in ("pods", "namespaces", "nodes", "policies")}
-        return replace(self, **parts, earlier=self.read)
-
-    def with_policies(self, policies: Sequence[Object]) -> ClusterNetwork:
-        """Return a copy with different policies."""
-        return replace(self, policies=policies, earlier=self.read)
 
 
 def network_of(

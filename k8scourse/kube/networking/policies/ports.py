@@ -12,7 +12,6 @@ from k8scourse.kube.networking.policies.rules import LAST_PORT
 
 Span = tuple[int, int]
 """An inclusive port range."""
-T = TypeVar("T", bound=Hashable)
 
 
 def partition_ports(book: PolicyIndex, endpoints: Iterable[Endpoint], protocol: str) -> list[Span]:
@@ -34,19 +33,5 @@ def partition_ports(book: PolicyIndex, endpoints: Iterable[Endpoint], protocol: 
     return [(first, after - 1) for first, after in pairwise(starts)]
 
 
-def evaluate_ranges(spans: Iterable[Span], evaluate: Callable[[int], T]) -> list[tuple[Span, T]]:
-    """Evaluate one port in each range, merging adjacent ranges with equal results."""
-    found: list[tuple[Span, T]] = []
-    for first, last in spans:
-        result = evaluate(first)
-        if found and found[-1][1] == result and found[-1][0][1] == first - 1:
-            found[-1] = ((found[-1][0][0], last), result)
-        else:
-            found.append(((first, last), result))
-    return found
 
 
-def span_text(span: Span) -> str:
-    """Format a port range, such as 80 or 8000-8080."""
-    first, last = span
-    return str(first) if first == last else f"{first}-{last}"

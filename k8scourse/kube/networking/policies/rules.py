@@ -118,9 +118,6 @@ class MatchedAttributes(NamedTuple):
     ranges: frozenset[str] = frozenset()
     """The CIDR ranges, including exceptions."""
 
-    def covers(self, other: MatchedAttributes) -> bool:
-        """Return whether this is a superset of *other*."""
-        return other.labels <= self.labels and other.port_names <= self.port_names and other.ranges <= self.ranges
 
 
 def merge_matched_attributes(interests: Iterable[MatchedAttributes]) -> MatchedAttributes:

@@ -1,6 +1,8 @@
-"""Cluster-wide and pairwise reachability both agree with the reference implementation."""
+"""Verdicts agree with the reference implementation, and compiled rules agree with the verdicts."""
 
 from __future__ import annotations
+
+from itertools import permutations
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -10,7 +12,9 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.networking.policies.endpoints import external_endpoint, node_endpoint
 from k8scourse.kube.networking.policies.policy_index import index_policies
-from k8scourse.kube.networking.policies.reach import reach
+from k8scourse.kube.networking.policies.classes import EquivalenceClasses
+from k8scourse.kube.networking.policies.grants import RuleCompiler
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, merge_matched_attributes
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from tests.effort import examples
 from tests.kube.networking.policies.clusters import (
@@ -43,26 +47,6 @@ def test_single_verdicts_are_what_the_plain_rules_say(
             assert found.allowed == truth.passes(source, target, *asked), found
 
 
-@PATIENT
-@given(many_pods(), namespaces(), policy_sets, asked, some.sampled_from(["node", "pods"]), some.booleans())
-def test_the_matrix_is_made_of_the_single_verdicts(
-    pods: list[Object],
-    spaces: list[Object],
-    policies: list[Object],
-    asked: tuple[int, str],
-    host: str,
-    blocks_match: bool,
-) -> None:
-    behaviour = PluginBehavior(host_network_pods=host, ip_blocks_match_pods=blocks_match)
-    book, ends = index_policies(policies), endpoints_of(pods, spaces)
-    found = reach(ends, book, *asked, behaviour)
-    single = {
-        (a, b): evaluate_connection(Connection(a, b, *asked), book, behaviour).allowed for a in ends for b in ends
-    }
-    assert {(a, b): found.allows(a, b) for a in ends for b in ends} == single
-    assert found.count() == sum(allowed for (a, b), allowed in single.items() if a is not b)
-
-
 NODES = [
     {"metadata": {"name": name}, "status": {"addresses": [{"type": "InternalIP", "address": f"10.0.0.{number}"}]}}
     for number, name in enumerate(("n1", "n2"), 30)
@@ -70,46 +54,33 @@ NODES = [
 
 
 @PATIENT
-@given(many_pods(), namespaces(), policy_sets, asked)
-def test_nodes_and_addresses_outside_are_ends_like_pods(
-    pods: list[Object], spaces: list[Object], policies: list[Object], asked: tuple[int, str]
-) -> None:
-    book, behaviour = index_policies(policies), PluginBehavior()
-    beyond = [external_endpoint("10.0.0.6"), external_endpoint("203.0.113.9"), *map(node_endpoint, NODES)]
-    ends = [*endpoints_of(pods, spaces), *beyond]
-    found = reach(ends, book, *asked)
-    for source in ends:
-        for target in ends:
-            assert (
-                found.allows(source, target)
-                == evaluate_connection(Connection(source, target, *asked), book, behaviour).allowed
-            )
-
-
-@PATIENT
-@given(many_pods(), namespaces(), policy_sets, policy_sets, asked, pods(9), some.data())
-def test_an_answer_that_follows_changes_is_the_one_made_again(
+@given(many_pods(), namespaces(), policy_sets, asked, some.sampled_from(["node", "pods"]), some.booleans())
+def test_compiled_rules_allow_what_the_single_verdicts_allow(
     pods: list[Object],
     spaces: list[Object],
     policies: list[Object],
-    more: list[Object],
     asked: tuple[int, str],
-    newcomer: Object,
-    data: some.DataObject,
+    host: str,
+    blocks_match: bool,
 ) -> None:
-    ends, book = endpoints_of(pods, spaces), index_policies(policies)
-    found = reach(ends, book, *asked)
-    kept = data.draw(some.lists(some.sampled_from(ends), unique=True))
-    chosen = data.draw(some.lists(some.integers(0, 9), unique=True))
-    renewed = [policy for number, policy in enumerate([*policies, *more]) if number in chosen]
-    changes = (
-        ([*kept, *endpoints_of([newcomer], spaces)], book),
-        (ends, index_policies(renewed, book)),
-        (endpoints_of(pods, data.draw(namespaces())), book),
-    )
-    for present, rules in changes:
-        found = reach(present, rules, *asked, before=found)
-        anew = reach(present, rules, *asked)
-        for source in present:
-            for target in present:
-                assert found.allows(source, target) == anew.allows(source, target)
+    behavior = PluginBehavior(host_network_pods=host, ip_blocks_match_pods=blocks_match)
+    book = index_policies(policy for policy in policies if policy["kind"] == "NetworkPolicy")
+    beyond = [external_endpoint("10.0.0.6"), external_endpoint("203.0.113.9"), *map(node_endpoint, NODES)]
+    ends = [*endpoints_of(pods, spaces), *beyond]
+    classes = EquivalenceClasses(ends, merge_matched_attributes(one.interest for one in book.policies), behavior)
+    compiler = RuleCompiler(classes, *asked, behavior)
+
+    def allows(direction: str, source: int, target: int) -> bool:
+        grants = compiler.grants(book, direction)
+        subject = source if direction == EGRESS else target
+        pairs = [pair for grant in grants for pair in grant.pairs]
+        is_granted = any(sources & source and targets & target for sources, targets in pairs)
+        return is_granted or not any(grant.isolated & subject for grant in grants)
+
+    for source, target in permutations(ends, 2):
+        # Classes do not tell that a node can always reach its own Pods.
+        if source.node == target.node and source.is_selectable(behavior) != target.is_selectable(behavior):
+            continue
+        masks = 1 << classes.number_of[source], 1 << classes.number_of[target]
+        verdict = evaluate_connection(Connection(source, target, *asked), book, behavior)
+        assert all(allows(direction, *masks) for direction in DIRECTIONS) == verdict.allowed

@@ -1,1 +1,0 @@
-"""Views of a request's path through the cluster."""
