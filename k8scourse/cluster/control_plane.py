@@ -40,7 +40,6 @@ from k8scourse.kube.etcd_backend import ClusterEtcd
 from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo, UnknownResourceError
 from k8scourse.kube.kinds.schemas import Schemas
-from k8scourse.kube.kinds.shapes import Shape
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery import unstructured
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -309,10 +308,6 @@ class ControlPlane:
     def schemas(self) -> Schemas:
         """The schema of every kind."""
         return self.server.schemas
-
-    def shape_of(self, resource: ResourceInfo) -> Shape:
-        """Return which fields of a resource are granular and which are atomic for server-side apply."""
-        return self.server.kind_of(resource).shape
 
     @property
     def registry(self) -> Registry:

@@ -13,13 +13,11 @@ from k8scourse._lazy import lazy_exports
 if TYPE_CHECKING:
     from k8scourse.views import access, policies
     from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
-    from k8scourse.views.autoscaling.forecast_comparison import compare_scaling
     from k8scourse.views.deletion.consequences import what_would_be_deleted
     from k8scourse.views.storage.match_table import match_table
 
 __all__ = [
     "access",
-    "compare_scaling",
     "match_table",
     "policies",
     "scaling_timeline",
@@ -27,7 +25,6 @@ __all__ = [
 ]
 
 _LAZY_IMPORTS = {
-    "compare_scaling": "k8scourse.views.autoscaling.forecast_comparison",
     "scaling_timeline": "k8scourse.views.autoscaling.decision_timeline",
     "match_table": "k8scourse.views.storage.match_table",
     "what_would_be_deleted": "k8scourse.views.deletion.consequences",

@@ -11,10 +11,10 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.kube.etcd.raft import describe, log_messages
+from k8scourse.kube.etcd.raft import log_messages
 from k8scourse.kube.etcd.raft.config import Options
+from k8scourse.kube.etcd.raft.describe import parse_changes
 from k8scourse.kube.etcd.raft.log import RaftPanicError
-from k8scourse.kube.etcd.raft.progress import describe_progress
 from k8scourse.kube.etcd.raft.raw_node import RawNode, StepRejectedError
 from k8scourse.kube.etcd.raft.storage import CompactedError, Storage
 from k8scourse.kube.etcd.raft.types import (
@@ -23,7 +23,6 @@ from k8scourse.kube.etcd.raft.types import (
     JOINT_EXPLICIT,
     JOINT_IMPLICIT,
     LEADER,
-    MESSAGE_TYPES,
     NO_HARD_STATE,
     NO_SNAPSHOT,
     ConfChange,
@@ -34,6 +33,7 @@ from k8scourse.kube.etcd.raft.types import (
     ProposalDroppedError,
     Snapshot,
 )
+from raft_scripts import describe
 from raft_scripts.script import Command, ScriptError
 
 LEVELS = (log_messages.DEBUG, log_messages.INFO, log_messages.WARN, log_messages.ERROR, log_messages.FATAL, "NONE")
@@ -255,7 +255,7 @@ class InteractionPlayer:
                 raise HarnessError(f"unknown transition {next(value for value in values if value not in TRANSITIONS)}")
         transition, single = command.option("transition", "auto"), _is_true(command.option("v1", "false"))
         try:
-            changes = describe.parse_changes(command.input)
+            changes = parse_changes(command.input)
         except ValueError as error:
             raise HarnessError(str(error)) from error
         if single and (len(changes) > 1 or transition != "auto"):
@@ -282,13 +282,13 @@ class InteractionPlayer:
     def _status(self, command: Command) -> None:
         raft = self._node(command).raw.raft
         if raft.role == LEADER:
-            self.output.write(describe_progress(raft.progress))
+            self.output.write(describe.describe_progress(raft.progress))
 
     # Messages
 
     def _deliver(self, command: Command) -> None:
         kind = command.option("type")
-        if kind and kind not in MESSAGE_TYPES:
+        if kind and kind not in describe.MESSAGE_TYPES:
             raise ValueError(f"unknown message type {kind}")
         receivers: list[tuple[int, bool]] = []
         for name, values in command.arguments:

@@ -8,8 +8,8 @@ from __future__ import annotations
 from k8scourse.kube.etcd.raft import quorum
 from k8scourse.kube.etcd.raft.confchange import Changer, ConfChangeError, Config, Membership
 from k8scourse.kube.etcd.raft.describe import parse_changes
-from k8scourse.kube.etcd.raft.progress import describe_progress
 from k8scourse.kube.etcd.raft.types import NO_LIMIT, ConfChangeSingle
+from raft_scripts.describe import describe_progress, describe_quorum
 from raft_scripts.script import Command, ScriptError
 
 _VOTES = {"y": 2, "n": 1, "_": 0}
@@ -37,7 +37,7 @@ class QuorumPlayer:
         if votes:
             return quorum.joint_vote_result(first, second, {node: value == 2 for node, value in known.items()})
         index = quorum.joint_committed_index(set(first), set(second), known)
-        picture = quorum.describe(set(ids) if joint else set(first), known)
+        picture = describe_quorum(set(ids) if joint else set(first), known)
         return f"{picture}{'∞' if index == quorum.MAX_INDEX else index}"
 
     @staticmethod

@@ -10,7 +10,6 @@ from k8scourse.analysis.access.grid import NO, SOME, YES, Axes, PermissionMask
 from k8scourse.analysis.access.matches import abbreviate_list
 from k8scourse.analysis.access.sensitive_permissions import HARMLESS, risk_rank, sort_by_risk
 from k8scourse.analysis.access.subjects import Subject, subjects_of
-from k8scourse.analysis.display import Displayable
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.apiserver.authorization.rules import covers_kind
 from k8scourse.kube.apiserver.request import RequestInfo
@@ -45,8 +44,8 @@ class AccessChange:
 
 
 @dataclass(frozen=True, slots=True, repr=False)
-class AccessChanges(Displayable):
-    """The changed cells of the access matrix. Displayed as a table in a notebook."""
+class AccessChanges:
+    """The changed cells of the access matrix."""
 
     changes: tuple[AccessChange, ...]
 

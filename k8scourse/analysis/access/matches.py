@@ -12,7 +12,6 @@ from k8scourse.cluster.origins import Origins, Reference, SourceLocation
 from k8scourse.kube.apiserver.authorization.policy import Grant, Policy
 from k8scourse.kube.apiserver.authorization.rules import ALL, Rule, covers_kind, name_matches
 from k8scourse.kube.apiserver.request import RequestInfo
-from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.fieldpath import Path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
@@ -174,12 +173,6 @@ class RuleFinder:
             written_in=None if source is None else home,
             place=None if self._origins is None else rule_location(self._origins, home, rule, self._info.verb),
         )
-
-
-def find(policy: Policy, user: UserInfo, info: RequestInfo, origins: Origins | None = None) -> MatchingRule | None:
-    """Return the first proof that *user* may make the request, in the API server's order, or None."""
-    finder = RuleFinder(policy, info, origins)
-    return next(filter(None, map(finder.find, policy.grants(user, info.namespace))), None)
 
 
 def source_role(policy: Policy, role: Object, rule: Rule) -> Object | None:

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.access.differences import AccessChanges, compare
 from k8scourse.analysis.access.effective_permissions import attack_surface
 from k8scourse.analysis.access.escalation_search import Escalations, escalations
 from k8scourse.analysis.access.forbidden_messages import parse_forbidden_message
@@ -16,7 +15,6 @@ from k8scourse.analysis.access.matrices import Matrix, access_matrix
 from k8scourse.analysis.access.permissions import Permission, check_bindings
 from k8scourse.analysis.access.policy_edits import smallest_edits
 from k8scourse.analysis.access.request_attributes import build_request_info, describe_request
-from k8scourse.analysis.access.special_verbs import all_axes
 from k8scourse.analysis.access.subjects import Subject, parse_subject, subjects_of, user_info
 from k8scourse.analysis.access.who_can import AuthorizedSubjects, find_authorized_subjects
 from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, RequestInfo
@@ -181,19 +179,6 @@ def matrix(
 def _row_name(cluster: BaseCluster, word: str) -> str:
     name, slash, subresource = word.partition("/")
     return f"{cluster.view.registry.lookup(name).group_resource}{slash}{subresource}"
-
-
-def changes(before: BaseCluster, after: BaseCluster) -> AccessChanges:
-    """Compare the permissions in two clusters.
-
-    Args:
-        before: The original cluster.
-        after: The modified cluster, typically a fork.
-
-    Returns:
-        The permissions that each subject gained or lost.
-    """
-    return compare(before.view.policy, after.view.policy, all_axes(after.view.registry))
 
 
 def who_could_become_admin(cluster: BaseCluster, *who: str | Subject) -> Escalations:

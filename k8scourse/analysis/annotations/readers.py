@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8scourse.analysis.clock import format_elapsed
 from k8scourse.analysis.explain.explanation import ExplanationStep
 from k8scourse.analysis.manifests.lineage import reference
 from k8scourse.kube.component_helpers.annotation_consumer import TEMPLATE, Consumer
@@ -61,8 +60,6 @@ def readers_of(cluster: BaseCluster, obj: Object, key: str, *, in_template: bool
     if similar := suggest_key(key):
         return Readers(UNKNOWN_READERS, f"did you mean {similar}?")
     return Readers(UNKNOWN_READERS, "people, or a tool that the simulator does not know, may read it")
-
-
 
 
 def annotation_read_steps(cluster: BaseCluster, obj: Object) -> list[ExplanationStep]:

@@ -12,9 +12,9 @@ from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.addons.keda.authentication import container_environment, resolve_auth_ref
-from k8scourse.kube.component_helpers.keda.scaler_types import scaler_types
 from k8scourse.kube.addons.keda.scalers import ScalerError
 from k8scourse.kube.addons.keda.scaling_controller import operator_namespace, running_pod
+from k8scourse.kube.component_helpers.keda.scaler_types import scaler_types
 from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR
 from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.machinery.objects import Object

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.annotations.readers import annotation_read_steps, annotation_notes
+from k8scourse.analysis.annotations.readers import annotation_notes, annotation_read_steps
 from k8scourse.analysis.explain.checks import CHECKED_RESOURCES, find_problems
 from k8scourse.analysis.explain.containers import assumptions, pod_warnings, restart_notes
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep

@@ -7,9 +7,9 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis import traffic
+from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.links import Finding, distinct, follow
 from k8scourse.analysis.reasons.words import Severity, enumeration
-from k8scourse.analysis.snapshot import workload_name
 from k8scourse.kube.component_helpers.http_messages import HttpRequest
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.component_helpers.services import HEADLESS

@@ -4,28 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.analysis.display import Displayable
-from k8scourse.analysis.manifests.lineage import lineage
-from k8scourse.analysis.policies.edit_descriptions import EditDescription, describe_edit
 from k8scourse.analysis.policies.evidence import DirectionEvidence, PolicyExplainer
-from k8scourse.analysis.policies.suggested_edits import (
-    MAX_ATTEMPTS,
-    MAX_SUGGESTIONS,
-    ConnectionFix,
-    suggest_fixes,
-)
-from k8scourse.analysis.snapshot import pod_key
-from k8scourse.kube.images.listening import listening_ports
-from k8scourse.kube.machinery.fieldpath import format_path, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import format_path
 from k8scourse.kube.networking.connectivity import ConnectivityResult, check_connectivity
 from k8scourse.kube.networking.policies import verdict as reasons
 from k8scourse.kube.networking.policies.behavior import PLUGIN_DIFFERENCES, alternatives
-from k8scourse.kube.networking.policies.differences import difference
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.rules import merge_matched_attributes
 from k8scourse.kube.networking.policies.verdict import ConnectionVerdict, evaluate_connection
 
 if TYPE_CHECKING:
@@ -80,9 +67,7 @@ class ConnectionCheck(Displayable):
     __repr__ = __str__
 
 
-def connect(
-    cluster: BaseCluster, source: str, target: str, port: int, protocol: str = "TCP"
-) -> ConnectionCheck:
+def connect(cluster: BaseCluster, source: str, target: str, port: int, protocol: str = "TCP") -> ConnectionCheck:
     """Check whether network policies allow a new connection, whether or not anything listens on the port.
 
     Args:
@@ -113,8 +98,6 @@ def connect(
         tuple(_blocking_changes(found.verdicts[0])) if found.is_allowed else (),
         tuple(_notes(found, network)),
     )
-
-
 
 
 def _headline(found: ConnectivityResult) -> str:

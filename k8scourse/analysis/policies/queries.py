@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.policies.changes import PolicyChanges, compare
 from k8scourse.analysis.policies.linter import PolicyLinter, PolicyWarnings
 from k8scourse.analysis.policies.matrices import ReachMatrix, reach_matrix
-from k8scourse.kube.networking.connectivity import OUTSIDE, OUTSIDE_ADDRESS, find_endpoint
-from k8scourse.kube.networking.policies.endpoints import ADDRESS, Endpoint
+from k8scourse.kube.networking.connectivity import find_endpoint
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -38,8 +36,6 @@ def matrix(
     else:
         named = [(str(end), end) for end in network.endpoints if namespace in (None, end.namespace)]
     return reach_matrix(network, named, port, protocol)
-
-
 
 
 def lint(cluster: BaseCluster, *, namespace: str | None = None) -> PolicyWarnings:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.pod_names import pod_key
 from k8scourse.analysis.scheduling.filter_messages import detailed_reasons
-from k8scourse.analysis.snapshot import pod_key
 from k8scourse.kube.scheduler.explanation import explain
 from k8scourse.kube.scheduler.pod_info import pod_info
 from k8scourse.kube.scheduler.snapshot import snapshot_of

@@ -9,7 +9,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8scourse.analysis.manifests.lineage import owned_pods
-from k8scourse.analysis.snapshot import pod_key
+from k8scourse.analysis.pod_names import pod_key
 from k8scourse.analysis.suggestions.edits import Edit, canonical_json, smallest_first
 from k8scourse.analysis.suggestions.outcome import settle
 from k8scourse.analysis.suggestions.pod_edits import pod_edits

@@ -28,6 +28,7 @@ from k8scourse.kube.apiserver.watch import TOO_OLD, Watch
 from k8scourse.kube.etcd.store import KeyValue, RevisionCompactedError, Store
 from k8scourse.kube.kinds import tables
 from k8scourse.kube.kinds.field_labels import unknown_field
+from k8scourse.kube.kinds.tables import row_object
 from k8scourse.kube.machinery import status
 from k8scourse.kube.machinery.field_selectors import parse_field_selector
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
@@ -89,7 +90,7 @@ def render(call: RequestContext, objects: list[Object], metadata: Object | None 
         include = call.request.query.get("includeObject", "Metadata")
         # Rows include object metadata, which `kubectl get -w` uses to identify changes.
         for row, obj in zip(table["rows"], objects, strict=True):
-            row["object"] = _row_object(obj, include)
+            row["object"] = row_object(obj, include)
         return {**table, "metadata": metadata or {}}
     # Items omit kind and apiVersion, which the list implies.
     items = [{key: value for key, value in obj.items() if key not in ("kind", "apiVersion")} for obj in objects]
@@ -99,14 +100,6 @@ def render(call: RequestContext, objects: list[Object], metadata: Object | None 
         "metadata": metadata or {},
         "items": items,
     }
-
-
-def _row_object(obj: Object, include: str) -> Object | None:
-    if include == "None":
-        return None
-    if include == "Object":
-        return obj
-    return {"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": obj["metadata"]}
 
 
 def get(call: RequestContext) -> Object:

@@ -79,11 +79,6 @@ class Informers:
 
     # subscribing
 
-    @property
-    def subscribers(self) -> dict[str, list[str]]:
-        """The components subscribed to each resource (`*` for all resources)."""
-        return {resource: [component for component, _ in found] for resource, found in self._subscriptions.items()}
-
     def subscribe(self, resource: str, component: str, method: str) -> None:
         """Call `components[component].method(old, new)` for each change to *resource* (`*` for all resources)."""
         self._subscriptions.setdefault(resource, []).append((component, method))

@@ -8,7 +8,6 @@ from typing import Any
 
 from k8scourse.kube.component_helpers.annotation_consumer import ANY, TEMPLATE, Consumer
 from k8scourse.kube.component_helpers.annotation_consumers import CONSUMERS, LABELS
-from k8scourse.kube.machinery.names import is_qualified_name
 from k8scourse.simulation.journal import Subject
 
 # Matches a single typo, but not a different key with the same prefix.
@@ -40,10 +39,6 @@ def read_annotation(obj: Mapping[str, Any], kind: str, key: str, reader: str, on
     if value is not None:
         on_read(reader, (kind, metadata.get("namespace") or "", metadata.get("name") or ""), annotation_path(key))
     return value
-
-
-
-
 
 
 def find_consumers(key: str) -> tuple[Consumer, ...]:

@@ -100,15 +100,6 @@ def check_overlaps(operations: Iterable[Operation]) -> tuple[set[str], list[KeyR
     return put, deleted
 
 
-def puts(request: Operation) -> Iterator[Put]:
-    """Yield the puts in all branches of *request*."""
-    if isinstance(request, Put):
-        yield request
-    elif isinstance(request, Txn):
-        for inner in (*request.then, *request.otherwise):
-            yield from puts(inner)
-
-
 def _reads(request: Operation) -> Iterator[Range]:
     if isinstance(request, Range):
         yield request

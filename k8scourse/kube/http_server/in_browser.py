@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -33,9 +32,6 @@ class UnservedCluster:
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self.stop()
-
-    def on_request(self, listener: Callable[[], None]) -> None:
-        """Ignore the listener, because there are no requests."""
 
     def stop(self) -> None:
         """Mark the placeholder as stopped, so that later notebook cells still work."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable
 from typing import NamedTuple
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo, Response
@@ -36,8 +35,6 @@ class RequestLog:
 
     def __init__(self) -> None:
         self.entries: deque[RequestLogEntry] = deque(maxlen=MAX_ENTRIES)
-        self.listeners: list[Callable[[], None]] = []
-        """Called after each entry, in the server's thread."""
 
     def add(self, request: Request, response: Response, now: int) -> None:
         """Record a resource request. Discovery and health checks are ignored."""
@@ -58,8 +55,6 @@ class RequestLog:
             message,
         )
         self.entries.append(entry)
-        for listener in self.listeners:
-            listener()
 
 
 def _target(info: RequestInfo) -> str:

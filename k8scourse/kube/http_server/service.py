@@ -108,14 +108,6 @@ class ServedCluster:
         """The most recent resource requests from external clients, oldest first."""
         return list(self._record.entries)
 
-    def on_request(self, listener: Callable[[], None]) -> None:
-        """Register a callback that runs after each resource request.
-
-        Args:
-            listener: A function without arguments. It is called in the server's thread.
-        """
-        self._record.listeners.append(listener)
-
     def stop(self) -> None:
         """Stop the server, close all streams, and delete the kubeconfig. Further calls have no effect."""
         # Both atexit and `__exit__` may call this.

@@ -115,12 +115,6 @@ def is_api_backed(pod: Container, container: Container, path: str) -> bool:
     return not volume_at(pod, container, path).keys().isdisjoint(API_BACKED_VOLUMES)
 
 
-def listens_on(container: Container, port: int, images: Images) -> bool:
-    """Return whether a running *container* listens on *port*."""
-    ports = listening_ports(container, images)
-    return ports is None or port in ports
-
-
 def has_page(container: Container, path: str, images: Images) -> bool:
     """Return whether *container* responds to an HTTP request for *path* with 200 rather than 404."""
     image = image_of(container["image"], images)

@@ -125,11 +125,12 @@ def _row(
     # Clients can use this condition to hide completed pods.
     if (resource.group, resource.kind) == ("", "Pod") and (conditions := pod_row_conditions(obj)):
         row["conditions"] = conditions
-    row["object"] = _row_object(obj, include_object)
+    row["object"] = row_object(obj, include_object)
     return row
 
 
-def _row_object(obj: Object, include_object: str) -> Any:
+def row_object(obj: Object, include_object: str) -> Any:
+    """Return the part of an object that a table row includes."""
     if include_object == "None":
         return None
     if include_object == "Object":

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from functools import cache
 from typing import Any
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo
 from k8scourse.kube.component_helpers.keda.scaler_rules import is_partly_validated
 from k8scourse.kube.component_helpers.secret_stores import EXTERNAL_STORES
 from k8scourse.kube.kinds.apiextensions.structural_schema import EMBEDDED
-from k8scourse.kube.kinds.catalog import stored_only
-from k8scourse.kube.kinds.registry import Registry
 from k8scourse.kube.machinery.objects import Object
 
 _SYSTEM_NAMESPACE = "kube-system"
@@ -86,8 +83,6 @@ def not_found_notes(request: Request) -> list[str]:
     if (info.namespace, info.name) == ("kube-public", "cluster-info"):
         return ["the ConfigMap cluster-info, which kubeadm creates, is not simulated."]
     return [_SYSTEM_NOTE] if info.namespace == _SYSTEM_NAMESPACE and info.verb != "create" else []
-
-
 
 
 def _is_component_config(config_map: Object) -> bool:

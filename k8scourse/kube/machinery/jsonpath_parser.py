@@ -313,11 +313,6 @@ def relaxed(expression: str) -> str:
     return f"{{.{match[1] or match[2]}}}"
 
 
-def parse_error(template: str, error: JSONPathError) -> str:
-    """The line kubectl prints (after `error: `) for `-o jsonpath=TEMPLATE` that does not parse."""
-    return f"error parsing jsonpath {template}, {error}"
-
-
 def execute_error(template: str, error: JSONPathError, shown: str) -> str:
     """The text kubectl prints (after `error: `) when a template fails on an object shown as Go syntax *shown*."""
     return (

@@ -35,7 +35,6 @@ __all__ = [
     "Requirement",
     "Selector",
     "SelectorError",
-    "format_labels",
     "format_selector",
     "make_requirement",
     "parse_field_selector",
@@ -311,8 +310,3 @@ def format_selector(label_selector: Mapping[str, Any] | None) -> str:
         return str(selector_from(label_selector)) or "<none>"
     except SelectorError:
         return "<error>"
-
-
-def format_labels(labels: Labels | None) -> str:
-    """Return labels as kubectl prints them: ``a=1,b=2`` sorted by key, ``<none>`` without any."""
-    return ",".join(f"{name}={value}" for name, value in sorted((labels or _NO_LABELS).items())) or "<none>"

@@ -25,10 +25,6 @@ _SUBDOMAIN_WITH_UNDERSCORE_MESSAGE = (
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', "
     "and must start and end with an alphanumeric character"
 )
-_SUBDOMAIN_CASELESS_MESSAGE = (
-    "an RFC 1123 subdomain must consist of alphanumeric characters, '-' or '.', "
-    "and must start and end with an alphanumeric character"
-)
 _WILDCARD = f"\\*\\.{_SUBDOMAIN}"
 _WILDCARD_MESSAGE = (
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of "
@@ -45,11 +41,6 @@ _KEY_NAME_MESSAGE = (
 )
 _LABEL_VALUE = f"({_KEY_NAME})?"
 _LABEL_VALUE_MESSAGE = f"a valid label must be an empty string or {_KEY_NAME_MESSAGE.removeprefix('must ')}"
-_C_IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*"
-_C_IDENTIFIER_MESSAGE = (
-    "a valid C identifier must start with alphabetic character or '_', "
-    "followed by a string of alphanumeric characters or '_'"
-)
 _PERCENT = "[0-9]+%"
 _PERCENT_MESSAGE = "a valid percent string must be a numeric string followed by an ending '%'"
 _HTTP_HEADER = "[-A-Za-z0-9]+"
@@ -68,13 +59,10 @@ _CONFIG_KEY_MESSAGE = "a valid config key must consist of alphanumeric character
 _LABEL_MATCH = re.compile(_LABEL).fullmatch
 _SUBDOMAIN_MATCH = re.compile(_SUBDOMAIN).fullmatch
 _SUBDOMAIN_WITH_UNDERSCORE_MATCH = re.compile(_SUBDOMAIN_WITH_UNDERSCORE).fullmatch
-# ASCII, or the case folding of Unicode would let the Kelvin sign pass for a k.
-_SUBDOMAIN_CASELESS_MATCH = re.compile(_SUBDOMAIN, re.IGNORECASE | re.ASCII).fullmatch
 _WILDCARD_MATCH = re.compile(_WILDCARD).fullmatch
 _DNS_1035_MATCH = re.compile(_DNS_1035).fullmatch
 _KEY_NAME_MATCH = re.compile(_KEY_NAME).fullmatch
 _LABEL_VALUE_MATCH = re.compile(_LABEL_VALUE).fullmatch
-_C_IDENTIFIER_MATCH = re.compile(_C_IDENTIFIER).fullmatch
 _PERCENT_MATCH = re.compile(_PERCENT).fullmatch
 _HTTP_HEADER_MATCH = re.compile(_HTTP_HEADER).fullmatch
 _ENV_NAME_MATCH = re.compile(_ENV_NAME).fullmatch

@@ -65,13 +65,6 @@ class ApiError(K8sCourseError):
         """The individual errors, each a dict with reason, message and field."""
         return (self.status.get("details") or {}).get("causes") or []
 
-    @property
-    def retry_after(self) -> int | None:
-        """The number of seconds to wait before retrying, or None if the server suggests no delay."""
-        seconds = (self.status.get("details") or {}).get("retryAfterSeconds", 0)
-        # ServerTimeout always suggests a delay, even of zero seconds (SuggestsClientDelay).
-        return seconds if seconds > 0 or self.reason == "ServerTimeout" else None
-
     def _render_traceback_(self) -> list[str]:
         """Return the lines that IPython shows instead of a traceback."""
         return kubectl_message(self.status).split("\n")
@@ -176,11 +169,6 @@ def expired(text: str) -> ApiError:
     return failure(410, "Expired", text)
 
 
-def gone(text: str) -> ApiError:
-    """410: the requested resource is no longer available."""
-    return failure(410, "Gone", text)
-
-
 def request_entity_too_large(text: str) -> ApiError:
     """413: the request body exceeds the size limit."""
     return failure(413, "RequestEntityTooLarge", f"Request entity too large: {text}")
@@ -220,11 +208,6 @@ def unsimulated_feature(body: Any) -> str:
 def service_unavailable(text: str) -> ApiError:
     """503: the backing service is unavailable."""
     return failure(503, "ServiceUnavailable", text)
-
-
-def timeout(text: str, retry_after: int = 0) -> ApiError:
-    """504: the request took longer than allowed."""
-    return failure(504, "Timeout", f"Timeout: {text}", {"retryAfterSeconds": retry_after})
 
 
 def unknown_path(verb: str, resource: str = "", name: str = "") -> ApiError:

@@ -11,7 +11,6 @@ Results support `to_dict()` and `print()`, and notebooks display them as tables.
 
 from k8scourse.analysis.access.queries import (
     can_i,
-    changes,
     matrix,
     who_can,
     who_could_become_admin,
@@ -24,7 +23,6 @@ from k8scourse.views.access import rendering as rendering  # registers the HTML 
 __all__ = [
     "Subject",
     "can_i",
-    "changes",
     "matrix",
     "parse_subject",
     "who_can",

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8scourse.analysis.access.differences import AccessChanges
 from k8scourse.analysis.access.escalation_search import Escalation, Escalations, EscalationStep
 from k8scourse.analysis.access.matrices import Matrix
 from k8scourse.analysis.access.permissions import Permission
@@ -24,16 +23,6 @@ from k8scourse.views.drawing.markup import (
     table,
     view,
 )
-
-
-@render_html.register
-def _render_changes(result: AccessChanges) -> str:
-    if not result.changes:
-        return view("changes", "Permission changes", element("p", str(result)), style="access")
-    words = {"+": "may now", "-": "may no longer"}
-    rows = [[who, words[sign], what, where] for sign, who, what, where in result.summary()]
-    drawn = table(["Subject", "", "Action", "Scope"], rows, caption="Permission changes")
-    return view("changes", "Permission changes", drawn, style="access")
 
 
 @render_html.register

@@ -9,23 +9,19 @@ from functools import lru_cache
 from k8scourse.analysis.autoscaling.forecast import (
     DEFAULT_WORKER,
     DayForecast,
-    FixedReplicas,
     LoadSample,
     Phase,
     Strategy,
     Worker,
     forecast,
 )
-from k8scourse.analysis.autoscaling.strategies import strategy_from_manifest
-from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY, Arrivals, read_arrivals
+from k8scourse.kube.autoscaling.load.arrivals import Arrivals
 from k8scourse.kube.autoscaling.load.statistics import DEFAULT_PRICES
-from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.views.autoscaling.forecast_chart import forecast_chart
 from k8scourse.views.drawing.markup import Html, element, muted_paragraph, table, view
 
 PHASES = (Phase(0, 0), Phase(4, 9), Phase(9, 18))
 """Sample timing offsets of the two control loops. Users cannot control these, so differences between them are noise."""
-_HEADERS = ("", "pod-hours", "cost", "idle", "mean wait", "longest queue", "backlog at midnight", "changes")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,36 +38,20 @@ class ForecastComparison:
         for name, days in self.days.items():
             hours = [day.pod_hours for day in days]
             mean = sum(hours) / len(hours)
-            idle = 100 * sum(day.idle for day in days) / max(1.0, sum(day.pod_seconds for day in days))
             yield (
                 name,
                 f"{mean:.0f}" if max(hours) - min(hours) < 1 else f"{mean:.0f} ({min(hours):.0f} to {max(hours):.0f})",
                 f"{mean * self.worker.cpu * DEFAULT_PRICES.cpu:.2f}",
-                f"{idle:.0f} %",
-                f"{sum(day.mean_wait for day in days) / len(days):,.1f} s",
+                f"{sum(day.mean_wait for day in days) / len(days):,.1f}",
                 f"{max(day.peak for day in days):,.0f}",
-                f"{max(day.backlog for day in days):,.0f}",
-                f"{max(day.changes for day in days)}",
             )
-
-    def __str__(self) -> str:
-        rows = [_HEADERS, *self.rows()]
-        widths = [max(len(row[column]) for row in rows) for column in range(len(_HEADERS))]
-        lines = ("   ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)) for row in rows)
-        return "\n".join(line.rstrip() for line in lines)
-
-    __repr__ = __str__
-
-    def _repr_html_(self) -> str:
-        return self.to_html()
 
     def to_html(self, plotted: Strategy | None = None) -> Html:
         """Render the daily totals, followed by a chart of the *plotted* strategy."""
         chart = None if plotted is None else forecast_chart(self.arrivals, plotted, self.worker)
-        rows = [(row[0], row[1], row[2], row[4].removesuffix(" s"), row[5]) for row in self.rows()]
         totals = table(
             ("Whole day", "Pod-hours", "Cost ($)", "Mean wait (s)", "Peak queue"),
-            rows,
+            self.rows(),
             caption=f"Totals for the day's {self.arrivals.daily_total:,.0f} requests",
         )
         note = muted_paragraph(
@@ -90,35 +70,6 @@ def describe_curve(moments: Sequence[LoadSample]) -> str:
     if highest.pods == fewest:
         return f"{fewest} all day"
     return f"from {fewest} to {highest.pods}, peaking at {highest.second // 3600:02}:{highest.second // 60 % 60:02}"
-
-
-def compare_scaling(
-    scalers: Mapping[str, int | str], requests: str | Arrivals = RETAIL_DAY, worker: Worker = DEFAULT_WORKER
-) -> ForecastComparison:
-    """Forecast the same day of load under several scaling strategies, without running a cluster.
-
-    Args:
-        scalers: Maps a label to a fixed replica count or to the text of an autoscaling manifest.
-        requests: The load profile, such as "07:00 2/s, 12:00 40/s, 22:00 0".
-        worker: The performance model of one pod.
-
-    Returns:
-        The forecasts, displayed as a table in notebooks.
-
-    Raises:
-        ManifestError: If a manifest cannot be parsed.
-        UnsupportedScalingError: If a manifest defines no supported scaling strategy.
-        ArrivalsError: If the load profile is invalid.
-
-    >>> compare_scaling({"fixed": 40}).days["fixed"][0].pod_hours
-    960.0
-    """
-    arrivals = read_arrivals(requests) if isinstance(requests, str) else requests
-    strategies = {
-        name: FixedReplicas(one) if isinstance(one, int) else strategy_from_manifest(read_documents(one)[0].value)
-        for name, one in scalers.items()
-    }
-    return forecast_strategies(strategies, arrivals, worker)
 
 
 def forecast_strategies(

@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from copy import copy
 from typing import Any
 
-from k8scourse.kube.etcd.raft.core import Raft
-from k8scourse.kube.etcd.raft.group import Disk, Group
-from k8scourse.kube.etcd.raft.invariants import ETCD_OPTIONS, CheckedGroup, InvariantViolationError
-from k8scourse.kube.etcd.raft.mutants import MUTANTS
+from k8scourse.kube.etcd.raft.group import Disk
+from k8scourse.kube.etcd.raft.invariants import ETCD_OPTIONS, CheckedGroup
 from k8scourse.kube.etcd.raft.reasons import explain_uncommitted, reason
 from k8scourse.kube.etcd.raft.steps import STEPS, run_step
 from k8scourse.views.consensus import drawing
 
 
 class RaftLab:
-    """A Raft group that you control step by step. `do` runs steps, `back` undoes them, and `script` lists them.
+    """A Raft group that you control step by step. `do` runs steps, and `script` lists them.
 
     >>> lab = RaftLab(3)
     >>> lab.do("campaign 1", "settle").leader
@@ -30,7 +27,6 @@ class RaftLab:
         logs: Mapping[int, Iterable[int]] | None = None,
         pre_vote: bool = True,
         check_quorum: bool = True,
-        rule_off: str = "",
         group: CheckedGroup | None = None,
     ) -> None:
         """Create a Raft group.
@@ -40,27 +36,17 @@ class RaftLab:
             logs: The terms of each node's initial log entries, such as {1: [1, 1, 2]}.
             pre_vote: Whether to enable PreVote.
             check_quorum: Whether a leader steps down when it loses contact with a quorum.
-            rule_off: The name of a Raft safety rule to disable.
             group: An existing group to use instead of creating one.
-
-        Raises:
-            ValueError: If `rule_off` is unknown. The message lists the valid names.
         """
-        if rule_off and rule_off not in MUTANTS:
-            raise ValueError(f"unknown rule {rule_off!r}; choose from: {', '.join(MUTANTS)}")
         members = range(1, nodes + 1) if isinstance(nodes, int) else tuple(nodes)
         given = {node: tuple(terms) for node, terms in (logs or {}).items()}
         term = max((max(terms, default=0) for terms in given.values()), default=0)
         disks = {node: Disk(term, 0, terms) for node, terms in given.items()}
         options = {**ETCD_OPTIONS, "pre_vote": pre_vote, "check_quorum": check_quorum}
-        machine = MUTANTS.get(rule_off, Raft)
-        self.group = group or CheckedGroup(members, disks=disks, options=options, machine=machine)
+        self.group = group or CheckedGroup(members, disks=disks, options=options)
         self.script: list[str] = []
         self.reasons: list[str] = []
         """Explanations of what happened during the last call to `do`."""
-        self.broken = ""
-        """The violated invariant, if any. A violation is possible only if a rule is disabled."""
-        self._history: list[Group] = []
 
     def do(self, *lines: str) -> RaftLab:
         """Run steps in order.
@@ -83,46 +69,16 @@ class RaftLab:
         return self
 
     def _run_step(self, line: str) -> None:
-        if self.broken:
-            return
-        before = self.group.fork()
         self.group.set_logger(lambda _, template, *values: self._add_reason(reason(template, values)))
         try:
             run_step(self.group, line)
-        except InvariantViolationError as broken:
-            self.broken = str(broken)
-            self._add_reason(f"Invariant violated: {broken}")
         finally:
             self.group.set_logger(None)
-        self._history.append(before)
         self.script.append(line)
 
     def _add_reason(self, text: str) -> None:
         if text and text not in self.reasons:
             self.reasons.append(text)
-
-    def back(self, steps: int = 1) -> RaftLab:
-        """Undo the most recent steps.
-
-        Args:
-            steps: The number of steps to undo.
-
-        Returns:
-            This lab.
-        """
-        for _ in range(min(steps, len(self._history))):
-            before = self._history.pop()
-            if isinstance(before, CheckedGroup):
-                self.group = before.fork()  # Forks of this lab share the history.
-            self.script.pop()
-        self.reasons, self.broken = [], ""
-        return self
-
-    def fork(self) -> RaftLab:
-        """Return an independent copy, including the steps that `back` can undo."""
-        clone = copy(self)
-        clone.group, clone.script, clone._history = self.group.fork(), [*self.script], [*self._history]
-        return clone
 
     @property
     def leader(self) -> int:

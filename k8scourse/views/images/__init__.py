@@ -1,4 +1,4 @@
-"""Inspection of container images: layers, files, startup commands and attack surface.
+"""Inspection of container images: startup commands and attack surface.
 
 Every result supports `to_dict()` and `print()`, and is displayed as a table in a notebook.
 
@@ -7,9 +7,7 @@ Every result supports `to_dict()` and `print()`, and is displayed as a table in 
 ('alpine:3.22', 'root')
 """
 
-from k8scourse.views.images.layers import layers
-from k8scourse.views.images.origin import file_origin
 from k8scourse.views.images.processes import processes
 from k8scourse.views.images.surface import surface
 
-__all__ = ["file_origin", "layers", "processes", "surface"]
+__all__ = ["processes", "surface"]

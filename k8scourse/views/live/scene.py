@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
 
+from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.words import statement
-from k8scourse.analysis.snapshot import workload_name
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.queues import reads_queue

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from ipaddress import IPv4Address, IPv4Network
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.analysis.pod_names import pod_key, workload_name
 from k8scourse.analysis.policies.evidence import PolicyExplainer
-from k8scourse.analysis.snapshot import pod_key, workload_name
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers

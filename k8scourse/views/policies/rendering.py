@@ -5,13 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from k8scourse.analysis.display import render_html
-from k8scourse.analysis.policies.changes import PolicyChanges
 from k8scourse.analysis.policies.connections import ConnectionCheck
-from k8scourse.analysis.policies.edit_descriptions import EditDescription
 from k8scourse.analysis.policies.evidence import DirectionEvidence, EvidenceLine
 from k8scourse.analysis.policies.linter import PolicyWarnings
 from k8scourse.analysis.policies.matrices import MAX_ENDPOINTS, PLUGIN_LEGEND, SELF, ReachMatrix
-from k8scourse.analysis.policies.packet_trace import PacketTrace
 from k8scourse.views.drawing.markup import (
     Child,
     Glyph,
@@ -25,11 +22,6 @@ from k8scourse.views.drawing.markup import (
     status,
     view,
 )
-from k8scourse.views.networking.request_path import path_step, path_view
-
-
-
-
 
 _SIGNS = {True: Glyph("check", "good"), False: Glyph("cross", "bad")}
 
@@ -54,8 +46,6 @@ def _side_html(side: DirectionEvidence) -> Html:
 def _line_html(line: EvidenceLine) -> Html:
     place = [" ", element("code", str(line.place), class_="k8s-soft")] if line.place else None
     return element("li", line.text, place, style=f"margin-left:{line.depth * 1.2 + 1.2:.1f}em")
-
-
 
 
 @render_html.register
@@ -87,5 +77,3 @@ def _html_cell(result: ReachMatrix, source: str, target: str) -> Html:
 def _render_warnings(result: PolicyWarnings) -> str:
     items = [element("li", join_html(element("br"), str(one).split("\n"))) for one in result]
     return view("reach", "Policy warnings", element("ul", items) if items else element("p", str(result)))
-
-

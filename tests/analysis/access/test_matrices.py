@@ -3,9 +3,10 @@
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.access.differences import AccessChanges
+from k8scourse.analysis.access.differences import AccessChanges, compare
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
+from k8scourse.analysis.access.special_verbs import all_axes
 from k8scourse.views import access
 from tests.analysis.access.policies import binding, role
 
@@ -65,7 +66,7 @@ def test_rows_that_were_asked_for_are_shown_without_permissions_too(cluster: Clu
 def changes_after(cluster: Cluster, manifest: str) -> AccessChanges:
     fork = cluster.fork()
     fork.apply(manifest)
-    return access.changes(cluster, fork)
+    return compare(cluster.view.policy, fork.view.policy, all_axes(fork.view.registry))
 
 
 def test_an_edit_shows_as_the_cells_that_change(cluster: Cluster) -> None:

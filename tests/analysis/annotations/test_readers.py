@@ -89,5 +89,7 @@ def test_a_container_that_gets_the_annotation_as_a_variable_is_a_reader(cluster:
 def test_explain_notes_a_value_that_the_reader_does_not_accept(cluster: Cluster, value: str, has_note: bool) -> None:
     key = "storageclass.kubernetes.io/is-default-class"
     metadata = {"name": "fast", "annotations": {key: value}}
-    cluster.create({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": metadata, "provisioner": "a"})
+    cluster.create(
+        {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": metadata, "provisioner": "a"}
+    )
     assert any(key in note for note in cluster.explain("storageclass/fast").notes) == has_note

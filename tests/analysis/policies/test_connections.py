@@ -19,8 +19,6 @@ def test_a_rejection_names_side_policy_rule_part_and_line() -> None:
     assert "from[0] selects pods with app=web; shop/db has app=db" in str(found)
 
 
-
-
 def test_the_port_of_a_service_in_a_rule_is_distinguished_from_the_pods() -> None:
     rule = "api: {podSelector: {matchLabels: {app: api}}, ingress: [{ports: [{port: 80}]}]}"
     found = shop(rule).connect("shop/web", "svc/shop/api", 80)

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from k8scourse.analysis.policies.changes import PolicyChanges
-from k8scourse.api import Cluster
 from k8scourse.views import policies
 from tests.analysis.policies.shops import PODS, policy, shop
 
@@ -34,10 +32,6 @@ def test_cells_in_which_plugins_differ_are_marked() -> None:
     assert found.cell("shop/web", "test/web") == "yes?"
     assert found.cell("test/web", "shop/web") == "yes"
     assert policies.matrix(shop(block, network_policy=False)).differing == frozenset()
-
-
-
-
 
 
 REMARKS = {
@@ -120,8 +114,6 @@ def test_a_policy_is_described_in_sentences() -> None:
         "Egress is not restricted by this policy.",
     ]
     assert [sentence for sentence in sentences if sentence not in explanation] == []
-
-
 
 
 def test_every_answer_shows_as_a_page_in_which_no_tag_is_text() -> None:

@@ -6,7 +6,6 @@ import pytest
 import yaml
 
 from k8scourse import Cluster
-from k8scourse.analysis.policies.connections import connect
 
 Spec = dict[str, Any]
 NO_NODE = {"nodeSelector": {"disk": "fast"}}
@@ -100,12 +99,6 @@ def test_a_claim_must_stay_usable_for_its_pod() -> None:
     devices = {"volumeDevices": [{"name": "v", "devicePath": "/dev/data"}]}
     cluster.apply(pod("db", devices, volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}]))
     assert edits(cluster, "pvc/data") == []
-
-
-
-
-
-
 
 
 def test_a_bare_interpreter_does_not_count_as_started() -> None:

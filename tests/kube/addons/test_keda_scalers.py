@@ -11,10 +11,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8scourse.kube.component_helpers.keda.scaler_types import scaler_types
 from k8scourse.kube.addons.keda.scalers import Scaler, ScalerContext, ScalerError, build, is_in_cron_window, read
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.client.measurements import Measurements, MetricReading, trigger_key
+from k8scourse.kube.component_helpers.keda.scaler_types import scaler_types
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.timestamps import parse_time
 

@@ -48,10 +48,6 @@ def test_a_prefix_covers_unlisted_keys_but_not_typos_of_listed_ones() -> None:
     assert suggest_key(f"{prefix}auth-typ") == f"{prefix}auth-type"
 
 
-
-
-
-
 def test_a_misspelt_key_has_a_nearest_one_and_a_known_or_strange_one_has_none() -> None:
     assert suggest_key("controller.kubernetes.io/pod-deletion-costs") == "controller.kubernetes.io/pod-deletion-cost"
     assert suggest_key("controller.kubernetes.io/pod-deletion-cost") == ""

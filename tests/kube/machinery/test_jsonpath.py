@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from k8scourse.kube.machinery import jsonpath, jsonpath_parser
+from k8scourse.kube.machinery import jsonpath
 
 OBJECT: dict[str, Any] = {
     "kind": "Foo",
@@ -99,7 +99,6 @@ def test_templates_that_do_not_parse_give_client_gos_text(template: str, message
     with pytest.raises(jsonpath.JSONPathError) as caught:
         jsonpath.compile(template)
     assert str(caught.value) == message
-    assert jsonpath_parser.parse_error(template, caught.value) == f"error parsing jsonpath {template}, {message}"
 
 
 @pytest.mark.parametrize("expression", ["metadata.name", ".metadata.name", "{metadata.name}", "{.metadata.name}"])

@@ -169,12 +169,10 @@ def test_a_selector_reports_the_only_value_of_a_label() -> None:
     assert [selector.exact_value(label) for label in "abcde"] == ["1", "2", None, None, None]
 
 
-def test_selectors_and_labels_print_as_in_kubectl() -> None:
+def test_selectors_print_as_in_kubectl() -> None:
     assert labels.format_selector(None) == "<none>"
     assert labels.format_selector({"matchLabels": {"a": "b"}}) == "a=b"
     assert labels.format_selector({"matchLabels": {"a b": "b"}}) == "<error>"
-    assert labels.format_labels({"b": "2", "a": "1"}) == "a=1,b=2"
-    assert labels.format_labels(None) == "<none>"
 
 
 def test_reprs_show_the_text() -> None:

@@ -51,7 +51,6 @@ def test_empty_details_are_left_out() -> None:
             'patch is not supported on resources of kind "pods"',
         ),
         (status.expired("old"), 410, "Expired", "old"),
-        (status.gone("old"), 410, "Gone", "old"),
         (
             status.request_entity_too_large("limit is 3145728"),
             413,
@@ -94,9 +93,9 @@ def test_an_invalid_object_lists_its_faults_as_causes() -> None:
 def test_an_eviction_can_be_tried_again_later() -> None:
     cause = {"reason": "DisruptionBudget", "message": "needs 1"}
     error = status.too_many_requests("no", retry_after=10, causes=[cause])
-    assert error.retry_after == 10
+    assert error.status["details"]["retryAfterSeconds"] == 10
     assert error.causes == [cause]
-    assert status.too_many_requests("no").retry_after is None
+    assert "retryAfterSeconds" not in status.too_many_requests("no").status.get("details", {})
 
 
 def test_kubectl_names_the_reason() -> None:

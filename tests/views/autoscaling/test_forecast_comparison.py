@@ -6,8 +6,9 @@ import pytest
 
 from k8scourse.analysis.autoscaling.forecast import CPUScaling, FixedReplicas, QueueScaling
 from k8scourse.analysis.autoscaling.strategies import UnsupportedScalingError, strategy_from_manifest
+from k8scourse.kube.autoscaling.load.arrivals import RETAIL_DAY
 from k8scourse.kube.machinery.yaml import read_documents
-from k8scourse.views import compare_scaling
+from k8scourse.views.autoscaling.forecast_comparison import forecast_strategies
 
 SCALED = """
 apiVersion: keda.sh/v1alpha1
@@ -57,10 +58,10 @@ def test_a_manifest_without_a_forecast_says_why(text: str, said: str) -> None:
 
 
 def test_the_retail_day_as_a_table() -> None:
-    days = compare_scaling({"always 40": 40, "by the queue": SCALED})
-    lines = str(days).splitlines()
-    assert lines[1].split() == ["always", "40", "960", "19.20", "95", "%", "0.0", "s", "0", "0", "0"]
-    assert lines[2].startswith("by the queue   57")
-    drawn = days._repr_html_()
+    days = forecast_strategies({"always 40": FixedReplicas(40), "by the queue": QueueScaling(10, 0, 60)}, RETAIL_DAY)
+    fixed, scaled = days.rows()
+    assert fixed == ("always 40", "960", "19.20", "0.0", "0")
+    assert scaled[1].startswith("57")
+    drawn = days.to_html()
     assert "176,400 requests" in drawn and "00:00 0/s, 07:00 2/s, 12:00 40/s, 12:30 2/s, 22:00 0/s" in drawn
     assert "always 40: 40 all day. by the queue: from 0 to 60, peaking at 12:0" in drawn

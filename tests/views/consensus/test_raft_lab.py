@@ -36,30 +36,9 @@ def test_an_entry_of_an_older_term_is_not_committed_by_counting() -> None:
     assert lab.group.members[1].values[:2] == ["1.1", "2.2"]
 
 
-def test_back_leads_into_another_future() -> None:
-    lab = RaftLab(3, **PLAIN).do("campaign 1", "settle")
-    assert lab.back(2).do("campaign 2", "settle").leader == 2
-    assert lab.script == ["campaign 2", "settle"]
-
-
 def test_a_run_can_be_played_again() -> None:
     lab = RaftLab(3).do("campaign 1", "settle", "propose 2 a", "settle", "crash 1", "run 40")
     assert repr(RaftLab(3).do(*lab.script)) == repr(lab)
-
-
-def test_only_a_missing_rule_breaks_what_must_hold() -> None:
-    script = ("campaign 1", "campaign 2", "drop 1 2", "drop 2 1", "settle")
-    assert not RaftLab(3, **PLAIN).do(*script).broken
-    assert "at most one leader a term" in RaftLab(3, rule_off="votes for every candidate", **PLAIN).do(*script).broken
-    with pytest.raises(
-        ValueError,
-        match=(
-            "choose from: forgets votes, votes for every candidate, trusts any log, commits old terms, "
-            "begins without an "
-            "entry"
-        ),
-    ):
-        RaftLab(3, rule_off="gravity")
 
 
 @pytest.mark.parametrize(

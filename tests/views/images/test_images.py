@@ -5,9 +5,11 @@ from __future__ import annotations
 import pytest
 
 from k8scourse.api import Cluster
+from k8scourse.kube.images.builder.blame import origins
 from k8scourse.kube.images.builder.builder import Build
 from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.views import images
+from k8scourse.views.images.layers import hidden_bytes
 
 DOCKERFILE = """FROM node:24-slim AS deps
 WORKDIR /app
@@ -33,29 +35,20 @@ def build() -> Build:
 
 
 def test_a_file_is_followed_through_stages_back_to_the_folder(build: Build):
-    rows = images.file_origin(build, "/app/node_modules/express/package.json").to_dict()["rows"]
-    assert [(row["line"], row["stage"]) for row in rows] == [("6", "stage-1"), ("4", "deps")]
-    assert images.file_origin(build, "/app/a.js").rows[-1] == ("", "", "the build context", "`a.js`")
-    assert "from" not in str(images.file_origin(build, "/nodejs/bin/node")).lower().split("from gcr.io")[0]
-
-
-def test_the_line_that_lets_a_file_in_is_named(build: Build):
-    assert "It is owned by 0:0 and has mode 0644. Line 2 of `.dockerignore`, `!docs/README.md`, includes it." in str(
-        images.file_origin(build, "/app/docs/README.md")
-    )
+    steps = [origin.step for origin in origins(build, "/app/node_modules/express/package.json")]
+    assert [(step.line, step.stage) for step in steps if step] == [(6, "stage-1"), (4, "deps")]
+    assert origins(build, "/app/a.js")[-1].source == "/a.js"
+    assert [origin.step for origin in origins(build, "/nodejs/bin/node")] == [None]
 
 
 def test_a_file_that_is_not_there_has_no_origin(build: Build):
     with pytest.raises(LookupError, match="the image has no /nothing"):
-        images.file_origin(build, "/nothing")
+        origins(build, "/nothing")
 
 
-def test_layers_are_as_large_as_their_files_and_tell_what_is_hidden():
+def test_a_file_that_a_later_layer_deletes_still_takes_space():
     text = "FROM debian:bookworm-slim\nCOPY big /big\nRUN rm /big\n"
-    answer = images.layers(Cluster(nodes=0).build(text, {"big": {"size": 2000}}))
-    assert [row[-1] for row in answer.rows] == ["78.8MB", "2kB", "0B"]
-    assert answer.sentence.startswith("2kB is used by files that later layers delete or replace.")
-    assert answer.shares[0] == 1
+    assert hidden_bytes(Cluster(nodes=0).build(text, {"big": {"size": 2000}})) == 2000
 
 
 def test_the_four_cases_of_command_and_args(build: Build):
@@ -79,6 +72,6 @@ def test_the_surface_is_made_of_facts():
         images.surface("example.com/mine")
 
 
-def test_user_input_is_escaped():
-    html = images.layers(Cluster(nodes=0).build('FROM scratch\nRUN ["<script>"]\nCOPY a /a', {"a": ""}))._repr_html_()
+def test_user_input_is_escaped(build: Build):
+    html = images.processes(build, ["<script>"], [])._repr_html_()
     assert "<script>" not in html

@@ -14,11 +14,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.kube.client.informers import Informers
+from k8scourse.kube.client.measurements import Measurements, trigger_key
 from k8scourse.kube.component_helpers.keda.scaler_rules import cross_field_errors, post_parse_error
 from k8scourse.kube.component_helpers.keda.scaler_types import RESOURCES, Parameter, metric_name, scaler_types
 from k8scourse.kube.component_helpers.keda.trigger_parameters import TriggerParameters, Values
-from k8scourse.kube.client.informers import Informers
-from k8scourse.kube.client.measurements import Measurements, trigger_key
 from k8scourse.kube.component_helpers.project_images import KEDA_OPERATOR, container_with_image, running_pods
 from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.machinery.cron import parse_schedule

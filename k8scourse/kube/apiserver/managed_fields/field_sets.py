@@ -130,10 +130,6 @@ class FieldSet:
         below = self.children.get(path[0]) if path else None
         return below is not None and path[1:] in below
 
-    def subtree(self, element: Element) -> FieldSet:
-        """Return the subtree under *element*."""
-        return self.children.get(element, EMPTY)
-
     def __or__(self, other: FieldSet) -> FieldSet:
         # Identity first: most sets share whole branches, and equal ones are usually the same object.
         if not other or self is other:

@@ -106,7 +106,7 @@ class Group:
 
     Args:
         options: The Raft options for every member, without the ID.
-        machine: The state machine class. Pass a `Raft` subclass to see the effect of disabling a rule.
+        machine: The state machine class. Tests pass a `Raft` subclass that disables a rule.
         fsync: Whether members wait for writes to reach the disk. False corresponds to etcd's --unsafe-no-fsync.
     """
 

@@ -170,8 +170,3 @@ class Progress:
         if self.inflights.window:
             words.append(f"inflight={len(self.inflights.window)}{'[full]' if self.inflights.full else ''}")
         return " ".join(words)
-
-
-def describe_progress(progress: dict[int, Progress]) -> str:
-    """Format one line per follower, sorted by ID."""
-    return "".join(f"{node}: {progress[node]}\n" for node in sorted(progress))

@@ -47,21 +47,3 @@ def joint_vote_result(incoming: Collection[int], outgoing: Collection[int], vote
 def id_list(voters: Iterable[int]) -> str:
     """Format voter IDs as etcd does: `(1 2 3)`."""
     return f"({' '.join(map(str, sorted(voters)))})"
-
-
-def describe(voters: Collection[int], acknowledged: Mapping[int, int]) -> str:
-    """Return a text bar chart of each voter's acknowledged index (quorum: MajorityConfig.Describe)."""
-    if not voters:
-        return "<empty majority quorum>"
-    size = len(voters)
-    in_order = sorted(voters, key=lambda voter: (acknowledged.get(voter, 0), voter))
-    bars = dict.fromkeys(in_order, 0)
-    for place in range(1, size):
-        before, voter = in_order[place - 1], in_order[place]
-        equal = acknowledged.get(before, 0) == acknowledged.get(voter, 0)
-        bars[voter] = bars[before] if equal else place
-    lines = [" " * size + "    idx"]
-    for voter in sorted(voters):
-        mark = ("x" * bars[voter] + ">").ljust(size + 1) if voter in acknowledged else "?".ljust(size + 1)
-        lines.append(f"{mark} {acknowledged.get(voter, 0):5d}    (id={voter:x})")
-    return "\n".join(lines) + "\n"

@@ -54,33 +54,6 @@ RESPONSES = frozenset(
     }
 )
 
-MESSAGE_TYPES = (
-    "MsgHup",
-    "MsgBeat",
-    "MsgProp",
-    "MsgApp",
-    "MsgAppResp",
-    "MsgVote",
-    "MsgVoteResp",
-    "MsgSnap",
-    "MsgHeartbeat",
-    "MsgHeartbeatResp",
-    "MsgUnreachable",
-    "MsgSnapStatus",
-    "MsgCheckQuorum",
-    "MsgTransferLeader",
-    "MsgTimeoutNow",
-    "MsgReadIndex",
-    "MsgReadIndexResp",
-    "MsgPreVote",
-    "MsgPreVoteResp",
-    "MsgStorageAppend",
-    "MsgStorageAppendResp",
-    "MsgStorageApply",
-    "MsgStorageApplyResp",
-    "MsgForgetLeader",
-)
-
 
 class Entry(NamedTuple):
     """A log entry. Its term and index are 0 until a leader appends it.

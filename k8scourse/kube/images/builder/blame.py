@@ -9,7 +9,6 @@ from typing import NamedTuple
 from k8scourse.kube.images.builder.builder import Build
 from k8scourse.kube.images.builder.copying import expand_source
 from k8scourse.kube.images.builder.errors import BuildError
-from k8scourse.kube.images.builder.ignorefile import IgnoreLine
 from k8scourse.kube.images.builder.layers import Layer
 from k8scourse.kube.images.builder.steps import BuildStep, CopyFiles
 from k8scourse.kube.shell.paths import absolute, clean, parts_of
@@ -25,8 +24,6 @@ class FileOrigin(NamedTuple):
     """The build step, or None if the file comes from the base image."""
     source: str = ""
     """Its path in the build context, if it was there."""
-    ignore: IgnoreLine | None = None
-    """The .dockerignore line that re-included the file."""
 
 
 def origins(build: Build, path: str) -> list[FileOrigin]:
@@ -46,8 +43,7 @@ def _trace(build: Build, layers: Sequence[Layer], path: str) -> list[FileOrigin]
             return [FileOrigin(path, step)]
         if step.origin is None:
             source = _source(step, build.request.context.sent, layer.root, path)
-            line = build.request.context.ignored_by(source) if source else None
-            return [FileOrigin(path, step, source, line)]
+            return [FileOrigin(path, step, source)]
         before = build.stage_layers.get(id(step.origin), [])
         files = before[-1].root if before else step.origin.base.root
         source = _source(step, files, layer.root, path)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 
 from k8scourse.kube.images.builder.errors import BuildError
-from k8scourse.kube.images.builder.ignorefile import NAME, IgnoreLine, read_ignorefile
+from k8scourse.kube.images.builder.ignorefile import NAME, read_ignorefile
 from k8scourse.kube.images.builder.matching import ParentMatches, Pattern, any_of, matches, read_patterns
 from k8scourse.kube.shell.paths import absolute, parts_of
 from k8scourse.kube.shell.tree import Directory, File, Node, get, node_of, put, tree_of
@@ -20,22 +20,22 @@ class BuildContext:
 
     def __init__(self, files: Mapping[str, object] | Directory | None = None, like: BuildContext | None = None) -> None:
         self.all_files = files if isinstance(files, Directory) else tree_of(files or {})
-        self.ignore_name, self.ignore = self._read_ignore()
+        self.ignore = self._read_ignore()
         self.error: BuildError | None = None
         """The error in .dockerignore, if any, which fails every build."""
         try:
-            self.patterns = read_patterns(line.pattern for line in self.ignore)
+            self.patterns = read_patterns(self.ignore)
         except BuildError as error:
             self.patterns, self.error = (), error
         self._sent: Directory | None = None
         self._seen: _FilterCache = like._seen.copy() if like and like.ignore == self.ignore else {}
 
-    def _read_ignore(self) -> tuple[str, tuple[IgnoreLine, ...]]:
+    def _read_ignore(self) -> tuple[str, ...]:
         for name in (_DOCKERFILE_IGNORE_NAME, NAME):
             file = self.all_files.entries.get(name)
             if isinstance(file, File):
-                return name, read_ignorefile(file.content or "")
-        return "", ()
+                return read_ignorefile(file.content or "")
+        return ()
 
     @property
     def sent(self) -> Directory:
@@ -55,15 +55,6 @@ class BuildContext:
         for path, value in files.items():
             root = put(root, parts_of(absolute(path)), node_of(value))
         return BuildContext(root, like=self)
-
-    def ignored_by(self, path: str) -> IgnoreLine | None:
-        """Return the .dockerignore line that finally excludes or re-includes *path*, or None."""
-        name = absolute(path)[1:]
-        found, excluded = None, False
-        for pattern, line in zip(self.patterns, self.ignore, strict=True):
-            if pattern.includes == excluded and _pattern_matches(pattern, name):
-                found, excluded = line, not pattern.includes
-        return found
 
     def exists(self, path: str) -> bool:
         """Return whether *path* exists in the context, even if it is ignored."""

@@ -5,25 +5,15 @@ Source: moby/patternmatcher ignorefile/ignorefile.go; moby/buildkit frontend/doc
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from k8scourse.kube.shell.paths import clean
 
 NAME = ".dockerignore"
 
 
-class IgnoreLine(NamedTuple):
-    """A pattern and its line number."""
-
-    line: int
-    pattern: str
-    """The normalized pattern, relative to the context."""
-
-
-def read_ignorefile(text: str) -> tuple[IgnoreLine, ...]:
-    """Parse a .dockerignore file, skipping comments and blank lines."""
-    found: list[IgnoreLine] = []
-    for number, line in enumerate(text.removeprefix("\ufeff").splitlines(), 1):
+def read_ignorefile(text: str) -> tuple[str, ...]:
+    """Return the normalized patterns of a .dockerignore file, relative to the context."""
+    found: list[str] = []
+    for line in text.removeprefix("\ufeff").splitlines():
         pattern = line.strip()
         if line.startswith("#") or not pattern:
             continue
@@ -32,5 +22,5 @@ def read_ignorefile(text: str) -> tuple[IgnoreLine, ...]:
         if pattern:
             pattern = clean(pattern)
             pattern = pattern[1:] if len(pattern) > 1 and pattern.startswith("/") else pattern
-        found.append(IgnoreLine(number, ("!" if includes else "") + pattern))
+        found.append(("!" if includes else "") + pattern)
     return tuple(found)

@@ -23,9 +23,8 @@ from k8scourse.kube.kinds.decoding.unmarshal_errors import (
 from k8scourse.kube.kinds.go_type import GoType
 from k8scourse.kube.machinery.copying import copy_json
 from k8scourse.kube.machinery.go_format import go_json
-from k8scourse.kube.machinery.go_time import RFC3339, RFC3339_MICRO, time_parse_error
 from k8scourse.kube.machinery.quantity import QuantityError, canonical
-from k8scourse.kube.machinery.timestamps import TimeError, format_micro_time, format_time, parse_time
+from k8scourse.kube.machinery.timestamps import TimeError, format_micro_time, format_time, parse_micro_time, parse_time
 
 Decoder = Callable[[Any, JsonLocation, DecodeErrorCollector], Any]
 
@@ -35,7 +34,6 @@ MISSING: Final = object()
 _INTEGER = re.compile(r"-?[0-9]+")
 _BASE64 = re.compile(r"(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?")
 _BASE64_CHARACTERS = frozenset(b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
-_MICROSECONDS = re.compile(r"[^.,]*[.,]\d{6}(?:Z|[+-]\d\d:\d\d)", re.ASCII)
 _ZERO_TIME = "0001-01-01T00:00:00Z"
 
 
@@ -178,21 +176,17 @@ def decode_time(value: Any, place: JsonLocation, errors: DecodeErrorCollector) -
     try:
         written = format_time(parse_time(_text(value, place)))
     except TimeError as error:
-        raise UnmarshalError(time_parse_error(value, RFC3339) or str(error)) from None
+        raise UnmarshalError(str(error)) from None
     # The zero time is what an unset field looks like in Go.
     return None if written == _ZERO_TIME else written
 
 
 def decode_micro_time(value: Any, place: JsonLocation, errors: DecodeErrorCollector) -> Any:
     """Decode a metav1.MicroTime, which requires exactly six fractional digits (micro_time.go)."""
-    text = _text(value, place)
-    problem = "" if _MICROSECONDS.fullmatch(text) else time_parse_error(text, RFC3339_MICRO)
-    if problem:
-        raise UnmarshalError(problem)
     try:
-        written = format_micro_time(parse_time(text))
+        written = format_micro_time(parse_micro_time(_text(value, place)))
     except TimeError as error:
-        raise UnmarshalError(time_parse_error(text, RFC3339_MICRO) or str(error)) from None
+        raise UnmarshalError(str(error)) from None
     return None if written.startswith(_ZERO_TIME[:-1]) else written
 
 

@@ -7,7 +7,7 @@ bitwise operations. The approach follows Kano (Li et al., 2020), which uses one 
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Sequence
 from functools import lru_cache
 from ipaddress import ip_address
 
@@ -18,8 +18,6 @@ from k8scourse.kube.networking.policies.endpoints import Endpoint, Labels
 from k8scourse.kube.networking.policies.rules import Block, MatchedAttributes, Pods, Ports, network
 
 FAMILIES = (4, 6)
-
-
 
 
 class AddressPartition:
@@ -77,8 +75,6 @@ class EquivalenceClasses:
     def all(self) -> int:
         """The set of all classes."""
         return (1 << self.count) - 1
-
-
 
     def _add(self, endpoints: Iterable[Endpoint]) -> None:
         for end in endpoints:

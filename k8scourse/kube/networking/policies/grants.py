@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
@@ -21,9 +21,6 @@ class Grant(NamedTuple):
     isolated: int
     """The classes that some policy selects."""
     pairs: tuple[Pair, ...]
-
-
-
 
 
 class RuleCompiler:
@@ -54,7 +51,6 @@ class RuleCompiler:
                     pairs[key] = pairs.get(key, 0) | value
         found = pairs.items() if direction == INGRESS else ((value, key) for key, value in pairs.items())
         return Grant(isolated, tuple((sources, targets) for sources, targets in found if sources and targets))
-
 
     def pairs(self, policy: Policy, rule: Rule, subjects: int, direction: str) -> Iterator[Pair]:
         """Yield the (sources, destinations) pairs that *rule* matches."""
@@ -97,5 +93,3 @@ class RuleCompiler:
         if policy.tier == NAMESPACED and not self._behaviour.ip_blocks_match_pods:
             return found & ~self._classes.pods
         return found
-
-

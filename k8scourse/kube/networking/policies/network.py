@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
 
@@ -18,8 +18,6 @@ from k8scourse.kube.networking.policies.endpoints import (
     pod_endpoint,
 )
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex, index_policies
-from k8scourse.kube.networking.policies.reach import Reachability, reach
-from k8scourse.kube.networking.policies.rules import MatchedAttributes
 from k8scourse.kube.networking.policies.verdict import Connection, ConnectionVerdict, evaluate_connection
 
 EndpointCache = Mapping[int, tuple[Object, Object | None, Endpoint]]
@@ -104,9 +102,6 @@ class ClusterNetwork:
     def evaluate(self, connection: Connection) -> ConnectionVerdict:
         """Evaluate a connection and return the decision with the rules behind it."""
         return evaluate_connection(connection, self.book, self.behaviour)
-
-
-
 
 
 def network_of(

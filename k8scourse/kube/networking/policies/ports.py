@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Iterable
 from itertools import pairwise
-from typing import TypeVar
 
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex
@@ -31,7 +30,3 @@ def partition_ports(book: PolicyIndex, endpoints: Iterable[Endpoint], protocol: 
                 cuts.update((number, number + 1))
     starts = sorted(cuts)
     return [(first, after - 1) for first, after in pairwise(starts)]
-
-
-
-

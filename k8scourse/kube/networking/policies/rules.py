@@ -119,7 +119,6 @@ class MatchedAttributes(NamedTuple):
     """The CIDR ranges, including exceptions."""
 
 
-
 def merge_matched_attributes(interests: Iterable[MatchedAttributes]) -> MatchedAttributes:
     """Return the union of the attribute sets."""
     found = list(interests)

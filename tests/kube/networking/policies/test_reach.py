@@ -10,10 +10,10 @@ from hypothesis import strategies as some
 
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
-from k8scourse.kube.networking.policies.endpoints import external_endpoint, node_endpoint
-from k8scourse.kube.networking.policies.policy_index import index_policies
 from k8scourse.kube.networking.policies.classes import EquivalenceClasses
+from k8scourse.kube.networking.policies.endpoints import external_endpoint, node_endpoint
 from k8scourse.kube.networking.policies.grants import RuleCompiler
+from k8scourse.kube.networking.policies.policy_index import index_policies
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, merge_matched_attributes
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from tests.effort import examples
@@ -23,7 +23,6 @@ from tests.kube.networking.policies.clusters import (
     endpoints_of,
     many_pods,
     namespaces,
-    pods,
     policy_sets,
 )
 from tests.kube.networking.policies.reference import Truth
