@@ -12,19 +12,16 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
+from fidelity import admission, apiserver, controllers, kubelet, networking
+
 from k8scourse.cluster.components import PROGRAMS
 from k8scourse.kube.addons import addon as addons
-from k8scourse.kube.apiserver import not_simulated as apiserver
 from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS
-from k8scourse.kube.apiserver.admission import NOT_SIMULATED as ADMISSION
-from k8scourse.kube.controllers import not_simulated as controllers
 from k8scourse.kube.etcdctl import not_simulated as etcd
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kinds.registry import Registry, ResourceInfo
 from k8scourse.kube.kubectl import command_table
-from k8scourse.kube.kubelet import not_simulated as kubelet
 from k8scourse.kube.machinery.version import GIT_VERSION
-from k8scourse.kube.networking import not_simulated as networking
 from k8scourse.kube.scheduler import not_simulated as scheduler
 from k8scourse.kube.scheduler.profile import MULTI_POINT
 
@@ -70,7 +67,7 @@ def page() -> str:
         _section("API server", "Not simulated", apiserver.NOT_SIMULATED),
         _section("", "Differences", apiserver.DIFFERENCES),
         f"## Admission\n\nSimulated: {_format_names(plugin.name for plugin in DEFAULT_PLUGINS)}.",
-        _section("", "Not simulated", ADMISSION),
+        _section("", "Not simulated", admission.NOT_SIMULATED),
         f"## Scheduler\n\nSimulated plugins: {_format_names(_scheduler_plugins())}.",
         _section("", "Not simulated", scheduler.NOT_SIMULATED),
         _section("", "Differences", scheduler.DIFFERENCES),

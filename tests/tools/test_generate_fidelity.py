@@ -2,11 +2,11 @@
 
 import generate_fidelity
 import pytest
+from fidelity.admission import NOT_SIMULATED as ADMISSION
+from fidelity.controllers import NOT_SIMULATED as CONTROLLERS
 
 from k8scourse.cluster.components import PROGRAMS
 from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS
-from k8scourse.kube.apiserver.admission import NOT_SIMULATED as ADMISSION
-from k8scourse.kube.controllers.not_simulated import NOT_SIMULATED as CONTROLLERS
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kinds.registry import Registry
 

@@ -197,7 +197,7 @@ class Prober:
             text = messages.EXEC_ERROR.format(id=uid.rpartition("/")[2], error=missing)
             return ProbeResult(ERROR, f"rpc error: code = Unknown desc = {text}: unknown")
         changes_at = processes.files_change_at(pod, container, runtime, state)
-        # An unknown command succeeds; see not_simulated.py.
+        # An unknown command succeeds; see docs/fidelity.md.
         result = processes.execute(pod, container, runtime, state, command)
         if result is None:
             return ProbeResult(SUCCESS, "", changes_at)

@@ -4,7 +4,7 @@ Each plugin has a ``name`` and implements ``admit(attributes)`` (before validati
 ``validate(attributes)`` (after validation), or both. Plugins reject a request by raising ApiError. A plugin that
 defines ``resources`` is called only for those resources.
 
-coverage.py lists the default plugins that are not simulated.
+docs/fidelity.md lists the default plugins that are not simulated.
 """
 
 from collections.abc import Callable
@@ -12,7 +12,6 @@ from functools import lru_cache
 from typing import Any
 
 from k8scourse.kube.apiserver.admission.attributes import CONNECT, CREATE, DELETE, UPDATE, Attributes
-from k8scourse.kube.apiserver.admission.coverage import NOT_SIMULATED
 from k8scourse.kube.apiserver.admission.default_ingress_class import DefaultIngressClass
 from k8scourse.kube.apiserver.admission.default_storage_class import DefaultStorageClass
 from k8scourse.kube.apiserver.admission.default_toleration_seconds import DefaultTolerationSeconds
@@ -34,7 +33,6 @@ __all__ = [
     "CREATE",
     "DEFAULT_PLUGINS",
     "DELETE",
-    "NOT_SIMULATED",
     "UPDATE",
     "Attributes",
     "Plugin",

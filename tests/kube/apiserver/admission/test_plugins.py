@@ -7,8 +7,9 @@ staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle, each admi
 import copy
 
 import pytest
+from fidelity.admission import NOT_SIMULATED
 
-from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS, NOT_SIMULATED, Attributes
+from k8scourse.kube.apiserver.admission import DEFAULT_PLUGINS, Attributes
 from k8scourse.kube.apiserver.admission.default_toleration_seconds import DefaultTolerationSeconds
 from k8scourse.kube.apiserver.admission.namespace_lifecycle import NamespaceLifecycle
 from k8scourse.kube.apiserver.admission.pod_topology_labels import PodTopologyLabels

@@ -1,4 +1,4 @@
-"""API server features that are not simulated. For admission plugins, see admission/coverage.py.
+"""API server features that are not simulated. For admission plugins, see admission.py.
 
 docs/fidelity.md is generated from these tables.
 """
