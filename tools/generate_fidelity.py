@@ -43,9 +43,9 @@ k8scourse follows Kubernetes {GIT_VERSION.removeprefix("v")}. This page is gener
 or are listed below.
 
 A kind that is *simulated* is defaulted and validated as by a real cluster, and is acted upon unless a section below
-says otherwise. A kind that is *only stored* is
-checked against its schema, kept, listed, watched and patched, and nothing acts on it. The API server warns every client,
-`cluster.explain` says so, and a scenario that asks about one fails as "not simulated yet".
+says otherwise. A kind that is *only stored* is checked against its schema, kept, listed, watched and patched, and
+nothing acts on it. The API server warns every client, `cluster.explain` says so, and a scenario that asks about one
+fails as "not simulated yet".
 """
 
 

@@ -20,6 +20,7 @@ NOT_SIMULATED: Mapping[str, str] = {
         "ConstrainedImpersonation and AuthorizePodWebsocketUpgradeCreatePermission can be disabled, and "
         "HPAScaleToZero can be enabled; others return NotSimulated"
     ),
+    "webhook configurations": "only the presence of each webhook's name and of its server is validated",
     "custom resources": "conversion webhooks return NotSimulated",
     "CEL": (
         "admission policies, the matchConditions of webhooks, and the x-kubernetes-validations of your own "

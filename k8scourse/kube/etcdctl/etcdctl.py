@@ -25,7 +25,7 @@ from k8scourse.kube.etcdctl.command_line import (
     program,
     split,
 )
-from k8scourse.kube.etcdctl.commands import access, coordination, keys, leases, maintenance, members
+from k8scourse.kube.etcdctl.commands import access, keys, leases, maintenance, members
 from k8scourse.kube.etcdctl.not_simulated import ETCDCTL
 from k8scourse.kube.etcdctl.session import TIMED_OUT, UNREACHABLE, Files, Session
 from k8scourse.kube.etcdctl.usage import help_text, unknown_command
@@ -37,7 +37,6 @@ COMMANDS: Mapping[tuple[str, ...], Callable[[Session], None]] = {
     **members.COMMANDS,
     **maintenance.COMMANDS,
     **access.COMMANDS,
-    **coordination.COMMANDS,
 }
 REMOVED: Mapping[tuple[str, ...], str] = {
     ("snapshot", "restore"): "etcd 3.6 removed `etcdctl snapshot restore`: use `etcdutl snapshot restore` instead",
@@ -48,9 +47,6 @@ _DATA_DIR = "etcd 3.6 removed `etcdctl defrag --data-dir`: use `etcdutl defrag -
 _LONG_RUNNING: Mapping[tuple[str, ...], str] = {
     ("watch",): "also prints later changes",
     ("lease", "keep-alive"): "keeps renewing the lease",
-    ("lock",): "waits for the lock and holds it",
-    ("elect",): "takes part in the election",
-    ("make-mirror",): "also copies later changes",
 }
 _CONNECT_THEMSELVES = ("version", "endpoint", "defrag", "snapshot")
 """Commands that contact each endpoint separately, or none."""
@@ -134,7 +130,7 @@ class Etcdctl:
         COMMANDS[name](self._session(name, arguments, terminal))
         if name == ("auth", "enable"):
             return ("the effect of etcd's authentication on an API server is not simulated; it keeps its access.",)
-        if name not in _LONG_RUNNING or arguments.flags.get("once") or (name == ("lock",) and arguments.words[1:]):
+        if name not in _LONG_RUNNING or arguments.flags.get("once"):
             return ()
         return (f"etcdctl {' '.join(name)} has ended. The real command {_LONG_RUNNING[name]} until it is interrupted.",)
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-ETCDCTL = ("check datascale", "check perf", "completion")
+ETCDCTL = ("check datascale", "check perf", "completion", "elect", "lock", "make-mirror")
 ETCDUTL = ("completion",)
-"""The commands that are not simulated: benchmarks and shell completion."""
+"""The commands that are not simulated: benchmarks, shell completion and recipes that Kubernetes does not use."""
 
 NOT_SIMULATED: Mapping[str, str] = {
     "etcdctl": f"{', '.join(ETCDCTL)}, and `--write-out=protobuf`",
@@ -30,7 +30,7 @@ DIFFERENCES: Mapping[str, str] = {
         "writes by kubelets and controllers wait until quorum is restored, whereas real ones fail and are retried"
     ),
     "etcdctl": (
-        "long-running commands (watch, lock, elect, make-mirror, lease keep-alive) exit when no more events are "
+        "long-running commands (watch, lease keep-alive) exit when no more events are "
         "pending; an invalid flag prints a pointer to the help instead of the full text; log lines are omitted; "
         "`snapshot save` in the shell fails instead of waiting for an unreachable member"
     ),

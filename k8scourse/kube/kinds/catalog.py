@@ -39,7 +39,6 @@ from k8scourse.kube.kinds.kind import Kind
 from k8scourse.kube.kinds.networking.ingress import INGRESS
 from k8scourse.kube.kinds.networking.ingress_class import INGRESS_CLASS
 from k8scourse.kube.kinds.networking.network_policy import NETWORK_POLICY
-from k8scourse.kube.kinds.node.runtime_class import RUNTIME_CLASS
 from k8scourse.kube.kinds.policy.pod_disruption_budget import POD_DISRUPTION_BUDGET
 from k8scourse.kube.kinds.rbac.role import CLUSTER_ROLE, ROLE
 from k8scourse.kube.kinds.rbac.role_binding import CLUSTER_ROLE_BINDING, ROLE_BINDING
@@ -87,7 +86,6 @@ _KINDS = (
     INGRESS,
     INGRESS_CLASS,
     NETWORK_POLICY,
-    RUNTIME_CLASS,
     POD_DISRUPTION_BUDGET,
     CLUSTER_ROLE,
     ROLE,

@@ -121,6 +121,11 @@ def service_cidr_row(obj: Object, now: int) -> list[Any]:
     return [obj["metadata"]["name"], ",".join(_spec(obj).get("cidrs") or ()), creation_age(obj, now)]
 
 
+def runtime_class_row(obj: Object, now: int) -> list[Any]:
+    """NAME HANDLER AGE."""
+    return [obj["metadata"]["name"], obj.get("handler", ""), creation_age(obj, now)]
+
+
 def certificate_request_row(obj: Object, now: int) -> list[Any]:
     """NAME AGE SIGNERNAME REQUESTOR REQUESTEDDURATION CONDITION."""
     spec = _spec(obj)
@@ -165,5 +170,6 @@ COLUMNS: Mapping[tuple[str, str], tuple[str, Row]] = {
         certificate_request_row,
     ),
     ("networking.k8s.io", "ServiceCIDR"): ("Name|CIDRs|Age", service_cidr_row),
+    ("node.k8s.io", "RuntimeClass"): ("Name|Handler|Age", runtime_class_row),
 }
 """The column headers and row function for each kind. Other kinds show their creation time."""

@@ -188,6 +188,8 @@ COMMANDS: Mapping[str, str] = {
 DIFFERENCES: Mapping[str, str] = {
     "edit": "reads the edited manifest from standard input if there is no terminal",
     "run -i, debug -i": "do not record an interactive session in the container's log",
+    "describe": "is not simulated for CertificateSigningRequests, IPAddresses and ServiceCIDRs",
+    "-o kyaml": "is not simulated",
     "explain": "the types Quantity and IntOrString have no description of their own",
     "manifest errors": "include an extra line with the line and column of the invalid field",
     "port-forward, proxy": "open the port in the simulated shell, not on the host",

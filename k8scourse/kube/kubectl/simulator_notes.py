@@ -38,8 +38,10 @@ _WORKLOAD_GROUPS = ("", "apps", "batch", "keda.sh")
 _USER_KEYED_FIELDS = ("labels", "matchLabels", "nodeSelector", "options", "selector", "volumeAttributes")
 _WRITE_NOTES = {
     "ingressclasses": "an Ingress controller is assumed to run; only the ingress-nginx addon publishes an address.",
-    "mutatingwebhookconfigurations": "mutating webhooks are not simulated; they are never called.",
-    "validatingwebhookconfigurations": "your own webhooks are not called; they are assumed to allow every request.",
+    "mutatingwebhookconfigurations": "mutating webhooks are not simulated: only partly validated, and never called.",
+    "validatingwebhookconfigurations": (
+        "your own webhooks are only partly validated and never called; they are assumed to allow every request."
+    ),
 }
 
 

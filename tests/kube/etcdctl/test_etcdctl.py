@@ -233,21 +233,11 @@ def test_attaching_to_a_lease_requires_write_access_to_its_keys(cluster: Cluster
     assert "permission denied" in cluster.etcdctl(f"--user=ann:a put mine 1 --lease={lease}").stderr
 
 
-def test_a_lock_is_taken_in_turn(cluster: Cluster) -> None:
-    assert str(cluster.etcdctl("lock jobs")).startswith("jobs/")
-    cluster.etcdctl("put jobs/other 1")
-    assert "jobs/other holds the lock" in cluster.etcdctl("lock jobs").stderr
-    assert str(cluster.etcdctl("elect jobs -l")) == "jobs/other\n1\n"
-
-
-def test_a_program_runs_under_a_lock(cluster: Cluster) -> None:
-    assert str(cluster.etcdctl("lock l etcdctl put a 1")) == "OK\n"
-    assert str(cluster.etcdctl("get a")) == "a\n1\n"
-    failed = cluster.etcdctl("lock l -- sh -c 'echo $ETCD_LOCK_REV; exit 3'")
-    assert (failed.stdout, failed.stderr, failed.exit_code) == ("5\n", "Error: exit status 3\n", 3)
-    # Whatever became of the program, the lock is free again.
-    assert cluster.etcdctl("lock l ./unknown").exit_code == 1
-    assert str(cluster.etcdctl("lock l echo free")) == "free\n"
+@pytest.mark.parametrize("command", ["lock jobs", "elect jobs me", "make-mirror 127.0.0.1:2379"])
+def test_a_recipe_is_reported_as_not_simulated(cluster: Cluster, command: str) -> None:
+    output = cluster.etcdctl(command)
+    assert not output.ok
+    assert "not simulated" in output.stderr
 
 
 def test_a_program_runs_for_each_event(cluster: Cluster) -> None:
@@ -258,12 +248,6 @@ def test_a_program_runs_for_each_event(cluster: Cluster) -> None:
     assert said == 'PUT\na\n1\nDELETE\na\n\n"PUT" "a" "1"\n"DELETE" "a" ""\n'
     failed = cluster.etcdctl("watch a --rev 1 -- false")
     assert (failed.stderr, failed.exit_code) == ('command ["false"] error (exit status 1)\n', 1)
-
-
-def test_a_mirror_copies_under_another_prefix(cluster: Cluster) -> None:
-    cluster.etcdctl("put a/1 x")
-    cluster.etcdctl("make-mirror 127.0.0.1:2379 --prefix=a/ --dest-prefix=b/")
-    assert str(cluster.etcdctl("get b/1")) == "b/1\nx\n"
 
 
 def test_files_are_hashed_and_migrated(cluster: Cluster) -> None:
@@ -289,7 +273,7 @@ def test_help_has_the_layout_of_the_real_command(cluster: Cluster) -> None:
 
 def test_a_command_that_would_keep_running_has_a_note(cluster: Cluster) -> None:
     lease = str(cluster.etcdctl("lease grant 10")).split()[1]
-    for command in ("watch a", f"lease keep-alive {lease}", "lock a", "elect a me"):
+    for command in ("watch a", f"lease keep-alive {lease}"):
         assert "has ended" in cluster.shell(f"etcdctl {command}").notes[0]
-    for command in ("get a", f"lease keep-alive --once {lease}", "lock a echo hi"):
+    for command in ("get a", f"lease keep-alive --once {lease}"):
         assert not cluster.shell(f"etcdctl {command}").notes

@@ -126,3 +126,19 @@ def test_a_scaler_whose_parameters_are_only_partly_checked_gets_a_note(scaler: s
     manifest = {"apiVersion": "keda.sh/v1alpha1", "kind": "ScaledObject", "metadata": {"name": "app"}, "spec": spec}
     notes = cluster.shell(f"echo '{json.dumps(manifest)}' | kubectl apply -f -").notes
     assert any(scaler in note for note in notes) == has_note
+
+
+def test_kyaml_output_is_reported_as_not_simulated(deployed: Cluster):
+    assert deployed.kubectl("get pods -o kyaml").missing
+
+
+def test_a_webhook_configuration_that_is_only_partly_validated_gets_a_note(deployed: Cluster):
+    configuration = {
+        "apiVersion": "admissionregistration.k8s.io/v1",
+        "kind": "ValidatingWebhookConfiguration",
+        "metadata": {"name": "gate"},
+        "webhooks": [{"name": "gate", "clientConfig": {"url": "http://gate"}, "rules": [{"apiGroups": ["*"]}]}],
+    }
+    output = deployed.fork().shell(f"echo '{json.dumps(configuration)}' | kubectl create -f - && kubectl create cm a")
+    assert output.ok
+    assert len(output.notes) == 1

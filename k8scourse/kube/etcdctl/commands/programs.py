@@ -1,4 +1,4 @@
-"""Execution of the programs that `etcdctl lock` and `etcdctl watch` start."""
+"""Execution of the programs that `etcdctl watch` starts."""
 
 from __future__ import annotations
 

@@ -30,7 +30,6 @@ from k8scourse.kube.kubectl.describe import (
     secret,
     service,
     service_account,
-    service_address,
     stateful_set,
     storage_class,
 )
@@ -63,11 +62,9 @@ _DESCRIBERS: Mapping[tuple[str, str], Callable[[Subject, Page], None]] = {
     ("batch", "CronJob"): job.describe_cron_job,
     ("batch", "Job"): job.describe_job,
     ("discovery.k8s.io", "EndpointSlice"): endpoints.describe_slice,
-    ("networking.k8s.io", "IPAddress"): service_address.describe_address,
     ("networking.k8s.io", "Ingress"): ingress.describe,
     ("networking.k8s.io", "IngressClass"): ingress.describe_class,
     ("networking.k8s.io", "NetworkPolicy"): network_policy.describe,
-    ("networking.k8s.io", "ServiceCIDR"): service_address.describe_range,
     ("policy", "PodDisruptionBudget"): pod_disruption_budget.describe,
     (_RBAC, "ClusterRole"): access.describe_role,
     (_RBAC, "ClusterRoleBinding"): access.describe_binding,
@@ -79,7 +76,13 @@ _DESCRIBERS: Mapping[tuple[str, str], Callable[[Subject, Page], None]] = {
     ("storage.k8s.io", "VolumeAttributesClass"): storage_class.describe_attributes_class,
 }
 
-_UNSUPPORTED_KINDS = frozenset({("certificates.k8s.io", "CertificateSigningRequest")})
+_UNSUPPORTED_KINDS = frozenset(
+    {
+        ("certificates.k8s.io", "CertificateSigningRequest"),
+        ("networking.k8s.io", "IPAddress"),
+        ("networking.k8s.io", "ServiceCIDR"),
+    }
+)
 """Kinds that have a dedicated describer in real kubectl but not here."""
 
 

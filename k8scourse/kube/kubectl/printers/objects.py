@@ -14,7 +14,6 @@ from k8scourse.kube.kubectl.printers.values import indented_json, items_of
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.kubectl.typed_objects import in_struct_order
 from k8scourse.kube.machinery.go_format import Struct, go_quote
-from k8scourse.kube.machinery.kyaml_writer import dump_kyaml
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.yaml import dump_yaml
 
@@ -53,16 +52,6 @@ class YamlPrinter:
         text = dump_yaml(obj if self.keep_managed_fields else without_managed_fields(obj))
         # Between documents and not before the first: the output can be applied again.
         return text if self._count == 1 else "---\n" + text
-
-
-@dataclass(frozen=True, slots=True)
-class KyamlPrinter:
-    """`-o kyaml`, with `---` before each object."""
-
-    keep_managed_fields: bool = False
-
-    def print(self, obj: Object) -> str:
-        return dump_kyaml(obj if self.keep_managed_fields else without_managed_fields(obj))
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +112,7 @@ def object_printer(session: Session, output: str, *, for_get: bool = False) -> O
         case "yaml" if "=" not in output:
             return YamlPrinter(keep)
         case "kyaml" if "=" not in output:
-            return KyamlPrinter(keep)
+            raise NotSimulatedError("`-o kyaml`")
         case "name" if "=" not in output:
             return NamePrinter()
         case _:

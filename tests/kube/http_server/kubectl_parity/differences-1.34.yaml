@@ -43,8 +43,6 @@ describe:
 get:
   KYAML output is not enabled:
   - get pods -o nonsense
-  - get pods -o kyaml
-  - get pod lonely -o kyaml
 look:
   Only the built-in kubectl supports this, because the server has no tar streams:
   - cp web:/etc/hostname here

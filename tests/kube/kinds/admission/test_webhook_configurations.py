@@ -49,30 +49,8 @@ def test_a_webhook_is_strict_patient_and_about_everything_unless_it_says_otherwi
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
-        (
-            {"name": "gate"},
-            ['name: Invalid value: "gate": should be a domain with at least three segments separated by dots'],
-        ),
+        ({"name": ""}, ["name: Required value"]),
         ({"clientConfig": {}}, ["clientConfig: Required value: exactly one of url or service is required"]),
-        ({"sideEffects": None}, ["sideEffects: Required value: must specify one of None, NoneOnDryRun"]),
-        ({"sideEffects": "Some"}, ['sideEffects: Unsupported value: "Some": supported values: "None", "NoneOnDryRun"']),
-        (
-            {"timeoutSeconds": 31},
-            ["timeoutSeconds: Invalid value: 31: the timeout value must be between 1 and 30 seconds"],
-        ),
-        ({"admissionReviewVersions": []}, ["admissionReviewVersions: Required value: must specify one of v1, v1beta1"]),
-        (
-            {"admissionReviewVersions": ["v2"]},
-            ['admissionReviewVersions: Invalid value: ["v2"]: must include at least one of v1, v1beta1'],
-        ),
-        (
-            {"clientConfig": {"url": "http://gate.example/x?y=1"}},
-            [
-                "clientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: "
-                "https://host[/path]",
-                'clientConfig.url: Invalid value: "y=1": query parameters are not permitted in the URL',
-            ],
-        ),
     ],
 )
 def test_what_a_webhook_may_not_be(changes: dict[str, Any], expected: list[str]):
@@ -85,7 +63,3 @@ def test_a_missing_name_is_reported_as_a_missing_namespace():
     assert faults({**WEBHOOK, "clientConfig": {"service": service}}) == [
         "webhooks[0].clientConfig.service.namespace: Required value"
     ]
-
-
-def test_two_webhooks_have_two_names():
-    assert faults(WEBHOOK, WEBHOOK) == ['webhooks[1].name: Duplicate value: "pods.policy.example"']

@@ -1,1 +1,0 @@
-"""Kinds of the group node.k8s.io."""
