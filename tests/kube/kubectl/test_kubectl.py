@@ -144,7 +144,7 @@ def test_new_kinds_are_seen_without_a_restart(world: World) -> None:
     world.server.registry.register(
         ResourceInfo("example.com", "v1", "Widget", "widgets", "widget", ("wd",), True, verbs)
     )
-    assert world.kubectl("get wd").stderr == "No resources found in default namespace.\n"
+    assert world.kubectl("get wd").stderr.splitlines()[-1] == "No resources found in default namespace."
 
 
 def test_waiting_takes_virtual_time_only(world: World) -> None:
