@@ -102,10 +102,10 @@ export class Course {
 
   isDone = (step) => step.tasks.length > 0 && step.tasks.every(this.isSolved);
 
-  /** The tasks on which the learner has earned points, and which an update has removed. */
+  /** The tasks that the learner has started, and that an update has removed. */
   get replacedTasks() {
     const tasks = Object.entries(this.outline?.replaced ?? {}).map(([id, title]) => ({ id, title }));
-    return tasks.filter(({ id }) => this.progress[id]?.best > 0);
+    return tasks.filter(this.isStarted);
   }
 
   /** The number of predictions and tasks that are due for review. */

@@ -175,11 +175,7 @@ export class CoursePanel extends Widget {
     return this.#folded(
       "replaced",
       `An update has replaced ${tasks.length} of your tasks`,
-      h(
-        "p",
-        {},
-        "Their lessons have new tasks, so these no longer count. Your work on them stays in the folder my-work.",
-      ),
+      h("p", {}, "The lessons have new tasks in their place. Your earlier work no longer counts, but is kept."),
       h("p", {}, `${titles}.`),
     );
   }

@@ -26,7 +26,15 @@ from k8scourse.course.learner.course_command import run_course_command
 from k8scourse.course.learner.hints import Hint, Hints, current_hints
 from k8scourse.course.learner.practice_exam import find_practice_exam
 from k8scourse.course.learner.progress import Progress, progress_key
-from k8scourse.course.learner.project_files import FILES_SUFFIX, carried_files, project_files, read_files, valid_files
+from k8scourse.course.learner.project_files import (
+    FILES_SUFFIX,
+    SOLVED_VERSION,
+    carried_files,
+    project_files,
+    read_files,
+    updated_files,
+    valid_files,
+)
 from k8scourse.course.learner.review_schedule import record_solution
 from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.loader import find_task
@@ -376,6 +384,8 @@ class Attempt(Recording):
                 self.remember("check", list(check_of(result)))
                 self.remember("checked work", work)
             self.remember("best", max(result.earned, self.setting("best", int)))
+            if result.complete and self.task.is_milestone:
+                self.remember(SOLVED_VERSION, self._version)
             if result.complete and not self.setting("solved", bool):
                 self.remember("solved", True)
                 self._schedule_review()
@@ -416,10 +426,19 @@ class Attempt(Recording):
                 super().do(Action("write", text, f"previous/{path}"))
             if lost:
                 message += " Your files as you left them are in the folder `previous`."
+            self._update_milestone_files(recorded)
             if not self.task.is_timed and self.check().earned < earned:
                 message += " The result is lower than before, but your recorded score stays."
-            self.notices.append(message)
+            self.notices.insert(0, message)
         self.remember("opened version", self._version)
+
+    def _update_milestone_files(self, recorded_version: str) -> None:
+        """Let an unfinished milestone meet the present goals of those before it."""
+        if self.task.is_milestone and not self.setting("solved", bool):
+            files, notices = updated_files(self.task, self.session.files.texts(), recorded_version)
+            for path, text in files.items():
+                super().do(Action("write", text, path))
+            self.notices.extend(notices)
 
 
 def work_digest(actions: Sequence[Action]) -> str:

@@ -7,12 +7,17 @@ import shutil
 import tempfile
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import cache
 from itertools import count
 from pathlib import Path
+from typing import Any, NamedTuple
 
+import yaml
+
+from k8scourse.course.content import content_dir
 from k8scourse.course.learner.manifest_text import MARK
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.learner.project_merge import Merged, merge_files
+from k8scourse.course.learner.project_merge import merge_files
 from k8scourse.course.loader import TaskNotFoundError, find_task
 from k8scourse.course.tasks.model import Project, Task
 from k8scourse.course.tasks.project import with_starters
@@ -24,10 +29,10 @@ from k8scourse.shop.repository import SHOP, program_repository, shop_repository
 FILES_SUFFIX = ".files.json"
 """The suffix of the copy of an attempt's files."""
 
-_FROM_EARLIER_VERSION = (
-    "These are your files from an earlier version of the course, whose milestones asked for other things. If Check "
-    "reports an earlier goal, add what it asks for, or take the course's files with `course import --reference`."
-)
+SOLVED_VERSION = "solved version"
+"""The setting with the version of a milestone whose goals an attempt has last met."""
+
+_EARLIER_FILE = "project/earlier.yaml"
 UNPORTABLE = "Its name is not valid on every operating system. Rename it with `mv`, to a name such as `web.yaml`."
 
 
@@ -80,57 +85,118 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     An optional milestone that this one does not build on counts only if the learner has solved it.
     """
     project = project_of(task)
-    entries = progress.read()
-    own: dict[str, str] = {}
-    before: dict[str, str] = {}
-    after: dict[str, str] = {}
-    skipped: list[str] = []
-    left_out: list[str] = []
-    latest = ""
-    for name, reference in project.reference.items():
-        after |= reference
-        saved = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
-        if kept := project_files(task, saved):
-            own = kept
-            latest = name
-            before = dict(after)
-            left_out = unportable_files(task, saved)
-            skipped = []
-        elif name in project.adds:
-            skipped.append(name)
-
+    latest = _latest_solved(task, progress)
+    own = project_files(task, latest.files)
+    left_out = unportable_files(task, latest.files)
     notices = [f"The file {path} of your earlier milestone is left out. {UNPORTABLE}" for path in left_out]
-    if latest and _has_changed(latest, progress):
-        notices.append(_FROM_EARLIER_VERSION)
-    files = own or after
-    if skipped and own:
-        merged = merge_files(own, before, after)
-        files = merged.files
-        notices.append(_merge_notice([project.adds[name] for name in skipped], own, merged))
-    elif skipped:
-        notices.append("You have solved no earlier milestone, so you start with the reference files.")
+    reference = _reference_files(project)
+    if own:
+        files, merge_notices = _merged_with_reference(project, own, latest.covered, latest.release)
+        notices += merge_notices
+    else:
+        files = reference
+        if project.adds:
+            notices.append("You have solved no earlier milestone, so you start with the reference files.")
     # The editor opens the first file. Those that the learner has named follow it, ahead of the course's.
     first, *others = task.raw["files"]
-    own_names = [path for path in own if path not in after]
+    own_names = [path for path in own if path not in reference]
     return with_starters(files, project.starters, [first, *own_names, *others]), notices
 
 
-def _has_changed(milestone: str, progress: Progress) -> bool:
-    """Return whether the learner's attempt at a milestone was begun on another version of it."""
-    with suppress(OSError, TaskNotFoundError):
-        recorded = Journal(progress.folder / f"{milestone}.jsonl").settings.get("version")
-        return isinstance(recorded, str) and not recorded.startswith(find_task(milestone).version)
-    return False
+def updated_files(task: Task, files: Mapping[str, str], recorded: str) -> tuple[dict[str, str], list[str]]:
+    """Return what to write in an unfinished milestone that has the version *recorded*, and notices."""
+    project = project_of(task)
+    release = _earlier_release(task.id, recorded)
+    milestones = list(project.reference)
+    place = _present_place(task.id, release)
+    covered = milestones.index(place) if place in milestones else len(milestones)
+    merged, notices = _merged_with_reference(project, project_files(task, files), covered, release)
+    added = {path: text for path, text in project.starters.items() if path not in files}
+    return added | {path: text for path, text in merged.items() if text != files.get(path, "")}, notices
 
 
-def _merge_notice(additions: list[str], own: Mapping[str, str], merged: Merged) -> str:
-    sentences = [f"Since your last milestone, the course has added to your shop: {'; '.join(additions)}."]
+class _Solved(NamedTuple):
+    """The files of a solved milestone."""
+
+    covered: int
+    """The number of present milestones that the files cover."""
+    release: str
+    """The earlier release whose goals they meet, or "" for the present goals."""
+    files: dict[str, str]
+
+
+def _latest_solved(task: Task, progress: Progress) -> _Solved:
+    milestones = list(project_of(task).reference)
+    former_names = [entry["was"] for entries in _earlier().values() for entry in entries.values() if "was" in entry]
+    entries = progress.read()
+    solved = [_Solved(0, "", {})]
+    for name in dict.fromkeys([*milestones, *former_names]):
+        files = read_files(progress.folder / f"{name}{FILES_SUFFIX}") if entries.get(name, {}).get("solved") else {}
+        if not project_files(task, files):
+            continue
+        settings = {}
+        with suppress(OSError):
+            settings = Journal(progress.folder / f"{name}.jsonl").settings
+        release = _earlier_release(name, settings.get(SOLVED_VERSION) or settings.get("version"))
+        if (place := _present_place(name, release)) in milestones:
+            solved.append(_Solved(milestones.index(place) + 1, release, files))
+    return max(solved, key=lambda candidate: (candidate.covered, not candidate.release))
+
+
+@cache
+def _earlier() -> dict[str, dict[str, dict[str, Any]]]:
+    """Return the milestones that have changed since each earlier release, by their present ID."""
+    return yaml.safe_load((content_dir("exercises") / _EARLIER_FILE).read_text("utf-8"))
+
+
+def _earlier_release(milestone: str, version: object) -> str:
+    """Return the release in an attempt's recorded *version*, or "" if the milestone has not changed since."""
+    digest, _, release = version.partition(" ") if isinstance(version, str) else ("", "", "")
+    with suppress(TaskNotFoundError):
+        if digest == find_task(milestone).version:
+            return ""
+    return release
+
+
+def _present_place(milestone: str, release: str) -> str:
+    """Return the milestone that is now at the place which *milestone* had in *release*."""
+    entries = _earlier().get(release, {})
+    return next((name for name, entry in entries.items() if entry.get("was") == milestone), milestone)
+
+
+def _reference_files(project: Project) -> dict[str, str]:
+    return {path: text for files in project.reference.values() for path, text in files.items()}
+
+
+def _merged_with_reference(
+    project: Project, own: dict[str, str], covered: int, release: str
+) -> tuple[dict[str, str], list[str]]:
+    """Bring files from the first *covered* milestones of *release* up to all present ones, and return notices too."""
+    milestones = list(project.reference)
+    before: dict[str, str] = {}
+    changes = []
+    for name in milestones[:covered]:
+        before |= project.reference[name]
+        if entry := _earlier().get(release, {}).get(name):
+            before |= entry["files"]
+            changes.append(entry["change"])
+    additions = [project.adds[name] for name in milestones[covered:] if name in project.adds]
+    if not changes and not additions:
+        return own, []
+
+    merged = merge_files(own, before, _reference_files(project))
+    sentences = []
+    if changes:
+        sentences.append(f"An update has changed earlier milestones, and with them your shop: {'; '.join(changes)}.")
+    if additions:
+        sentences.append(f"Since your last milestone, the course has added to your shop: {'; '.join(additions)}.")
     if any(MARK in text and text != own.get(path) for path, text in merged.files.items()):
         sentences.append(f'In files that you wrote, the changes are marked "{MARK}".')
     if merged.replaced:
-        replaced = ", ".join(dict.fromkeys(merged.replaced))
-        sentences.append(f"It had to replace {replaced}. Your last solved milestone still has your version.")
-    return " ".join(sentences)
+        sentences.append(f"It had to replace {', '.join(dict.fromkeys(merged.replaced))}.")
+    if merged.replaced or changes:
+        sentences.append("Your last solved milestone still has your version.")
+    return merged.files, [" ".join(sentences)]
 
 
 def export(task: Task, files: Mapping[str, str], parent: Path, program: Package | None = None) -> Path:

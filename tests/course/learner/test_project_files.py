@@ -10,8 +10,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.course import Attempt
-from k8scourse.course.learner.progress import Progress
-from k8scourse.course.learner.project_files import carried_files, project_files
+from k8scourse.course.learner.project_files import project_files
 from k8scourse.course.loader import find_task, load_solution
 
 FRONT_PAGE = load_solution(find_task("project/front-page")).as_written["files"]["shop/web.yaml"]
@@ -148,14 +147,3 @@ def test_a_hostile_path_in_saved_work_is_left_out(path: str, tmp_path: Path) -> 
     (folder / "progress.json").write_text(json.dumps({"project/front-page": {"solved": True}}))
     (folder / "project/front-page.files.json").write_text(json.dumps(files))
     assert path not in Attempt.open("project/safe-updates", tmp_path).session.files.texts()
-
-
-@pytest.mark.slow
-def test_files_from_an_earlier_version_of_a_milestone_carry_over_with_a_notice(tmp_path: Path) -> None:
-    solve(Attempt.open("project/front-page", tmp_path), web=OWN_FRONT_PAGE)
-    task = find_task("project/safe-updates")
-    assert carried_files(task, Progress(tmp_path))[1] == []
-    Attempt.open("project/front-page", tmp_path).remember("version", "0123456789ab 0.2.0")
-    files, notices = carried_files(task, Progress(tmp_path))
-    assert files["shop/web.yaml"] == OWN_FRONT_PAGE
-    assert "course import --reference" in notices[0]
