@@ -122,6 +122,14 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
     expect(page).to_have_url(f"{site.url}lab/index.html?path=notebooks/sandbox.ipynb")
 
 
+def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page) -> None:
+    wrong_address = f"{site.url}docs/course/moved/"
+    page.route(wrong_address, lambda route: route.fulfill(status=404, path=ROOT / "lite" / "404.html"))
+    page.goto(wrong_address)
+    expect(page.get_by_role("link", name="Go to the course")).to_have_attribute("href", site.url)
+    assert page.request.get(f"{site.url}404.html").ok
+
+
 def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(site: Site, page: Page) -> None:
     downloads: list[Route] = []
     page.context.route("**/pyodide.asm.wasm", lambda route: downloads.append(route))
