@@ -1,4 +1,4 @@
-"""Provides an earlier commit as the reference for a benchmark."""
+"""Provides the reference for a benchmark: the previous release, or the commit or tag that BASELINE names."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from contextlib import contextmanager
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-BASELINE = os.environ.get("BASELINE", "ec8842c5")
-"""By default, the last commit before the single checker, the live picture and the photo shop."""
+PREVIOUS_RELEASE = "3307a093"
+"""The commit of version 0.2.0."""
+BASELINE = os.environ.get("BASELINE", PREVIOUS_RELEASE)
 
 
 @contextmanager
-def baseline_checkout(commit: str = BASELINE) -> Iterator[Path]:
-    """Extract a commit into a temporary folder."""
+def baseline_checkout() -> Iterator[Path]:
+    """Extract the baseline into a temporary folder."""
     with tempfile.TemporaryDirectory() as folder:
         archive = Path(folder, "baseline.zip")
-        subprocess.run(["git", "archive", "--output", archive, commit], cwd=ROOT, check=True)
+        subprocess.run(["git", "archive", "--output", archive, BASELINE], cwd=ROOT, check=True)
         shutil.unpack_archive(archive, folder)
         yield Path(folder)

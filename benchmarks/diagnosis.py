@@ -1,4 +1,4 @@
-"""Measure a failing Check with its diagnosis, relative to the same Check before remedies were tried on a fork."""
+"""Measure a failing Check with its diagnosis, relative to the same Check in the previous release."""
 
 from __future__ import annotations
 
@@ -10,14 +10,13 @@ from dataclasses import replace
 from pathlib import Path
 from subprocess import PIPE, Popen
 
-from benchmarks.baseline import ROOT, baseline_checkout
+from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report
 from k8scourse.course.content import content_dir
 from k8scourse.course.loader import exercise_ids, find_task, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
 
-BASELINE = os.environ.get("BASELINE", "888409ff")
 PROGRAM = """
 import gc, json, sys, tempfile, time
 from k8scourse.course import Attempt
@@ -64,7 +63,7 @@ def check_seconds(worker: Popen[str], name: str, answers: dict[str, str]) -> flo
 def measure() -> list[Measurement]:
     """Check each answer with both versions in turn, so that they run under the same load."""
     checks = []
-    with baseline_checkout(BASELINE) as checkout, start_worker(checkout) as old, start_worker(ROOT) as new:
+    with baseline_checkout() as checkout, start_worker(checkout) as old, start_worker(ROOT) as new:
         for name, answers in wrong_answers():
             before = check_seconds(old, name, answers)
             if before and (now := check_seconds(new, name, answers)):

@@ -1,35 +1,42 @@
-"""The cost of checking the project's finale: python -m benchmarks.finale"""
+"""The cost of checking the project's finale and "Ship it": python -m benchmarks.finale"""
 
 from __future__ import annotations
 
 import sys
+from pathlib import Path
 from statistics import median
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, report, side_by_side
 
+_SHIP_IT_SEEDS = {"guestbook": "self-study", "shortener": "a", "reports": "b"}
 _PROGRAM = """
-import sys, tempfile, time, yaml
-sys.path.insert(0, ".")
+import sys, tempfile, time
 from k8scourse.course import Attempt
 
-with open("exercises/project/tasks/finale.yaml") as file, tempfile.TemporaryDirectory() as folder:
-    solution = yaml.safe_load(file)["solution"]
-    attempt = Attempt.open("project/finale", folder)
-    for path, text in solution["files"].items():
-        attempt.write(path, text)
-    attempt.run(solution["run"])
+with tempfile.TemporaryDirectory() as folder:
+    attempt = Attempt.open(sys.argv[1], folder, seed=sys.argv[2])
+    attempt.apply_solution()
     start = time.process_time()
     assert attempt.check().complete
     print(time.process_time() - start)
 """
 
 
+def check_seconds(task: str, seed: str, *checkouts: Path) -> list[float]:
+    """Return the CPU seconds in which each checkout checks its own solution of a task."""
+    return side_by_side([sys.executable, "-c", _PROGRAM, task, seed], checkouts)
+
+
 def main() -> int:
     with baseline_checkout() as baseline:
-        rounds = [side_by_side([sys.executable, "-c", _PROGRAM], (ROOT, baseline)) for _ in range(3)]
-    now, before = map(median, zip(*rounds, strict=True))
-    return report([Measurement("checking the finale", now, 2, f"commit {BASELINE}", before, limit=2)])
+        rounds = [check_seconds("project/finale", "self-study", ROOT, baseline) for _ in range(3)]
+    finale, before = map(median, zip(*rounds, strict=True))
+    measurements = [Measurement("checking the finale", finale, 1, BASELINE, before, limit=1.2)]
+    for name, seed in _SHIP_IT_SEEDS.items():
+        (seconds,) = check_seconds("capstone/ship-it", seed, ROOT)
+        measurements.append(Measurement(f"checking Ship it: {name}", seconds, 1, "the finale", finale, limit=1))
+    return report(measurements)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""CPU time and memory for grading a class, compared with an earlier commit: python -m benchmarks.grading
+"""CPU time and memory for grading a class, compared with the previous release: python -m benchmarks.grading
 
 Answers come from the solution files, and a comment makes each one unique.
 """
@@ -92,10 +92,9 @@ def whole_class(folder: Path, exercises: Sequence[Task]) -> tuple[float, float, 
 _PROGRAM = """
 import json, pathlib, sys, tempfile
 from benchmarks import grading
-from k8scourse.course import loader
-find = getattr(loader, "find_task", None) or loader.find_exercise
+from k8scourse.course.loader import find_task
 with tempfile.TemporaryDirectory() as folder:
-    exercises = [find(name) for name in sys.argv[2:]]
+    exercises = [find_task(name) for name in sys.argv[2:]]
     figures = grading.whole_class(pathlib.Path(folder), exercises)
 pathlib.Path(sys.argv[1], pathlib.Path.cwd().name).write_text(json.dumps(figures))
 print(figures[0])
@@ -116,7 +115,7 @@ def main() -> int:
     title = f"{CLASS_SIZE} learners x {EXERCISES} exercises"
     missed = report(
         [
-            Measurement(title, first, 1.15, f"commit {BASELINE}", before, limit=1.15),
+            Measurement(title, first, 1.15, BASELINE, before, limit=1.15),
             Measurement("the same submissions again", second, 0.2, "the first run", first, limit=0.2),
         ]
     )

@@ -4,7 +4,7 @@ nbgrader runs each notebook in a kernel of its own, whose cells ask the same sim
 in an environment of its own: the kernel is this Python.
 
     python -m venv nbgrader && nbgrader/bin/pip install nbgrader
-    NBGRADER=nbgrader/bin/nbgrader python -m benchmarks.nbgrader
+    NBGRADER=nbgrader/bin/nbgrader python -m benchmarks.nbgrader [LEARNERS]
 """
 
 from __future__ import annotations
@@ -112,7 +112,7 @@ def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
     return theirs, ours
 
 
-def compare_graders(nbgrader: str, learners: int = LEARNERS) -> tuple[float, float]:
+def compare_graders(nbgrader: str, learners: int) -> tuple[float, float]:
     """Return the CPU seconds of nbgrader and k8scourse on the same notebooks, checking that scores match."""
     exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
     with tempfile.TemporaryDirectory() as place:
@@ -133,9 +133,10 @@ def main() -> int:
     if nbgrader is None:
         print("     comparison skipped: nbgrader is not installed; see benchmarks/nbgrader.py")
         return 0
-    theirs, ours = compare_graders(nbgrader)
+    learners = int(sys.argv[1]) if sys.argv[1:] else LEARNERS
+    theirs, ours = compare_graders(nbgrader, learners)
     return report(
-        [Measurement(f"grading {LEARNERS} notebooks of {EXERCISES} exercises", ours, None, "nbgrader", theirs)]
+        [Measurement(f"grading {learners} notebooks of {EXERCISES} exercises", ours, None, "nbgrader", theirs)]
     )
 
 

@@ -1,7 +1,7 @@
 """The way to a usable terminal, in seconds and in bytes: python -m benchmarks.opening
 
 The argument `lab`, `site` or `download` selects one part. K8SCOURSE_SITE names a site that is already built, and
-K8SCOURSE_BASELINE a copy of the reference commit in which an earlier run has installed the course.
+K8SCOURSE_BASELINE a copy of the baseline in which an earlier run has installed the course.
 """
 
 from __future__ import annotations
@@ -23,12 +23,10 @@ from lab_in_browser import TOKEN, running_browser, running_checkout
 from playwright.sync_api import BrowserContext, Page
 from site_in_browser import served_site
 
-from benchmarks.baseline import baseline_checkout
+from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
 from benchmarks.measure import Measurement, report
 
-COMMIT = "888409ff"
-"""The last commit whose lessons opened on an empty cluster."""
 CHAPTERS = (1, 4, 5, 6, 8)
 """The first lesson of each is opened, then its first task, and then the next lesson."""
 STEPS = ("a lesson", "a task", "Next")
@@ -95,9 +93,9 @@ def start_first_task(page: Page) -> None:
 
 @contextmanager
 def installed_baseline() -> Iterator[Path]:
-    """Provide a copy of COMMIT with its own environment."""
+    """Provide a copy of the baseline with its own environment."""
     with ExitStack() as stack:
-        root = Path(os.environ.get("K8SCOURSE_BASELINE") or stack.enter_context(baseline_checkout(COMMIT)))
+        root = Path(os.environ.get("K8SCOURSE_BASELINE") or stack.enter_context(baseline_checkout()))
         subprocess.run([sys.executable, "start.py", "--install", "grading,lite"], cwd=root, check=True)
         yield root
 
@@ -117,7 +115,7 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
     for index, (step, goal) in enumerate(zip(STEPS, (1.2, 1.2, 1), strict=True)):
         times = [one[index] for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
-        results.append(Measurement(name, median(times[::2]), goal, COMMIT, median(times[1::2])))
+        results.append(Measurement(name, median(times[::2]), goal, BASELINE, median(times[1::2])))
     return results
 
 
@@ -154,7 +152,7 @@ def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]
             subprocess.run([root / ".venv/bin/python", "-c", code], cwd=root / "tools", check=True)
         before = downloaded_kilobytes(browser, root / "dist/lite")
     now = downloaded_kilobytes(browser, built_site(folder))
-    return [Measurement("download for the first task", now, 0.8, COMMIT, before, limit=0.85, unit="kB")]
+    return [Measurement("download for the first task", now, 0.8, BASELINE, before, limit=0.85, unit="kB")]
 
 
 def main() -> int:

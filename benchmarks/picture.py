@@ -16,8 +16,6 @@ from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
 from benchmarks.measure import Measurement, best_of, report, side_by_side
 from k8scourse import Cluster
 
-BEFORE_REASONS = "888409ff"
-"""The last commit at which components recorded no reasons."""
 DEPLOY = "kubectl create deploy web --image=nginx --replicas={}; kubectl expose deploy web --port=80; sleep 10"
 CELL = f"""
 from k8scourse import Cluster
@@ -35,8 +33,7 @@ FRAME_SECONDS = """async () => {
 COMMANDS = f"""
 import time
 from k8scourse import Cluster, widgets
-visitors = {{"visitors": {{"url": "http://web"}}}} if hasattr(widgets, "LivePicture") else {{}}
-cluster = Cluster(start_delays=True, **visitors)
+cluster = Cluster(start_delays=True, visitors={{"url": "http://web"}})
 cluster.shell("{DEPLOY.format(3)}")
 handlers = widgets.Workbench(cluster).message_handlers()
 waited = 0
@@ -52,13 +49,13 @@ print(waited / 60)
 """The kernel's time from Enter to the response. The picture is drawn between the commands, as in the browser."""
 
 
-def enter_to_output(commit: str, goal: float) -> Measurement:
-    """Type the same commands now and at an earlier commit, with the picture and visitors if it has them."""
-    with baseline_checkout(commit) as baseline:
+def enter_to_output() -> Measurement:
+    """Type the same commands now and at the baseline, with the picture and visitors."""
+    with baseline_checkout() as baseline:
         shutil.copytree(ROOT / "k8scourse/widgets/static", baseline / "k8scourse/widgets/static")
         rounds = [side_by_side([sys.executable, "-c", COMMANDS], (ROOT, baseline)) for _ in range(3)]
     now, before = (median(times) for times in zip(*rounds, strict=True))
-    return Measurement("from Enter to the output", now, goal, f"commit {commit}", before, limit=1.2)
+    return Measurement("from Enter to the output", now, 1, BASELINE, before, limit=1.2)
 
 
 def idle_day(**config: object) -> float:
@@ -89,7 +86,7 @@ def main() -> int:
     day = Measurement("an idle day with visitors", visited, 2, "one without", idle_day(), limit=2)
     playing, empty = frame_times()
     frame = Measurement("a frame with 30 Pods", playing, 1.25, "an empty page", empty, limit=1.25)
-    return report([day, enter_to_output(BASELINE, 1.2), enter_to_output(BEFORE_REASONS, 1), frame])
+    return report([day, enter_to_output(), frame])
 
 
 if __name__ == "__main__":
