@@ -1,7 +1,6 @@
 // One bundle for all widgets. The loader picks the export that the model's `_renderer` names.
 import "./styles/frame.css";
 import "./styles/figures.css";
-import "./styles/annotations.css";
 import "./styles/explorer.css";
 
 import { renderExplorer } from "./explorer.js";
@@ -12,6 +11,5 @@ import { renderView } from "./view.js";
 export const explorer = withFigures(renderExplorer);
 export const slider = withFigures(renderSlider);
 export const view = withFigures(renderView);
-export { renderAnnotations as annotations } from "./annotations.js";
 export { renderPicture as picture } from "./picture/index.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";
