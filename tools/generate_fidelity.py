@@ -102,7 +102,8 @@ def _parity_section() -> str:
             "## Compared with a real control plane",
             "",
             "`make parity` sends the same mutated manifests and commands to the simulator and a real control "
-            f"plane. The last run was on {result['date']}.",
+            f"plane. The last run was on {result['date']}. Its cases included RuntimeClasses, webhook configurations "
+            "and flow control, which the simulator no longer validates in full.",
             "",
             "| | cases | different responses |",
             "|---|---|---|",

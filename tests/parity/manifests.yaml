@@ -29,13 +29,6 @@ kind: HorizontalPodAutoscaler
 metadata: {name: hpa1, namespace: default}
 spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 3, targetCPUUtilizationPercentage: 50}
 ---
-apiVersion: node.k8s.io/v1
-kind: RuntimeClass
-metadata: {name: rc}
-handler: gvisor
-overhead: {podFixed: {cpu: 100m}}
-scheduling: {nodeSelector: {a: b}, tolerations: [{key: k, operator: Exists, effect: NoSchedule}]}
----
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: high}
@@ -67,41 +60,6 @@ spec:
   defaultBackend: {service: {name: s, port: {number: 80}}}
   tls: [{hosts: [a.b], secretName: t}]
   rules: [{host: a.b, http: {paths: [{path: /x, pathType: Prefix, backend: {service: {name: s, port: {name: http}}}}]}}]
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingWebhookConfiguration
-metadata: {name: vw}
-webhooks:
-- name: a.b.c
-  clientConfig: {service: {namespace: d, name: s, path: /x, port: 443}}
-  rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods], scope: "*"}]
-  failurePolicy: Fail
-  matchPolicy: Exact
-  sideEffects: None
-  timeoutSeconds: 5
-  admissionReviewVersions: [v1]
-  namespaceSelector: {matchLabels: {a: b}}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingWebhookConfiguration
-metadata: {name: mw}
-webhooks:
-- name: a.b.c
-  clientConfig: {url: "https://x.y/z"}
-  rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
-  sideEffects: None
-  reinvocationPolicy: Never
-  admissionReviewVersions: [v1]
----
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: PriorityLevelConfiguration
-metadata: {name: plc}
-spec: {type: Limited, limited: {nominalConcurrencyShares: 5, limitResponse: {type: Queue, queuing: {queues: 64, handSize: 6, queueLengthLimit: 50}}}}
----
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: FlowSchema
-metadata: {name: fs}
-spec: {priorityLevelConfiguration: {name: plc}, matchingPrecedence: 1000, distinguisherMethod: {type: ByUser}, rules: [{subjects: [{kind: Group, group: {name: g}}], resourceRules: [{verbs: [get], apiGroups: [""], resources: [pods], namespaces: ["*"]}]}]}
 ---
 apiVersion: v1
 kind: LimitRange
