@@ -185,7 +185,7 @@ class Trials:
     def smallest(self, guesses: Iterable[Guess], *, undoes: bool = False) -> Steps[Correction | None]:
         """Return a correction with as few of *guesses* as possible, and the most likely ones."""
         ordered = sorted(guesses, key=lambda guess: guess.rank)
-        if not ordered:
+        if not ordered or (undoes and _are_further_commands(ordered)):
             return None
         # If the remaining steps are enough, the learner's own choices are not at fault, however much they differ.
         remaining = [] if undoes else [guess for guess in ordered if not guess.is_own]
