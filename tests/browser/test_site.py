@@ -127,7 +127,8 @@ def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page
     page.route(wrong_address, lambda route: route.fulfill(status=404, path=ROOT / "lite" / "404.html"))
     page.goto(wrong_address)
     expect(page.get_by_role("link", name="Go to the course")).to_have_attribute("href", site.url)
-    assert page.request.get(f"{site.url}404.html").ok
+    page.goto(f"{site.url}lab/index.html?path=notebooks/02-annotations/99-moved.ipynb", wait_until="commit")
+    expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
 def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(site: Site, page: Page) -> None:
