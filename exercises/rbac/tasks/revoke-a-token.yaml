@@ -32,7 +32,7 @@ rules:
   - {kind: ServiceAccount, namespace: $(namespace), name: $(name)}
 goals:
 - goal: The leaked token no longer authenticates.
-  feedback: A token names the UID of its ServiceAccount. New tokens, deleted Pods and changed bindings do not affect it.
+  feedback: This token is tied only to the UID of its ServiceAccount. New tokens, deleted Pods and changed bindings do not affect it.
   do:
   - shell: kubectl --token=$(cat /tmp/.old-token) auth whoami 2>&1 || true
   expect:
