@@ -37,6 +37,9 @@ goals:
   feedback: >-
     A change to one Pod ends with that Pod, because new ones come from the Deployment's template. Choose a Pod, and ask `kubectl describe pod
     NAME` and `kubectl logs NAME`.
+  causes:
+  - when: [{gallery: 6}]
+    text: The shop runs, but not in version $(fault.release).0. The last line of its page names the version.
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=web; sleep 30

@@ -5,7 +5,7 @@ variables:
 task: >-
   The gallery is down, because `albums` waits for the image `my-albums:$(tag)`, which nobody has built. Its manifest has no `args`, and belongs to
   another team, so leave it as it is. That team also keeps a test password somewhere in `app`, and needs it there. Write the two empty files
-  in the editor, and select **Build**. After each build, delete the waiting Pod, so that a new one tries your image.
+  in the editor, and select **Build**. After each build, delete the Pod of `albums`, so that a new one tries your image.
 stage: built-gallery
 cluster: {nodes: 1, images: {my-albums: {pull: fails}}}
 panels: [Cluster, Layers]

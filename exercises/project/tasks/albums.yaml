@@ -22,7 +22,9 @@ goals:
   after: [2]
   feedback: "`web` asks `albums` only if its container has the variable `ALBUMS_URL`. Otherwise, it shows the six pictures of its image."
   causes:
-  - when: [{field: {kind: Deployment, namespace: shop, name: albums, path: spec.replicas, greater_than: 1}}]
+  - when:
+    - field: {kind: Deployment, namespace: shop, name: albums, path: spec.replicas, greater_than: 1}
+    - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].env[0].value", matches: "http://albums.*"}
     text: Each Pod of `albums` has its own files, and the Service spreads the uploads over the Pods. So no Pod has all the pictures.
   do:
   - start_visitors: http://web.shop
@@ -33,7 +35,7 @@ goals:
   expect: [{page: {contains: yak}}, {page: {contains: zebra}}]
   hints: ["Within a namespace, the name of a Service is a host name.", "In `shop/web.yaml`, set `ALBUMS_URL` to `http://albums` under `env`."]
 takeaway: >-
-  One service now calls another. Run the photographer's command, if you have not yet, and the gallery fills. Then delete the Pod of `albums`
+  One service now calls another. If the gallery is empty, run the photographer's command to fill it. Then delete the Pod of `albums`
   to see why a later chapter gives it a disk.
 solution:
   files:

@@ -13,6 +13,7 @@ goals:
   - connect: {from: studio/photographer, to: shop/newcomer, port: 8080, allowed: false}
   hints: ["Begin with a policy that selects all Pods and allows nothing. The picture then shows what you have to allow again."]
 - goal: The gallery works, and only `web` and the namespace `studio` can connect to `albums`.
+  feedback: Each item under `from` admits its own clients, and selectors within one item must all match. **Connections** shows who can reach each Pod.
   do:
   - &lookalike {kubectl: "run lookalike -n default --image=nginx:1.27 --labels=app=web"}
   - &newcomer {kubectl: "run newcomer -n shop --image=nginx:1.27"}
@@ -31,6 +32,7 @@ goals:
   - output: {contains: "Pictures: alps"}
   hints: ["A policy names the port of the Pod, 8080, and not that of the Service. A rule without `from` allows every source.", "Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use."]
 - goal: Orders are printed, and Pods that do not need Redis cannot connect to it.
+  feedback: An order needs two connections to Redis, because `web` stores it there, and `worker` fetches it.
   do:
   - *lookalike
   - *newcomer

@@ -7,10 +7,13 @@ task: |
 goals:
 - goal: Strangers get `403 Forbidden` for the staff page, and still get the gallery.
   feedback: An annotation applies to every path of its Ingress, but a host can have several Ingresses. `kubectl describe ingress` shows yours.
+  causes:
+  - when: [{traffic: {url: "http://shop.example/", status: 403}}]
+    text: Strangers are turned away from the gallery too.
   do:
   - start_visitors: http://shop.example/staff
   - run: 5s
-  - show: "**Strangers** open the staff page. The status 401 asks them for a password, and 403 would turn them away."
+  - show: "**Strangers** open the staff page. The status 401 means that they may try a password, and 403 that they may not."
   expect:
   - traffic: {url: "http://shop.example/staff", status: 403}
   - traffic: {url: "http://shop.example/", workload: web}
