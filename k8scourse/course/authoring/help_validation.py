@@ -12,6 +12,7 @@ from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.solution import Solution
 from k8scourse.course.tasks.variants import FAULT, SELF_STUDY, Variant, substitute_variables
+from k8scourse.kube.machinery.fieldpath import FieldPathError, parse_path
 
 
 def walkthrough_errors(task: Task, variant: Variant, solution: Solution) -> Iterator[str]:
@@ -21,6 +22,17 @@ def walkthrough_errors(task: Task, variant: Variant, solution: Solution) -> Iter
         yield from walkthrough.errors
     elif not (result := check_now(walkthrough.session)).complete:
         yield f"the walkthrough does not earn full points\n{result}"
+
+
+def cause_errors(task: Task, variant: Variant) -> Iterator[str]:
+    """Yield the invalid field paths under `causes`. Such a condition is never met, which no answer would reveal."""
+    for goal in task.instance(variant).goals:
+        for condition in (condition.value for cause in goal.causes for condition in cause.when):
+            try:
+                if "field" in condition:
+                    parse_path(condition["field"]["path"])
+            except FieldPathError as error:
+                yield f"a cause of {goal.id} can never apply: {error}"
 
 
 def fault_variants(task: Task) -> list[Variant]:

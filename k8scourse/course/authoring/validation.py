@@ -9,7 +9,12 @@ from typing import Any
 
 from k8scourse.course.authoring.detours import detour_errors
 from k8scourse.course.authoring.harmful_mutants import harmful_mutants
-from k8scourse.course.authoring.help_validation import fault_variants, fixed_answer_errors, walkthrough_errors
+from k8scourse.course.authoring.help_validation import (
+    cause_errors,
+    fault_variants,
+    fixed_answer_errors,
+    walkthrough_errors,
+)
 from k8scourse.course.authoring.mutants import Mutant, mutants_of
 from k8scourse.course.authoring.rewrites import rewrites_of
 from k8scourse.course.authoring.weaker_designs import equivalent_designs, weaker_designs
@@ -195,6 +200,7 @@ class _Validator:
         if not (self.is_thorough or self._includes_mutants):
             return
         self.report.errors += walkthrough_errors(self.task, variant, self.solution)
+        self.report.errors += cause_errors(self.task, variant)
         if self.report.variants == 1 and not self.report.errors:
             is_thorough = self._includes_mutants and self.is_thorough
             self.report.errors += detour_errors(self.task, variant, self.solution, is_thorough=is_thorough)

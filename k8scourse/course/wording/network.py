@@ -35,7 +35,9 @@ def describe_result(found: ConnectionResult) -> str:
         return "only some of the Service's Pods accept it"
     if not found.allowed:
         return found.why
-    return f"the NetworkPolicy `{found.policy['metadata']['name']}` allows it" if found.policy else "it is allowed"
+    if not found.policy:
+        return "no NetworkPolicy blocks the connection"
+    return f"the NetworkPolicy `{found.policy['metadata']['name']}` allows the connection"
 
 
 def describe_connection(connection: Connection, directions: Sequence[str]) -> str:

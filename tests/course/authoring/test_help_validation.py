@@ -48,6 +48,12 @@ def test_a_true_walkthrough_passes(tmp_path: Path) -> None:
         ("SchedulingDisabled", "Closed", 'no line of the output has "Closed"'),
         ("Taints: a", "Taints: b", 'no line of the output has "Taints: b"'),
         ("back.", "back., run: kubectl get pods", "does not earn full points"),
+        (
+            "  hints: [Describe",
+            "  causes: [{when: [{field: {kind: Node, name: n1, path: 'spec[', absent: true}}], text: Why.}]\n"
+            "  hints: [Describe",
+            "a cause of goal-1 can never apply",
+        ),
         ("back.", "back., edit: a.yaml", "has no file a.yaml"),
         ("back.", "back., run: kubectl edit node n1", "waits for input"),
         ("back.", "back., run: kubectl edit node n1, replace: {nowhere: b}", 'does not contain "nowhere"'),

@@ -41,7 +41,7 @@ from k8scourse.course.checking.diagnosis.wording import (
     title,
 )
 from k8scourse.course.checking.goal_runner import Steps
-from k8scourse.course.checking.objects import as_manifest
+from k8scourse.course.checking.objects import as_manifest, object_id
 from k8scourse.course.checking.result import Diagnosis
 from k8scourse.course.checking.task_session import CommandRecord
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
@@ -227,6 +227,10 @@ def _field_clause(case: Case, change: Change, holder: str) -> str:
         return f"put the {title(version.value)} in {wanted}, and not in {code(change.old)}"
     if path == NAME and not case.written(change.target.key).is_new and change.target.kind == "object":
         return f"choose a new name, because yours has replaced the existing {title(version.value)}"
+    if path == NAME and change.target.kind == "object" and (source := case.written(change.target.key).source):
+        earlier = [document.value for document in documents_of(case.answer.files[source.file])[: source.number]]
+        if any(isinstance(other, dict) and object_id(other) == object_id(source.document.value) for other in earlier):
+            return f"choose a new name, because the file has the {title(version.value)} twice, and the last one wins"
     stated = get_path(version.stated, path)
     if change.old is MISSING or stated is MISSING:
         if isinstance(path[-1], int):

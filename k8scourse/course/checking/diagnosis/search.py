@@ -63,6 +63,7 @@ def _diagnose(case: Case, trials: Trials) -> Steps[Diagnosis]:
         is_plain = diagnosis.file or diagnosis.way or latest.command is None
         return diagnosis if is_plain else replace(diagnosis, cause=f"{diagnosis.cause} {_tip(case)}".strip())
     correction = (yield from _first_correction(case, trials, _candidates(case))) if _has_work(case) else None
+    correction = correction and ((yield from _repetition(case, trials, correction)) or correction)
     diagnosis = yield from _explained(case, trials, correction)
     if correction and all(guess.is_own for guess in correction.guesses):
         # The goal can be met without the commands that failed, so the learner has found another way.
@@ -137,6 +138,15 @@ def _first_correction(case: Case, trials: Trials, candidates: Iterable[list[Gues
         if correction and (not unfinished or any(guess.is_own for guess in correction.guesses)):
             return correction
     return unfinished
+
+
+def _repetition(case: Case, trials: Trials, correction: Correction) -> Steps[Correction | None]:
+    """Try an edited command without the edit, because the trial may have worked only by running it once more."""
+    (target, *others) = {guess.changes[0].target for guess in correction.guesses}
+    command = case.answer.command_at(target.key) if target.kind == "command" and not others else None
+    if command is None or correction.trial.undone or command is case.answer.commands[-1]:
+        return None
+    return (yield from trials.attempt([_step(case, command.text)]))
 
 
 def _earlier_versions(case: Case) -> Iterator[Guess]:
@@ -261,11 +271,13 @@ def _next_step(correction: Correction) -> Diagnosis | None:
 def _overruled(case: Case) -> Diagnosis | None:
     """Point to the learner's last command if it has changed only a dependent, which its owner restores."""
     uids = {obj["metadata"].get("uid") for obj in case.stored.values()}
+    # The solution may change a dependent too, although under another generated name.
+    solved = case.reference.objects.values() if case.reference else ()
+    uids -= {owner["uid"] for written in solved if (owner := controller_of(written.latest))}
     for key, written in reversed(case.objects.items()):
         owner = controller_of(written.latest)
         command = case.command_for(key)
-        is_needed = case.reference is not None and key in case.reference.objects
-        if owner and owner["uid"] in uids and not is_needed and command is case.answer.commands[-1]:
+        if owner and owner["uid"] in uids and command is case.answer.commands[-1]:
             remedy = f"The {title(written.latest)} belongs to the {owner['kind']} {code(owner['name'])}, which you have"
             return replace(at_command(command), remedy=f"{remedy} not changed.")
     return None

@@ -264,3 +264,27 @@ def test_a_correct_design_that_differs_from_the_solution_is_not_blamed_for_anoth
     attempt.run("docker build -t my-albums:1.0 app; kubectl delete pods -l app=albums")
     [diagnosis] = [goal.diagnosis for goal in attempt.check(diagnoses=True).goals if goal.diagnosis]
     assert diagnosis.file == "app/.dockerignore"
+
+
+def test_a_command_that_only_came_too_early_is_repeated_and_not_corrected(tmp_path: Path) -> None:
+    attempt = Attempt.open("distroless-images/build-albums", tmp_path)
+    attempt.apply_solution()
+    dockerfile = attempt.session.files.texts()["app/Dockerfile"]
+    attempt.start_over()
+    build = f"docker build -t my-albums:{attempt.variant.values['tag']} app"
+    attempt.write("app/Dockerfile", dockerfile.replace('"albums"', '"web"'))
+    for line in (build, "kubectl delete pod -l app=albums", "sleep 10"):
+        attempt.run(line)
+    attempt.write("app/Dockerfile", dockerfile)
+    attempt.run(build)
+    assert advice_for(attempt).remedy == "Run `kubectl delete pod -l app=albums`."
+    attempt.run("kubectl delete pod -l app=albums")
+    assert "ReplicaSet" not in str(advice_for(attempt))
+
+
+def test_a_copied_object_that_kept_its_name_is_found_in_the_file(tmp_path: Path) -> None:
+    attempt = Attempt.open("project/staff-page", tmp_path)
+    attempt.apply_solution()
+    routes = attempt.session.files.texts()["shop/routes.yaml"]
+    attempt.write("shop/routes.yaml", routes.replace("name: staff", "name: shop"))
+    assert "the Ingress `shop` twice" in advice_for(attempt).remedy
