@@ -19,7 +19,7 @@ from workbench_in_browser import WorkbenchPage
 
 IMAGES = ROOT / "docs" / "images"
 LESSON = "notebooks/01-core-concepts/15-rolling-updates.ipynb"
-SETUP = "kubectl scale deployment web --replicas=2; sleep 15; clear\n"
+SETUP = "sleep 15; clear\n"
 
 
 class Recorder:
@@ -76,7 +76,7 @@ def release(recorder: Recorder) -> None:
     expect(bench.root.locator(".xterm-rows")).to_contain_text("$")
     bench.paste(SETUP)
     bench.choose("Pause the clock")
-    expect(bench.root).to_contain_text("2 endpoints")
+    expect(bench.root).to_contain_text("3 endpoints")
     expect(bench.root.locator(".k8s-live")).to_have_attribute("data-playing", "false")
     recorder.show(2000)
     for version, seconds in (("2.1", 10), ("2.0", 35)):
