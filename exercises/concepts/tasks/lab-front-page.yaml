@@ -80,7 +80,7 @@ goals:
   - Two things must be right before a container starts. Compare `image` with the task, and `envFrom` with `kubectl get configmaps`.
 - goal: Both replicas pass their readiness probe.
   after: [1]
-  feedback: The events show the result of the probe.
+  feedback: A probe must ask for a port and a path that the program serves. The events show its result.
   expect:
   - field: {kind: Deployment, name: $(name), path: status.readyReplicas, equals: 2}
   - field: {kind: Deployment, name: $(name), path: "spec.template.spec.containers[0].readinessProbe.periodSeconds", greater_than: 0}

@@ -48,7 +48,7 @@ goals:
   goal: The Pod `$(app)` is ready, and its readiness probe runs `$(tool)` from an image volume.
   field: spec.containers[0].readinessProbe
   explanation: The probe runs the tool from the image volume.
-  feedback: A probe runs a program from the container's file system, which includes its mounted volumes. Read the Pod's events.
+  feedback: A volume's files appear only where the container mounts it, each with the whole path that it has in the image. Read the Pod's events.
   expect:
   - condition: {kind: Pod, name: $(app), type: Ready, status: 'True'}
   - field: {kind: Pod, name: $(app), path: 'spec.containers[0].readinessProbe.exec.command[0]', matches: .*/$(tool)}

@@ -85,7 +85,7 @@ goals:
   - shell: |
       kubectl exec blog -- curl -sS -m 2 -X PUT http://albums/pictures/alps.svg -d '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 30">
       <path d="M0 0h40v30H0z" fill="#b00"/><path d="M12 7l16 16m0-16L12 23" stroke="#fff" stroke-width="4"/></svg>' || true
-  - show: The **attacker** tries to replace one.
+  - show: The **attacker** tries to replace a picture.
   expect:
   - connect: {from: default/blog, to: svc/default/albums, port: 80, allowed: false}
   - connect: {from: default/newcomer, to: svc/default/albums, port: 80, allowed: false}

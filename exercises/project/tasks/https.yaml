@@ -14,10 +14,11 @@ goals:
   - output: {contains: "Pictures: alps"}
   hints: ["Read `kubectl explain ingress.spec.tls`. With that field, ingress-nginx redirects HTTP by itself."]
 - goal: Every page of `http://photos.example` redirects permanently to `https://shop.example/`.
-  do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -i http://photos.example/", may_fail: true}}]
-  expect:
-  - output: {contains: [301 Moved, "Location: https://shop.example"]}
-  - traffic: {url: "http://photos.example/staff", status: 301}
+  do:
+  - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -i http://photos.example/", may_fail: true}
+  - check: [&permanent {output: {matches: '(?s)HTTP/1.1 30[18] .*Location: https://shop.example.*'}}]
+  - kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -i http://photos.example/staff", may_fail: true}
+  expect: [*permanent]
   hints: ["An annotation applies to a whole Ingress, so write a second one.", "The key is `nginx.ingress.kubernetes.io/permanent-redirect`, and the value is the URL."]
 takeaway: The controller now encrypts every connection, and the shop itself has not changed.
 solution:

@@ -10,7 +10,9 @@ files:
   recovery/restore.sh: ""
 goals:
 - goal: After a backup and the accident, `restore.sh` brings back the gallery.
-  feedback: "Rehearse it: run `sh recovery/backup.sh`, the accident and `sh recovery/restore.sh`, and read the first error."
+  feedback: >-
+    A restore needs a backup that has succeeded, and a restored directory counts only if etcd uses it. Rehearse with `sh recovery/backup.sh`,
+    the accident and `sh recovery/restore.sh`.
   do:
   - start_visitors: http://web.shop
   - shell: &backup cd /; sh recovery/backup.sh || true

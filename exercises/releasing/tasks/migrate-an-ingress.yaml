@@ -25,6 +25,7 @@ goals:
   expect:
   - traffic: {url: "http://shop.example/$(name)", gateway: default/public, pods: "app=$(name)"}
   - traffic: {url: "http://shop.example/$(name)/items", gateway: default/public, pods: "app=$(name)"}
+  - traffic: {url: "http://shop.example/$(name)/4821/price", gateway: default/public, pods: "app=$(name)"}
   hints:
   - Begin with `route.yaml` from the lesson.
   - 'Test with `curl -s -H "Host: shop.example" http://192.0.2.1/$(name)`.'

@@ -72,6 +72,7 @@ goals:
   - kubectl: taint nodes n2 team=video:NoSchedule --overwrite
   - kubectl: delete pods -l app=$(name)
   - run: 30s
+  - show: The node **n2** passes to a new team, `video`.
   expect:
   - count:
       kind: Pod

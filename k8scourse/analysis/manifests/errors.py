@@ -136,6 +136,10 @@ def _cause_error(cause: Mapping[str, str], path: Path, obj: Any) -> FieldError:
     parts = (_CAUSE if has_value else _CAUSE_WITHOUT_VALUE).fullmatch(cause["message"].partition("\n")[0])
     value = ((parts and parts["value"]) or "").strip('"')
     detail = _REGEX_HINT.sub("", (parts["detail"] or "") if parts else cause["message"])[:_MAX_LINE_LENGTH]
+    # Some rules report the value of one field under the path of its neighbor.
+    if value and isinstance(own := get_path(obj, path), str) and value not in own and isinstance(path[-1], str):
+        neighbors = get_path(obj, path[:-1]).items()
+        path = next(((*path[:-1], key) for key, other in neighbors if other == value), path)
     name = as_code(_names(path)[-1] if _names(path) else "")
     written = get_path(obj, path)
     if "resources" in path and (limit := re.search(r"memory limit of (\d+m)\b", detail)):

@@ -101,7 +101,8 @@ def advice(case: Case, trials: Trials, correction: Correction) -> Steps[Diagnosi
         return _worded(case, correction, edits)
     if helpful:
         return _worded(case, helpful[0], helpful[0].guesses)
-    return _worded(case, correction, []) if is_whole else None
+    # None of the edits is the mistake by itself, so any one of their places might be a correct line.
+    return _worded(case, correction, []) if is_whole and (correction.trial.undone or not edits) else None
 
 
 def _worded(case: Case, correction: Correction, named: Sequence[Guess]) -> Diagnosis:
@@ -271,7 +272,8 @@ def _move_clause(case: Case, surplus: Change, needed: Change, owner: str) -> str
     if metadata_noun(surplus.path) and metadata_noun(needed.path) not in ("", metadata_noun(surplus.path)):
         return f"turn {quoted}{owner} into {'a label' if needed.path[-2] == 'labels' else 'an annotation'}"
     if surplus.path[:-1] == needed.path[:-1] and isinstance(key, str):
-        if isinstance(surplus.old, dict) != isinstance(needed.new, dict):
+        # "The key in" a mapping could mean one of the keys inside it.
+        if dict in (type(surplus.old), type(needed.new)) and not is_misspelling(key, wanted):
             return f"use another field in place of {quoted}{owner}"
         is_key = surplus.old == needed.new or not isinstance(surplus.old, dict)
         return _replacement(case, f"{'the key in ' if is_key else ''}{quoted}{owner}", "name", key, wanted)
@@ -316,6 +318,10 @@ def _line_clause(case: Case, guess: Guess) -> str:
         return f"{'remove' if guess.changes[-1].new is MISSING else 'move down'} {code(change.old.strip())}"
     words, wanted = _WORD.findall(change.old), _WORD.findall(change.new)
     edits = [edit for edit in SequenceMatcher(None, words, wanted).get_opcodes() if edit[0] != "equal"]
+    if not edits:
+        return f"correct the quotes or brackets in {code(change.old.strip())}"
+    if words[:1] != wanted[:1] and "".join(words[:1] + wanted[:1]).isupper():
+        return f"use the instruction {code(wanted[0])} in place of {code(words[0])}"
     if len(edits) != 1:
         return f"change {code(change.old.strip())}"
     _, start, end, wanted_start, wanted_end = edits[0]

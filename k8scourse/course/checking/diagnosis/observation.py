@@ -12,9 +12,11 @@ from k8scourse.course.checking.diagnosis.snapshot import Case
 from k8scourse.course.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.course.checking.goal_runner import TIMING_NOTE
 from k8scourse.course.checking.objects import WORKLOADS
+from k8scourse.course.wording import network
 from k8scourse.course.wording.expectations import describe_observation
 from k8scourse.course.wording.responses import contrast
 from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.scenario.backend import ConnectionResult
 
 _MAX_LENGTH = 330
 _REVEALING = ("field", "connect", "connections", "permissions", "provisioned", "same_application")
@@ -28,10 +30,15 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     if saved := _saved_output(case):
         return saved
     word, argument = case.expectation.word, case.expectation.argument
-    is_status = str(argument.get("path")).startswith("status.")
-    is_own_mistake = is_own_mistake or case.written(case.result.source).is_new
-    if case.failure is None or (case.hides_faults and word in _REVEALING and not (is_own_mistake or is_status)):
+    if case.failure is None:
         return ""
+    is_symptom = str(argument.get("path")).startswith("status.") or argument.get("equals") in case.stated_words
+    is_own_mistake = is_own_mistake or case.written(case.result.source).is_new
+    if case.hides_faults and word in _REVEALING and not (is_own_mistake or is_symptom):
+        found = case.failure.found
+        is_decided = word == "connect" and isinstance(found, ConnectionResult) and found.allowed is not None
+        outcome = is_decided and network.connect({**argument, "allowed": not argument["allowed"]})
+        return f"The client {outcome}." if outcome else ""
     kind = argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
         return ""  # Choosing the kind may be the task.

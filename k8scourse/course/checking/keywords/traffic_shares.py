@@ -63,5 +63,5 @@ def _outcome(trace: RequestTrace) -> str:
     if trace.location:
         return f"get status {trace.code} and go to `{trace.location}`"
     if trace.server is not None and trace.code == 200:
-        return f"reach `{destination(trace)}`"
+        return f"get status 200 from `{destination(trace)}`"
     return f"get status {trace.code}" if trace.code else f"get no response ({trace.outcome})"
