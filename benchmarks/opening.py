@@ -87,7 +87,8 @@ def open_start_page(browser: BrowserContext, url: str) -> Page:
 
 
 def start_first_task(page: Page) -> None:
-    page.locator("button[data-k8s-task]").first.click()
+    # Earlier versions wait for Start, which is hidden once the task has opened by itself.
+    page.locator("button[data-k8s-task]").first.dispatch_event("click")
     page.locator(".k8s-dock .xterm-rows", has_text="$").wait_for()
 
 
@@ -125,7 +126,7 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
     bare_times = []
     with served_site(built_site(folder)) as site, browser.new_page() as page:
         page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
-        page.get_by_role("button", name="Start", exact=True).wait_for()
+        start_first_task(page)
         page.evaluate(_CLOSE)
         save_reference(page)
         for chapter in CHAPTERS[:3]:

@@ -58,8 +58,6 @@ def firefox() -> Iterator[WebDriver]:
 
 
 def solve_the_first_task(firefox: WebDriver) -> None:
-    firefox.find("//body[not(*[@id='k8scourse-loading'])]//button[.='Start']")
-    firefox.send("/execute/sync", script="document.querySelector('button[data-k8s-task]').click()", args=[])
     firefox.find("//*[contains(@class, 'xterm-rows')][contains(., '$')]")
     terminal = firefox.find("//*[@aria-label='Terminal input']")
     firefox.send(f"{terminal}/value", text=f"kubectl delete pods --all{ENTER}")

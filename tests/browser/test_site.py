@@ -201,7 +201,7 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
     site.open_notebook(learner, EXERCISE)
     expect(learner.locator(".k8s-dock .cm-content")).to_be_visible()
     learner.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
-    # The start page may bring back the tab of its own task, if an earlier test has opened it.
+    # The start page also opens the tab of its task.
     notebooks = learner.locator("#jp-main-dock-panel").locator("[role=tab]").filter(has_text=".ipynb")
     expect(notebooks).to_have_text(["00-start.ipynb"])
 

@@ -41,7 +41,7 @@ def test_a_second_build_corrects_a_lesson_and_keeps_the_work(page: Page, tmp_pat
     with served_site(tmp_path / "site") as site:
         site.open_notebook(page, START)
         expect(page.get_by_role("heading", name="Kubernetes without a clutser")).to_be_visible()
-        page.get_by_role("button", name="Start", exact=True).click()
+        page.locator(".k8s-dock .xterm-screen").click()
         page.keyboard.type("kubectl delete pods --all\n")
         expect(page.locator(".k8s-task-solved")).to_be_visible(timeout=120_000)
         page.evaluate(SAVE_AN_EDIT)

@@ -38,6 +38,13 @@ def run_command(page: Page, command: str, output: str) -> None:
     expect(terminal(page)).to_contain_text(output)
 
 
+def test_the_start_page_opens_on_the_running_shop(page: Page, course: Lab) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    open_page(page, course, "notebooks/00-start.ipynb")
+    expect(page.locator(".k8s-dock .k8s-lp-pod")).to_have_count(2)
+    expect(page.get_by_role("list", name="Goals")).to_be_in_viewport()
+
+
 def test_the_first_task_is_solved_on_a_phone_and_the_window_then_grows(page: Page, course: Lab) -> None:
     page.set_viewport_size({"width": 390, "height": 768})
     open_page(page, course, "notebooks/00-start.ipynb")

@@ -1,6 +1,6 @@
 title: Break the shop
 task: |
-  Select **Start**, type this command into the terminal below the picture, and press Enter. It deletes both Pods. Watch what happens to your visitors.
+  Type this command into the terminal below the picture, and press Enter. It deletes both Pods. Watch what happens to your visitors.
 
   `kubectl delete pods --all`
 stage: front-page
