@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from functools import cache
 from itertools import islice, pairwise
 from pathlib import Path
 
@@ -85,30 +86,41 @@ def follow(attempt: Attempt, diagnosis: Diagnosis, solved: Attempt) -> bool:
     return True
 
 
+def dead_end(attempt: Attempt, solved: Attempt, *, is_pair: bool) -> str | None:
+    """Follow the advice. Return it with the result if that misses the goal, "" if not, and None if nobody can tell."""
+    before = attempt.check(diagnoses=True)
+    goal = next((goal for goal in before.goals if goal.diagnosis), None)
+    if goal is None or goal.diagnosis is None or not goal.diagnosis.way:
+        return None
+    # Only files and Undo can be followed without reading the sentence.
+    if not (goal.diagnosis.file or goal.diagnosis.way == "undo") or not follow(attempt, goal.diagnosis, solved):
+        return None
+    if is_pair and attempt.session.needs_replace:
+        return None  # The solution also corrects the other mutation, which may be in an immutable field.
+    after = attempt.check()
+    is_met = any(other.id == goal.id and other.verdict == "passed" for other in after.goals)
+    return "" if is_met and (before.has_violation or not after.has_violation) else f"{goal.diagnosis}\n{after}"
+
+
 def dead_ends(
     task: Task, answers: list[Mapping[str, str]], folder: Path, *, are_pairs: bool = False
 ) -> tuple[int, list[str]]:
     """Return how often the advice was followed, and the advice that did not lead to the goal."""
     variant = task.variant(SELF_STUDY)
-    solved = attempt_with(task, as_answers(task, load_solution(task).solution, variant), folder / "solved")
+    correct = [as_answers(task, answer, variant) for answer in task.correct_answers(variant)]
+    solved = cache(lambda index: attempt_with(task, correct[index], folder / f"solved-{index}"))
     followed = 0
     failures = []
     for number, answer in enumerate(answers):
-        attempt = attempt_with(task, answer, folder / str(number))
-        before = attempt.check(diagnoses=True)
-        goal = next((goal for goal in before.goals if goal.diagnosis), None)
-        if goal is None or goal.diagnosis is None or not goal.diagnosis.way:
-            continue
-        # Only files and Undo can be followed without reading the sentence.
-        if not (goal.diagnosis.file or goal.diagnosis.way == "undo") or not follow(attempt, goal.diagnosis, solved):
-            continue
-        if are_pairs and attempt.session.needs_replace:
-            continue  # The solution also corrects the other mutation, which may be in an immutable field.
-        followed += 1
-        after = attempt.check()
-        is_met = any(other.id == goal.id and other.verdict == "passed" for other in after.goals)
-        if not is_met or (after.has_violation and not before.has_violation):
-            failures.append(f"{goal.diagnosis}\n{after}")
+        outcomes = (
+            dead_end(attempt_with(task, answer, folder / f"{number}-{index}"), solved(index), is_pair=are_pairs)
+            for index in range(len(correct))
+        )
+        with_solution = next(outcomes)
+        followed += with_solution is not None
+        # The advice may keep the learner's design, whose values only an alternative has.
+        if with_solution and "" not in outcomes:
+            failures.append(with_solution)
     return followed, failures
 
 
