@@ -226,7 +226,9 @@ class TaskWorkbench(BaseWorkbench):
             return
         verdict = News("**This goal is met.**", cause=test.goal.text)
         if test.result.verdict == "failed":
-            verdict = News("**The test failed.**", cause=as_sentence(test.result.found))
+            # This caption stays beside the present state, which may look healthy.
+            found = test.result.found if test.goal.only_looks else f"on a copy of your cluster, {test.result.found}"
+            verdict = News("**The test failed.**", cause=as_sentence(found))
         picture.play_test(test.moments, verdict, interrupts=occasion == "checked")
 
     def _continue_live_check(self) -> None:

@@ -3,14 +3,14 @@ minutes: 20
 task: |
   `albums` and Redis both keep their data in `/data`. Give them the claims `pictures` and `orders`, and write these in `shop/storage.yaml`.
 
-  This cluster has no default class. Its class `shared` provides network file systems, and the driver `ebs.csi.aws.com` can create disks. Check uploads the pictures itself. To see them in your own cluster, run:
+  This cluster has no default class. Its class `shared` provides network file systems, and the driver `ebs.csi.aws.com` can create disks. Check uploads the pictures itself. If your own gallery is empty, run:
 
   `kubectl exec -n studio photographer -- curl -sS -X POST http://albums.shop/samples`
 files:
   shop/storage.yaml: ""
 goals:
 - goal: The gallery keeps its pictures when `albums` moves to another node.
-  feedback: Upload the pictures, and read `kubectl logs deployment/albums`.
+  feedback: Files outlast their Pod only on a claim that is mounted where the program writes. `kubectl logs deployment/albums` shows whether it may.
   do:
   - start_visitors: http://web.shop
   - show: The photographer has uploaded the pictures.
