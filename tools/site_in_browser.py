@@ -8,6 +8,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
@@ -105,6 +106,12 @@ class _QuietHandler(http.server.SimpleHTTPRequestHandler):
 
     def log_message(self, format: str, *args: Any) -> None:
         """Suppress request logging."""
+
+    def send_error(self, code: int, message: str | None = None, explain: str | None = None) -> None:
+        """Use the site's own page for a wrong address, as GitHub Pages does."""
+        if code == HTTPStatus.NOT_FOUND and (page := Path(self.directory, "404.html")).is_file():
+            self.error_message_format = page.read_text("utf-8").replace("%", "%%")
+        super().send_error(code, message, explain)
 
     def translate_path(self, path: str) -> str:
         file = super().translate_path(path.removeprefix(f"/{BASE_PATH}"))

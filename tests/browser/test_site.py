@@ -123,9 +123,7 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
 
 
 def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page) -> None:
-    wrong_address = f"{site.url}docs/course/moved/"
-    page.route(wrong_address, lambda route: route.fulfill(status=404, path=ROOT / "lite" / "404.html"))
-    page.goto(wrong_address)
+    page.goto(f"{site.url}docs/course/moved/")
     expect(page.get_by_role("link", name="Go to the course")).to_have_attribute("href", site.url)
     page.goto(f"{site.url}lab/index.html?path=notebooks/02-annotations/99-moved.ipynb", wait_until="commit")
     expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
