@@ -36,8 +36,8 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     is_own_mistake = is_own_mistake or case.written(case.result.source).is_new
     if case.hides_faults and word in _REVEALING and not (is_own_mistake or is_symptom):
         found = case.failure.found
-        is_decided = word == "connect" and isinstance(found, ConnectionResult) and found.allowed is not None
-        outcome = is_decided and network.connect({**argument, "allowed": not argument["allowed"]})
+        allowed = found.allowed if word == "connect" and isinstance(found, ConnectionResult) else None
+        outcome = allowed is not None and network.connect({**argument, "allowed": allowed})
         return f"The client {outcome}." if outcome else ""
     kind = argument.get("kind")
     if kind in WORKLOADS and kind not in case.visible_text and case.result.source not in case.stored:
