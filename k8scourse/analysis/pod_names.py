@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    pass
+from k8scourse.kube.machinery.objects import controller_of
 
 
 def pod_key(pod: Mapping[str, Any]) -> str:
@@ -16,6 +15,6 @@ def pod_key(pod: Mapping[str, Any]) -> str:
 
 def workload_name(pod: Mapping[str, Any]) -> str:
     """Return the name of the pod's controller without its template hash, or "" if it has none."""
-    metadata = pod["metadata"]
-    name = next((one["name"] for one in metadata.get("ownerReferences") or () if one.get("controller")), "")
-    return name.removesuffix(f"-{(metadata.get('labels') or {}).get('pod-template-hash', '')}")
+    owner = controller_of(pod)
+    labels = pod["metadata"].get("labels") or {}
+    return owner["name"].removesuffix(f"-{labels.get('pod-template-hash', '')}") if owner else ""
