@@ -181,7 +181,13 @@ def build_jupyterlite(folder: Path, work: Path, target: Path, names: Sequence[st
         "disablePyPIFallback": True,
         "loadPyodideOptions": {"packages": list(names), "env": {"HOME": "/home/pyodide", "IPYTHONDIR": IPYTHON}},
     }
-    page = {"appName": "k8scourse", "exposeAppInBrowser": True, "litePluginSettings": {f"{KERNEL}:kernel": settings}}
+    page = {
+        "appName": "k8scourse",
+        "exposeAppInBrowser": True,
+        "litePluginSettings": {f"{KERNEL}:kernel": settings},
+        # The landing page and the documentation follow the system's theme too.
+        "settingsOverrides": {"@jupyterlab/apputils-extension:themes": {"adaptive-theme": True}},
+    }
     _write(folder / "jupyter-lite.json", {"jupyter-lite-schema-version": 0, "jupyter-config-data": page})
     # The record of copied files is a hidden file.
     _write(folder / "jupyter_lite_config.json", {"ContentsManager": {"allow_hidden": True}})

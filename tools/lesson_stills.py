@@ -3,8 +3,8 @@
     python tools/lesson_stills.py [NOTEBOOK...]
 
 A lesson marks the moment with a Markdown cell that contains only `![CAPTION]()`, below the cell whose result it should
-show. This tool adds the link, and prints the caption's first sentence below the picture.
-JupyterLab hides the cell, because it has the picture.
+show. Below a task, on a page without a cluster, that is the task's start. This tool adds the link, and prints the
+caption's first sentence below the picture. JupyterLab hides the cell, because it has the picture.
 """
 
 from __future__ import annotations
@@ -24,12 +24,13 @@ from lab_in_browser import running_browser
 from playwright.sync_api import Page
 
 import k8scourse
+from k8scourse.course import Attempt
 from k8scourse.course.outline import course_notebooks
 from k8scourse.widgets.bundle import bundle
 from k8scourse.widgets.panels import find_panel
 
 STILLS = ROOT / "notebooks" / "figures" / "stills"
-_STILL = re.compile(r"!\[(?P<caption>[^\]]+)\]\((\.\./figures/stills/[^)]+)?\)")
+_STILL = re.compile(r"!\[(?P<caption>[^\]]+)\]\(([./]*figures/stills/[^)]+)?\)")
 _STYLE = """
 .k8scourse-widget.k8s-live { width: 790px; height: 390px }
 .k8s-lp-steps, .k8s-raft-buttons { display: none !important }
@@ -52,7 +53,11 @@ def play(shell: Any, cells: list[Any]) -> Any:
     shell.user_ns.pop("cluster", None)
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
         for cell in cells:
-            if cell["cell_type"] != "code" or cell["source"].startswith("%task"):
+            if cell["cell_type"] != "code":
+                continue
+            if cell["source"].startswith("%task"):
+                if "cluster" not in shell.user_ns:
+                    picture = find_panel("Cluster")(Attempt.open(cell["source"].split()[1], folder).cluster)
                 continue
             with capture_output():
                 shell.run_cell(cell["source"]).raise_error()
@@ -74,9 +79,11 @@ def update(path: Path, shell: Any, page: Page) -> None:
     picture = play(shell, cells[:index])
     caption = re.split(r"(?<=\.) ", cells[index]["source"][2:].partition("](")[0])[0]
     page.evaluate(_DRAW, {"story": [], "present": {**picture.present, "invitation": escape(caption)}, "preview": {}})
-    name = f"{path.parent.name[:2]}-{path.stem.partition('-')[2]}.png"
+    page_path = path.relative_to(ROOT / "notebooks")
+    name = f"{page_path.parts[0][:2]}-{path.stem.partition('-')[2]}.png"
     page.locator(".k8s-live").screenshot(path=STILLS / name)
-    cells[index]["source"] = _STILL.sub(rf"![\g<caption>](../figures/stills/{name})", cells[index]["source"])
+    link = f"{'../' * len(page_path.parent.parts)}figures/stills/{name}"
+    cells[index]["source"] = _STILL.sub(rf"![\g<caption>]({link})", cells[index]["source"])
     store(path, serialize_notebook(notebook, str(path)))
     picture.close()
     print(name, flush=True)

@@ -12,7 +12,7 @@ import zipfile
 from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import nbformat
 import pytest
@@ -120,6 +120,31 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
         page.get_by_role("link", name=name).click()
         expect(page.get_by_role("heading", name=heading, level=1)).to_be_visible()
     expect(page).to_have_url(f"{site.url}lab/index.html?path=notebooks/sandbox.ipynb")
+
+
+def test_the_start_page_shows_the_shop_before_python_has_started(site: Site, page: Page) -> None:
+    page.context.route("**/pyodide.asm.wasm", lambda _route: None)
+    try:
+        page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
+        expect(page.locator(".k8s-dock:visible").get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
+    finally:
+        page.context.unroute("**/pyodide.asm.wasm")
+
+
+@pytest.mark.parametrize(("scheme", "other"), [("dark", "Light"), ("light", "Dark")])
+def test_the_course_has_the_systems_theme_until_the_learner_chooses(
+    site: Site, page: Page, scheme: Literal["dark", "light"], other: str
+) -> None:
+    page.emulate_media(color_scheme=scheme)
+    # Each host name has its own settings.
+    page.goto(f"{site.url.replace('127.0.0.1', f'{scheme}.localhost')}lab/index.html?path=notebooks/glossary.ipynb")
+    body = page.locator("body")
+    expect(body).to_have_attribute("data-jp-theme-name", f"JupyterLab {scheme.title()}")
+    page.get_by_role("button", name="Course", exact=True).click()
+    page.get_by_role("button", name=f"{other} theme").click()
+    expect(body).to_have_attribute("data-jp-theme-name", f"JupyterLab {other}")
+    page.reload()
+    expect(body).to_have_attribute("data-jp-theme-name", f"JupyterLab {other}")
 
 
 def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page) -> None:

@@ -181,7 +181,8 @@ export class Docks {
 
   #create(kind, icon) {
     const page = this.#page;
-    const dock = new Dock(page.panel.content.rendermime, icon, kind === "cluster" ? stillFigure(page) : undefined);
+    const showsStill = kind === "cluster" || !page.hasCluster;
+    const dock = new Dock(page.panel.content.rendermime, icon, showsStill ? stillFigure(page) : undefined);
     if (kind === "cluster") dock.node.dataset.k8sStorageKey = page.path;
     else if (!page.exercise) dock.node.dataset.k8sClosable = "true";
     dock.changed.connect(() => this.#host.showDocks());

@@ -83,11 +83,10 @@ export class Lesson {
     this.#otherTabs.claim();
     const { hasCluster, exercise, codeCells } = this.#page;
     const task = exercise ?? recall(`task ${this.path}`);
-    const isStartPage = this.path === this.#course.outline?.start?.path;
-    if (hasCluster && !isStartPage) this.docks.openCluster();
+    if (hasCluster) this.docks.openCluster();
     const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
     if (exercise || this.#page.taskCell(task)) this.docks.openTask(task);
-    else if (isStartPage) this.docks.openTask(taskOf(firstStep));
+    else if (this.path === this.#course.outline?.start?.path) this.docks.openTask(taskOf(firstStep));
     else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
     if (hasCluster || exercise) this.#addDockButton(hasCluster);
     this.#connection.follow();

@@ -26,6 +26,8 @@ import { Transfer } from "./transfer.js";
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {CommandRegistry} from "@lumino/commands" */
 
+const ADAPTIVE_THEME = "apputils:adaptive-theme";
+
 /** Without JupyterLab's shell, as in Jupyter Notebook, workbenches stay inside the notebook. */
 export const shellPlugin = {
   id: "k8scourse:shell",
@@ -143,7 +145,12 @@ function addCommands({ commands }, course, navigator, transfer) {
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
   commands.addCommand(COMMANDS.theme, {
     label: () => `${otherTheme()} theme`,
-    execute: () => commands.execute("apputils:change-theme", { theme: `JupyterLab ${otherTheme()}` }),
+    execute: async () => {
+      const theme = `JupyterLab ${otherTheme()}`;
+      // While the theme follows the system, JupyterLab's command only turns that off.
+      if (commands.isToggled(ADAPTIVE_THEME)) await commands.execute(ADAPTIVE_THEME);
+      await commands.execute("apputils:change-theme", { theme });
+    },
   });
 }
 

@@ -21,12 +21,7 @@ export function stillFigure(page) {
   if (!still) return undefined;
   const { href } = new URL(still.path, URLExt.join(PageConfig.getBaseUrl(), "files", page.path));
   const image = h("img", { src: href, alt: still.caption, loading: "lazy" });
-  return h(
-    "figure",
-    {},
-    image,
-    h("figcaption", {}, "A picture from later in this lesson. Your own cluster appears here."),
-  );
+  return h("figure", {}, image, h("figcaption", {}, "A picture from this lesson. Your own cluster appears here."));
 }
 
 /**

@@ -1,2 +1,0 @@
-stage: front-page
-cluster: {nodes: 2}
