@@ -7,6 +7,7 @@ a comment and a third replica.
 
 from __future__ import annotations
 
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,7 @@ import pytest
 from k8scourse.course import Attempt
 from k8scourse.course.learner.archive import restore_work
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.learner.project_files import carried_files
+from k8scourse.course.learner.project_files import carried_files, read_files, updated_files
 from k8scourse.course.loader import find_task, task_ids
 from k8scourse.course.outline import course_outline, outline_data
 
@@ -51,6 +52,17 @@ def test_an_unfinished_milestone_keeps_its_edits_and_can_be_finished(work: Path)
     files, notices = carried_files(find_task("project/volumes"), Progress(work))
     assert files["shop/web.yaml"].startswith(COMMENT)
     assert notices == []
+
+
+def test_an_update_of_a_milestone_that_stopped_between_two_files_is_completed_later(work: Path) -> None:
+    task = find_task("project/own-image")
+    files = read_files(Progress(work).folder / "project/backup.files.json")
+    writes, _ = updated_files(task, files, "earlier 0.2.0")
+    assert len(writes) > 1
+    for count in range(1, len(writes) + 1):
+        partly_updated = files | dict(islice(writes.items(), count))
+        remaining, _ = updated_files(task, partly_updated, "earlier 0.2.0")
+        assert partly_updated | remaining == files | writes
 
 
 @pytest.mark.slow
