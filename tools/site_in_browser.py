@@ -37,6 +37,7 @@ _PASS_KERNEL_ON = """async ([path, code]) => {
     const closed = new Promise((resolve) => sessionContext.disposed.connect(resolve));
     notebook.dispose();
     await closed;
+    await sessionContext.sessionManager.stopIfNeeded(path); // The notebook might take the spare kernel instead.
     const session = sessionContext.sessionManager.connectTo({ model, kernelConnectionOptions: { handleComms: false } });
     await session.setPath(path);
     session.dispose();

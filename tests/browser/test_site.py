@@ -184,6 +184,14 @@ def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_runnin
     assert page.evaluate(find_session)["kernel"]["id"] == spare["kernel"]["id"]
 
 
+def test_a_milestone_starts_after_one_with_the_same_file_name(site: Site, page: Page) -> None:
+    site.open_notebook(page, "notebooks/02-annotations/04-project.ipynb")
+    path = "notebooks/03-taints-and-tolerations/04-project.ipynb"
+    page.evaluate("async (path) => void (await jupyterapp.commands.execute('docmanager:open', { path }))", path)
+    page.locator("[data-k8s-task='project/gpu-node']").click()
+    expect(page.locator(".k8s-dock:visible .xterm-rows")).to_contain_text("$")
+
+
 def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restored(
     site: Site, learner: Page, tmp_path: Path
 ) -> None:

@@ -20,7 +20,7 @@ import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
-import { endLoadingScreen, isStaticSite, keepWork, showPathInAddress } from "./static-site.js";
+import { endLoadingScreen, isStaticSite, keepWork, separateSessions, showPathInAddress } from "./static-site.js";
 import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -48,6 +48,7 @@ export const shellPlugin = {
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
+  if (isStaticSite()) separateSessions(app.serviceManager.sessions);
   // JupyterLite removes this from the address, and opens it in a race with the restored workspace.
   const linkedPath = new URLSearchParams(location.search).get("path");
   const course = new Course(app.serviceManager.contents);

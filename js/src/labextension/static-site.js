@@ -13,6 +13,20 @@ export const isStaticSite = () => !PageConfig.getOption("serverRoot");
 export const endLoadingScreen = () => document.getElementById("k8scourse-loading")?.remove();
 
 /**
+ * Lets notebooks with the same file name, such as two chapters' milestones, each have a kernel. Asked for a new
+ * session, JupyterLite returns a running one of that name, which JupyterLab then shuts down.
+ * @param {import("@jupyterlab/services").Session.IManager} sessions
+ */
+export function separateSessions(sessions) {
+  const startNew = sessions.startNew.bind(sessions);
+  sessions.startNew = async (model, options) => {
+    const session = await startNew({ ...model, name: model.path }, options);
+    await session.setName(model.name);
+    return session;
+  };
+}
+
+/**
  * Returns the lesson's first still as a figure for the wait until Python has started, or undefined.
  * @param {import("./page.js").Page} page
  */
