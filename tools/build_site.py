@@ -185,6 +185,8 @@ def build_jupyterlite(folder: Path, work: Path, target: Path, names: Sequence[st
         "appName": "k8scourse",
         "exposeAppInBrowser": True,
         "litePluginSettings": {f"{KERNEL}:kernel": settings},
+        # The course's extension follows the page's address.
+        "disabledExtensions": ["@jupyterlite/application-extension:opener"],
         # The landing page and the documentation follow the system's theme too.
         "settingsOverrides": {"@jupyterlab/apputils-extension:themes": {"adaptive-theme": True}},
     }

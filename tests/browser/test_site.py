@@ -184,6 +184,47 @@ def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_runnin
     assert page.evaluate(find_session)["kernel"]["id"] == spare["kernel"]["id"]
 
 
+def test_back_and_forward_lead_through_the_lessons_and_a_renumbered_one_is_found(site: Site, page: Page) -> None:
+    page.goto(site.url)
+    page.goto(f"{site.url}lab/index.html?path=notebooks/01-core-concepts/99-first-application.ipynb")
+    first = page.get_by_role("heading", name="Your first application", level=1)
+    second = page.get_by_role("heading", name="Pods and manifests", level=1)
+    expect(page).to_have_url(re.compile("/01-first-application.ipynb$"))
+    first.dblclick()
+    expect(first).to_be_visible()
+    page.get_by_role("button", name="Next:").press("Enter")
+    expect(second).to_be_visible()
+    for move, heading in ((page.reload, second), (page.go_back, first), (page.go_forward, second)):
+        expect(page.locator(".jp-NotebookPanel")).to_have_count(1)
+        expect(page.get_by_label("Loading the lesson")).to_be_hidden()
+        move()
+        expect(heading).to_be_visible()
+    expect(page.locator("#filebrowser")).to_be_hidden()
+    page.evaluate("history.go(-2)")
+    expect(page).to_have_url(site.url)
+
+
+def test_work_is_saved_if_the_service_worker_is_late(site: Site, page: Page) -> None:
+    page.add_init_script(
+        """const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
+        const allowed = new Promise((resolve) => (window.allowServiceWorker = resolve));
+        navigator.serviceWorker.register = (...options) => allowed.then(() => register(...options));"""
+    )
+    page.goto(f"{site.url.replace('127.0.0.1', 'late.localhost')}lab/index.html?path=notebooks/00-start.ipynb")
+    expect(page.locator(".k8s-dock:visible")).to_contain_text("Starting Python")
+    page.wait_for_timeout(5000)  # JupyterLite would create the kernel in this time.
+    page.evaluate("allowServiceWorker()")
+    page.locator(".k8s-dock .xterm-screen").click()
+    page.keyboard.type("kubectl delete pods --all\n")
+    expect(page.get_by_role("region", name="Course bar")).to_contain_text(re.compile(r"\b1 of \d+ tasks solved"))
+
+
+def test_a_browser_without_service_workers_says_that_it_cannot_save(site: Site, page: Page) -> None:
+    page.add_init_script("delete Navigator.prototype.serviceWorker")
+    page.goto(f"{site.url}lab/index.html?path=notebooks/glossary.ipynb")
+    expect(page.get_by_text("Your tasks cannot be saved")).to_be_visible()
+
+
 def test_a_milestone_starts_after_one_with_the_same_file_name(site: Site, page: Page) -> None:
     site.open_notebook(page, "notebooks/02-annotations/04-project.ipynb")
     path = "notebooks/03-taints-and-tolerations/04-project.ipynb"

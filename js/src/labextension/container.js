@@ -2,11 +2,11 @@
 // build.mjs defines SHARED (the packages that JupyterLab provides) and defineExtension (index.js as CommonJS).
 let sharedScope;
 
-/** @returns {Promise<[string, unknown]>} */
+/** Returns a package of the application. The extension also calls this, for those that only JupyterLite has. */
 async function loadShared(name) {
   const versions = Object.values(sharedScope[name]);
   const factory = await (versions.find((version) => version.loaded) ?? versions[0]).get();
-  return [name, factory()];
+  return factory();
 }
 
 (globalThis._JUPYTERLAB ??= {}).k8scourse = {
@@ -14,9 +14,9 @@ async function loadShared(name) {
     sharedScope = scope;
   },
   async get() {
-    const packages = new Map(await Promise.all(SHARED.map(loadShared)));
+    const packages = await Promise.all(SHARED.map(loadShared));
     const module = {};
-    defineExtension((name) => packages.get(name), module);
+    defineExtension((name) => packages[SHARED.indexOf(name)], module);
     return () => module.exports;
   },
 };

@@ -179,6 +179,12 @@ export class Course {
     return this.stepAt(path) ?? this.outline?.reference.find((page) => page.path === path);
   }
 
+  /** Returns the lesson that an earlier version of the course had at `path`, under another number. */
+  renumbered(path) {
+    const withoutNumber = (name) => name.replace(/\/\d+-(?=[^/]+$)/, "/");
+    return this.steps.find((step) => withoutNumber(step.path) === withoutNumber(path));
+  }
+
   isReference(path) {
     return Boolean(this.outline?.reference.some((page) => page.path === path));
   }

@@ -84,9 +84,10 @@ export class Lesson {
     const { hasCluster, exercise, codeCells } = this.#page;
     const task = exercise ?? recall(`task ${this.path}`);
     if (hasCluster) this.docks.openCluster();
+    const firstTask = codeCells.map(sourceOf).map(taskOf).find(Boolean);
     const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
     if (exercise || this.#page.taskCell(task)) this.docks.openTask(task);
-    else if (this.path === this.#course.outline?.start?.path) this.docks.openTask(taskOf(firstStep));
+    else if (this.path === this.#course.outline?.start?.path) this.docks.openTask(firstTask);
     else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
     if (hasCluster || exercise) this.#addDockButton(hasCluster);
     this.#connection.follow();

@@ -20,7 +20,7 @@ import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
-import { endLoadingScreen, isStaticSite, keepWork, separateSessions, showPathInAddress } from "./static-site.js";
+import { endLoadingScreen, followAddress, guardSessions, isStaticSite, keepWork } from "./static-site.js";
 import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -48,9 +48,7 @@ export const shellPlugin = {
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
-  if (isStaticSite()) separateSessions(app.serviceManager.sessions);
-  // JupyterLite removes this from the address, and opens it in a race with the restored workspace.
-  const linkedPath = new URLSearchParams(location.search).get("path");
+  if (isStaticSite()) guardSessions(app);
   const course = new Course(app.serviceManager.contents);
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
@@ -61,17 +59,6 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   listen(course, navigator);
   redirectTyping(navigator);
   addProtection(app.commands, navigator, palette, menu);
-  let hasInteracted = false;
-  const onInteraction = () => {
-    hasInteracted = true;
-  };
-  for (const type of ["pointerdown", "keydown"]) addEventListener(type, onInteraction, { capture: true, once: true });
-  // JupyterLite shows the file browser for the notebook in the page's address.
-  app.commands.commandExecuted.connect(async (_, { id, result }) => {
-    if (id !== "docmanager:show-in-file-browser" || hasInteracted) return;
-    await result;
-    if (course.outline) shell.collapseLeft();
-  });
   await app.serviceManager.ready;
   await Promise.all([course.load(), app.restored]);
   if (course.outline) {
@@ -90,10 +77,8 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     promoteDownload(app.commands);
   }
   navigator.start();
-  if (course.pageAt(linkedPath)) await navigator.openLinked(linkedPath);
   if (course.outline && isStaticSite()) {
-    if (!linkedPath && !notebooks.currentWidget) await navigator.resume();
-    showPathInAddress(notebooks, app.commands);
+    await followAddress(app, notebooks, course, navigator);
     keepWork(course, downloadAction(app.commands));
   }
 }
@@ -242,4 +227,11 @@ function listen(course, navigator) {
     event.stopPropagation();
   };
   document.addEventListener("click", onClick, { capture: true });
+  // A reader selects a word in this way, and JupyterLab would show the cell's Markdown.
+  const onDoubleClick = (event) => {
+    const cells = navigator.lessonAt(event.target)?.panel.content.widgets ?? [];
+    const cell = cells.find(({ node }) => node.contains(event.target));
+    if (cell?.model.type === "markdown" && cell.readOnly) event.stopPropagation();
+  };
+  document.addEventListener("dblclick", onDoubleClick, { capture: true });
 }

@@ -6,6 +6,7 @@ import { recall, remember } from "./memory.js";
 import { stillOf } from "./sources.js";
 
 const WARNED = "warned about storage";
+const NO_STORAGE = "Your tasks cannot be saved. Open the course with HTTPS, in a window that is not private.";
 
 export const isStaticSite = () => !PageConfig.getOption("serverRoot");
 
@@ -13,17 +14,28 @@ export const isStaticSite = () => !PageConfig.getOption("serverRoot");
 export const endLoadingScreen = () => document.getElementById("k8scourse-loading")?.remove();
 
 /**
- * Lets notebooks with the same file name, such as two chapters' milestones, each have a kernel. Asked for a new
- * session, JupyterLite returns a running one of that name, which JupyterLab then shuts down.
- * @param {import("@jupyterlab/services").Session.IManager} sessions
+ * Corrects how JupyterLite starts a notebook's kernel.
+ * @param {import("@jupyterlab/application").JupyterFrontEnd} app
  */
-export function separateSessions(sessions) {
+export function guardSessions(app) {
+  const { sessions } = app.serviceManager;
   const startNew = sessions.startNew.bind(sessions);
+  const storage = connectStorage(app).catch(() => Notification.error(NO_STORAGE, { autoClose: false }));
   sessions.startNew = async (model, options) => {
+    await storage;
+    // JupyterLite would return a running session of the same name, such as another chapter's `04-project.ipynb`.
     const session = await startNew({ ...model, name: model.path }, options);
     await session.setName(model.name);
     return session;
   };
+}
+
+/** Waits for the service worker. A kernel that starts before it is registered keeps its files only in memory. */
+async function connectStorage(app) {
+  if (crossOriginIsolated) return; // The kernel then needs none.
+  if (!navigator.serviceWorker) throw new Error("this page cannot have a service worker");
+  const { IServiceWorkerManager } = await loadShared("@jupyterlite/apputils");
+  await (await app.resolveRequiredService(IServiceWorkerManager)).ready;
 }
 
 /**
@@ -38,24 +50,46 @@ export function stillFigure(page) {
   return h("figure", {}, image, h("figcaption", {}, "A picture from this lesson. Your own cluster appears here."));
 }
 
+const pathInAddress = () => new URLSearchParams(location.search).get("path");
+
 /**
- * Keeps the open notebook in the page's address, so that a reload, a bookmark or a copied link leads to it.
+ * Opens the notebook that the page's address names, and keeps the address equal to the open notebook from then on.
+ * The site switches off JupyterLite's own plugin for this, which adds history entries and opens the file browser.
+ * @param {import("@jupyterlab/application").JupyterFrontEnd} app
  * @param {import("@jupyterlab/notebook").INotebookTracker} notebooks
- * @param {import("@lumino/commands").CommandRegistry} commands
+ * @param {import("./course.js").Course} course
+ * @param {import("./navigator.js").Navigator} navigator
  */
-export function showPathInAddress(notebooks, commands) {
-  const update = () => {
-    const path = notebooks.currentWidget?.context.path;
-    if (!path) return;
-    const address = new URL(location.href);
-    address.search = `path=${path.split("/").map(encodeURIComponent).join("/")}`;
-    if (address.href !== location.href) history.replaceState(history.state, "", address);
+export async function followAddress({ commands, serviceManager }, notebooks, course, navigator) {
+  const open = async (path) => {
+    const page = course.pageAt(path) ?? course.renumbered(path);
+    if (page) await navigator.openLinked(page.path);
+    else if (await exists(serviceManager.contents, path)) await commands.execute("docmanager:open", { path });
+    else location.replace(URLExt.join(PageConfig.getBaseUrl(), "404.html"));
   };
-  // JupyterLite's routing command removes the path from the address, and may run before or after this.
-  commands.commandExecuted.connect(() => setTimeout(update));
-  notebooks.currentChanged.connect(update);
-  update();
+  /** @param {"pushState" | "replaceState"} method */
+  const record = (method) => {
+    const path = notebooks.currentWidget?.context.path;
+    if (!path || path === pathInAddress()) return;
+    history[method](null, "", `?path=${path.split("/").map(encodeURIComponent).join("/")}`);
+  };
+  if (pathInAddress()) await open(pathInAddress());
+  else if (!notebooks.currentWidget) await navigator.resume();
+  record("replaceState");
+  // The address can be several steps ahead while Back or Forward opens a notebook.
+  let pendingMoves = 0;
+  notebooks.currentChanged.connect(() => {
+    if (!pendingMoves) record("pushState");
+  });
+  addEventListener("popstate", () => {
+    const path = pathInAddress();
+    if (!path || (!pendingMoves && path === navigator.currentPath)) return;
+    pendingMoves++;
+    void open(path).finally(() => pendingMoves--);
+  });
 }
+
+const exists = (contents, path) => contents.get(path, { content: false }).then(Boolean, () => false);
 
 /**
  * Asks the browser to keep the learner's work, and says once if it will not. Some browsers ask for consent, so this

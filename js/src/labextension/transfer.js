@@ -29,8 +29,12 @@ export class Transfer {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
-    course.changed.connect(() => {
-      for (const lesson of navigator.lessons) void this.#update(lesson);
+    navigator.rearranged.connect(() => {
+      const lesson = navigator.currentLesson;
+      if (!lesson?.kernel || this.#checked.has(lesson)) return;
+      this.#checked.add(lesson);
+      if (course.pageAt(lesson.path)) void this.#update(lesson);
+      else if (lesson.panel.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
     });
   }
 
@@ -127,29 +131,40 @@ export class Transfer {
 
   /** Replaces a lesson that the course has corrected since it was copied. A copy with edits is kept beside it. */
   async #update(lesson) {
-    if (this.#checked.has(lesson)) return;
-    this.#checked.add(lesson);
-    const { model, sessionContext } = lesson.panel;
+    const { panel } = lesson;
     const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
     const version = this.#course.outline.versions?.[`notebooks/${name}`];
-    if (!version || version === model.getMetadata(VERSION_KEY)) return;
-    await sessionContext.ready;
+    if (!version || version === panel.model.getMetadata(VERSION_KEY)) return;
     const call = `update_reply(${JSON.stringify(name)})`;
-    const reply = await this.#call("Updating the lesson…", "The lesson was not updated", call);
-    if (!reply || lesson.panel.isDisposed) return;
-    model.setMetadata(VERSION_KEY, version);
-    const kept = reply.kept ? ` Your earlier copy is ${reply.kept}.` : "";
-    Notification.info(`This lesson was updated. Your tasks are kept.${kept}`, { autoClose: 15000 });
+    const reply = await this.#call("Updating the lesson…", "The lesson was not updated", call, panel);
+    if (!reply || panel.isDisposed) return;
+    panel.model.setMetadata(VERSION_KEY, version);
+    const notes = [
+      "This lesson was updated.",
+      reply.kept && `Your earlier copy is ${reply.kept}.`,
+      this.#course.replacedTasks.length ? "The Course menu lists your replaced tasks." : "Your tasks are kept.",
+    ];
+    Notification.info(notes.filter(Boolean).join(" "), { autoClose: 15000 });
     await lesson.reset(reply.cells);
   }
 
-  /** Calls a function of replies.py. Returns its result, or null after showing why it failed. */
-  async #call(progress, failure, call) {
+  /** Offers the way from a copy of a lesson that the course no longer has under this name. */
+  #leadOn({ path }) {
+    const step = this.#course.renumbered(path) ?? this.#course.nextStep(path);
+    const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
+    Notification.info("This copy of a lesson is not part of the present course.", { actions, autoClose: 30000 });
+  }
+
+  /**
+   * Calls a function of replies.py. Returns its result, or null after showing why it failed.
+   * @param {Widget} [subject] The notebook for which the call is made. Closing it cancels the call.
+   */
+  async #call(progress, failure, call, subject) {
     const notification = Notification.emit(progress, "in-progress", { autoClose: false });
     try {
       return await this.#request(call);
     } catch (error) {
-      void showErrorMessage(failure, error.message);
+      if (!subject?.isDisposed) void showErrorMessage(failure, error.message);
       return null;
     } finally {
       Notification.dismiss(notification);
@@ -179,7 +194,8 @@ export class Transfer {
 
   /** A kernel finds the working folder from its own directory, so it must have been started in there. */
   async #withKernel(action) {
-    const running = this.#navigator.lessons.find(({ kernel, path }) => kernel && this.#course.stepAt(path));
+    const { currentLesson, lessons } = this.#navigator;
+    const running = [currentLesson, ...lessons].find((lesson) => lesson?.kernel && this.#course.stepAt(lesson.path));
     if (running) return action(running.kernel);
     const { sessions, kernelspecs } = this.#app.serviceManager;
     await kernelspecs.ready;

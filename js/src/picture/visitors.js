@@ -36,8 +36,7 @@ export class Visitors {
     if (!traffic) return;
     this.address.textContent = traffic.url;
     this.error.textContent = traffic.error;
-    const isRedirect = traffic.requests.length > 0 && traffic.requests.every((request) => request.answered);
-    this.error.classList.toggle("k8s-lp-redirect", isRedirect);
+    this.error.classList.toggle("k8s-lp-redirect", traffic.is_answered);
     if (!traffic.error) this.#showPage(traffic.page);
     const { answered, failed } = traffic;
     this.counts.textContent = answered + failed ? `Requests: ${answered} answered, ${failed} failed` : "";

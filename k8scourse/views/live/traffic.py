@@ -52,6 +52,7 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
         "entrances": shown.path[:1] if shown else (),
         "page": shown.page[:MAX_PAGE_LENGTH] if shown else "",
         "error": _error(shown) if shown else _ERRORS[request_trace.NO_SUCH_NAME],
+        "is_answered": bool(shown and shown.is_answered),
         "trouble": _trouble(visits, objects),
         "answered": answered,
         "failed": failed,
