@@ -84,15 +84,20 @@ export class Lesson {
     const { hasCluster, exercise, codeCells } = this.#page;
     const task = exercise ?? recall(`task ${this.path}`);
     if (hasCluster) this.docks.openCluster();
-    const firstTask = codeCells.map(sourceOf).map(taskOf).find(Boolean);
     const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
     if (exercise || this.#page.taskCell(task)) this.docks.openTask(task);
-    else if (this.path === this.#course.outline?.start?.path) this.docks.openTask(firstTask);
+    else if (this.#openingTask) this.docks.openTask(this.#openingTask);
     else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
     if (hasCluster || exercise) this.#addDockButton(hasCluster);
     this.#connection.follow();
     this.#saver.saveSoon();
     this.#returnToPlace();
+  }
+
+  /** The task that opens without Start, because the page's text refers to its picture. Only the start page has one. */
+  get #openingTask() {
+    const { start } = this.#course.outline ?? {};
+    return this.path === start?.path ? start.tasks[0]?.id : undefined;
   }
 
   #addDockButton(hasCluster) {
@@ -276,6 +281,7 @@ export class Lesson {
     this.#presenter.replaceCells(cells);
     setProtected(this.panel, true);
     if (this.docks.all.length === 0 && this.#page.hasCluster) this.docks.openCluster();
+    if (this.#openingTask) this.docks.openTask(this.#openingTask);
     this.panel.content.activeCellIndex = 0;
     void this.panel.content.scrollToItem(0);
     await this.#connection.restart();

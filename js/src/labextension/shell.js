@@ -1,5 +1,5 @@
 import { ILabShell } from "@jupyterlab/application";
-import { ICommandPalette, Notification } from "@jupyterlab/apputils";
+import { ICommandPalette, IThemeManager, Notification } from "@jupyterlab/apputils";
 import { CodeCell } from "@jupyterlab/cells";
 import { IMainMenu } from "@jupyterlab/mainmenu";
 import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
@@ -114,7 +114,8 @@ function addCourseBar({ commands }, shell, course, navigator) {
  * @param {Navigator} navigator
  * @param {Transfer} transfer
  */
-function addCommands({ commands }, course, navigator, transfer) {
+function addCommands(app, course, navigator, transfer) {
+  const { commands } = app;
   commands.addCommand(COMMANDS.resume, { label: "Continue the course", execute: () => navigator.resume() });
   commands.addCommand(COMMANDS.download, { label: "Download my work", execute: () => transfer.download() });
   commands.addCommand(COMMANDS.restore, { label: "Restore my work", execute: () => transfer.restore() });
@@ -132,10 +133,10 @@ function addCommands({ commands }, course, navigator, transfer) {
   commands.addCommand(COMMANDS.theme, {
     label: () => `${otherTheme()} theme`,
     execute: async () => {
-      const theme = `JupyterLab ${otherTheme()}`;
-      // While the theme follows the system, JupyterLab's command only turns that off.
+      // While the theme follows the system, JupyterLab's own command would only turn that off.
+      const themes = await app.resolveRequiredService(IThemeManager);
+      await themes.setTheme(`JupyterLab ${otherTheme()}`);
       if (commands.isToggled(ADAPTIVE_THEME)) await commands.execute(ADAPTIVE_THEME);
-      await commands.execute("apputils:change-theme", { theme });
     },
   });
 }
