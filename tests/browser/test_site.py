@@ -216,7 +216,7 @@ def test_work_is_saved_if_the_service_worker_is_late(site: Site, page: Page) -> 
     page.evaluate("allowServiceWorker()")
     page.locator(".k8s-dock .xterm-screen").click()
     page.keyboard.type("kubectl delete pods --all\n")
-    expect(page.get_by_role("region", name="Course bar")).to_contain_text(re.compile(r"\b1 of \d+ tasks solved"))
+    expect(page.get_by_text(re.compile(r"^1 of \d+ tasks solved"))).to_be_visible()  # This is read from the storage.
 
 
 def test_a_browser_without_service_workers_says_that_it_cannot_save(site: Site, page: Page) -> None:

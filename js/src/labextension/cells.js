@@ -7,7 +7,7 @@ import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { wrapping } from "../editor/wrapping.js";
 import { changedLines } from "./changed-lines.js";
-import { manifestPath, usesCourse } from "./sources.js";
+import { isLesson, manifestPath, usesCourse } from "./sources.js";
 
 /** Turns the magic line into a comment, which keeps all positions unchanged. */
 const maskMagic = (text) => text.replace(/^%/, "#");
@@ -93,7 +93,9 @@ function extensions(language, { send, findChanges }) {
 /** A CodeMirror extension that switches a code cell's language according to its magic. */
 export function magicCell(model, service) {
   const compartment = new Compartment();
+  const { notebook } = model.sharedModel;
   return [
+    notebook && isLesson(notebook) ? wrapping : [], // In Python too, the first line must avoid the cell's buttons.
     compartment.of(extensions(cellLanguage(model.sharedModel.source, model), service)),
     EditorState.transactionExtender.of(({ docChanged, newDoc, startState }) => {
       if (!docChanged) return null;
