@@ -280,7 +280,8 @@ export class Lesson {
     this.docks.task?.close();
     this.#presenter.replaceCells(cells);
     setProtected(this.panel, true);
-    if (this.docks.all.length === 0 && this.#page.hasCluster) this.docks.openCluster();
+    if (!this.#page.hasCluster) this.docks.cluster?.dispose();
+    else if (this.docks.all.length === 0) this.docks.openCluster();
     if (this.#openingTask) this.docks.openTask(this.#openingTask);
     this.panel.content.activeCellIndex = 0;
     void this.panel.content.scrollToItem(0);

@@ -60,12 +60,14 @@ const pathInAddress = () => new URLSearchParams(location.search).get("path");
  * @param {import("./course.js").Course} course
  * @param {import("./navigator.js").Navigator} navigator
  */
-export async function followAddress({ commands, serviceManager }, notebooks, course, navigator) {
-  const open = async (path) => {
+export async function followAddress({ commands, serviceManager: { contents } }, notebooks, course, navigator) {
+  /** Opens a page of the course with `openPage`, or else any file. Returns whether there is one. */
+  const open = async (path, openPage) => {
     const page = course.pageAt(path) ?? course.renumbered(path);
-    if (page) await navigator.openLinked(page.path);
-    else if (await exists(serviceManager.contents, path)) await commands.execute("docmanager:open", { path });
-    else location.replace(URLExt.join(PageConfig.getBaseUrl(), "404.html"));
+    if (page) await openPage(page.path);
+    else if (await exists(contents, path)) await commands.execute("docmanager:open", { path });
+    else return false;
+    return true;
   };
   /** @param {"pushState" | "replaceState"} method */
   const record = (method) => {
@@ -73,19 +75,25 @@ export async function followAddress({ commands, serviceManager }, notebooks, cou
     if (!path || path === pathInAddress()) return;
     history[method](null, "", `?path=${path.split("/").map(encodeURIComponent).join("/")}`);
   };
-  if (pathInAddress()) await open(pathInAddress());
-  else if (!notebooks.currentWidget) await navigator.resume();
+  if (!pathInAddress()) {
+    if (!notebooks.currentWidget) await navigator.resume();
+  } else if (!(await open(pathInAddress(), (path) => navigator.openLinked(path)))) {
+    return location.replace(URLExt.join(PageConfig.getBaseUrl(), "404.html"));
+  }
   record("replaceState");
+  contents.fileChanged.connect((_, { type }) => {
+    if (type === "rename") setTimeout(() => record("replaceState"));
+  });
   // The address can be several steps ahead while Back or Forward opens a notebook.
   let pendingMoves = 0;
   notebooks.currentChanged.connect(() => {
     if (!pendingMoves) record("pushState");
   });
-  addEventListener("popstate", () => {
-    const path = pathInAddress();
-    if (!path || (!pendingMoves && path === navigator.currentPath)) return;
+  addEventListener("popstate", async () => {
+    if (!pathInAddress() || (!pendingMoves && pathInAddress() === navigator.activeLesson?.path)) return;
     pendingMoves++;
-    void open(path).finally(() => pendingMoves--);
+    const isOpen = await open(pathInAddress(), (path) => navigator.open(path)).finally(() => pendingMoves--);
+    if (!isOpen) record("replaceState");
   });
 }
 
