@@ -18,7 +18,11 @@ from playwright.sync_api import Page, Request
 BASE_PATH = "some/folder"
 """The site is served below a path, as GitHub Pages does."""
 _IDLE = "() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'"
-_IS_CURRENT = "(path) => window.jupyterapp?.shell.currentWidget?.context?.path === path"
+_IS_CURRENT = """(path) => {
+    const dialog = document.querySelector('.jp-Dialog');
+    if (dialog) throw new Error(`A dialog is open: ${dialog.innerText}`);
+    return window.jupyterapp?.shell.currentWidget?.context?.path === path;
+}"""
 _SWITCH = """async (path) => {
     const { commands, shell } = window.jupyterapp;
     for (const notebook of [...shell.widgets('main')].filter(({ context }) => context)) {

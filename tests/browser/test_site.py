@@ -204,7 +204,7 @@ def test_back_and_forward_lead_through_the_lessons_and_a_renumbered_one_is_found
     expect(page).to_have_url(site.url)
 
 
-def test_work_is_saved_if_the_service_worker_is_late(site: Site, page: Page) -> None:
+def test_the_first_task_is_saved_even_if_the_service_worker_is_late(site: Site, page: Page) -> None:
     page.add_init_script(
         """const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
         const allowed = new Promise((resolve) => (window.allowServiceWorker = resolve));
@@ -216,6 +216,8 @@ def test_work_is_saved_if_the_service_worker_is_late(site: Site, page: Page) -> 
     page.evaluate("allowServiceWorker()")
     page.locator(".k8s-dock .xterm-screen").click()
     page.keyboard.type("kubectl delete pods --all\n")
+    # Chromium promises to keep the storage only of a site that is visited often, which this host name is not.
+    expect(page.get_by_text("This browser may delete your work")).to_be_visible()
     expect(page.get_by_text(re.compile(r"^1 of \d+ tasks solved"))).to_be_visible()  # This is read from the storage.
 
 
@@ -245,7 +247,6 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     dock.locator(".xterm-screen").click()
     page.keyboard.type("kubectl replace --force -f answer.yaml\n")
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
-    expect(page.get_by_text("This browser may delete your work")).to_be_visible()  # A new profile gets no promise.
     page.get_by_role("button", name="Course", exact=True).click()
     panel = page.get_by_role("navigation", name="Course")
     panel.get_by_label("Complete course").check()
@@ -299,7 +300,7 @@ def test_every_solution_earns_full_points_in_a_page(site: Site, page: Page) -> N
 def test_cells_work_in_jupyterlite(site: Site, learner: Page) -> None:
     page = learner
     site.open_notebook(page, "notebooks/glossary.ipynb")
-    run_cell(page, "%lesson lab")
+    run_cell(page, "%reload_ext k8scourse\n%lesson lab")
     run_cell(page, "%%manifest pod.yaml\napiVersion: v1\nkind: Pod")
     cell = page.locator(".jp-Cell:has([data-k8s-language=yaml])")
     cell.locator(".cm-content").click()
