@@ -47,11 +47,14 @@ export class Saver {
   }
 }
 
-/** The server can also stop during a save. JupyterLab has no setting for its dialog, which a private method shows. */
+/**
+ * During a save, the server can also stop, or the notebook can be closed. JupyterLab has no setting for its dialog,
+ * which a private method shows.
+ */
 function suppressSaveDialog(context, canSave) {
   const showError = context._handleError?.bind(context);
   context._handleError = async (error, title) => {
-    if (await canSave()) await showError(error, title);
+    if ((await canSave()) && !context.isDisposed) await showError(error, title);
   };
 }
 
