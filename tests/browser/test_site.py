@@ -73,6 +73,11 @@ def learner(browser: BrowserContext) -> Iterator[Page]:
     page.close()
 
 
+def first_visit(site: Site, name: str) -> str:
+    """The site's address under the host name *name*, which has its own storage, settings and service worker."""
+    return site.url.replace("127.0.0.1", f"{name}.localhost")
+
+
 def run_cell(page: Page, text: str) -> None:
     """Run *text* in a new cell below the last one."""
     page.evaluate(
@@ -136,8 +141,7 @@ def test_the_course_has_the_systems_theme_until_the_learner_chooses(
     site: Site, page: Page, scheme: Literal["dark", "light"], other: str
 ) -> None:
     page.emulate_media(color_scheme=scheme)
-    # Each host name has its own settings.
-    page.goto(f"{site.url.replace('127.0.0.1', f'{scheme}.localhost')}lab/index.html?path=notebooks/glossary.ipynb")
+    page.goto(f"{first_visit(site, scheme)}lab/index.html?path=notebooks/glossary.ipynb")
     body = page.locator("body")
     expect(body).to_have_attribute("data-jp-theme-name", f"JupyterLab {scheme.title()}")
     page.get_by_role("button", name="Course", exact=True).click()
@@ -157,7 +161,7 @@ def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page
 def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(site: Site, page: Page) -> None:
     downloads: list[Route] = []
     page.context.route("**/pyodide.asm.wasm", lambda route: downloads.append(route))
-    page.goto(f"{site.url}lab/index.html?path=notebooks/01-core-concepts/01-first-application.ipynb")
+    page.goto(f"{first_visit(site, 'early')}lab/index.html?path=notebooks/01-core-concepts/01-first-application.ipynb")
     loading_screen = page.get_by_label("Loading the lesson")
     expect(loading_screen).to_be_visible()
     expect(loading_screen).to_be_hidden()
@@ -210,7 +214,7 @@ def test_the_first_task_is_saved_even_if_the_service_worker_is_late(site: Site, 
         const allowed = new Promise((resolve) => (window.allowServiceWorker = resolve));
         navigator.serviceWorker.register = (...options) => allowed.then(() => register(...options));"""
     )
-    page.goto(f"{site.url.replace('127.0.0.1', 'late.localhost')}lab/index.html?path=notebooks/00-start.ipynb")
+    page.goto(f"{first_visit(site, 'late')}lab/index.html?path=notebooks/00-start.ipynb")
     expect(page.locator(".k8s-dock:visible")).to_contain_text("Starting Python")
     page.wait_for_timeout(5000)  # JupyterLite would create the kernel in this time.
     page.evaluate("allowServiceWorker()")
