@@ -75,6 +75,10 @@ class Site:
         """The server URL without the base path. The service worker also handles requests at the root."""
         return self.url.removesuffix(f"{BASE_PATH}/")
 
+    def first_visit(self, name: str) -> str:
+        """Return the URL under the host name *name*, which has its own storage, settings and service worker."""
+        return self.url.replace("127.0.0.1", f"{name}.localhost")
+
     def open_notebook(self, page: Page, path: str, *, shares_kernel: bool = False) -> None:
         """Open the notebook at *path* in place of the current one, and wait for its kernel.
 

@@ -148,8 +148,7 @@ def test_work_survives_a_new_server_and_a_corrected_file(page: Page, course: Cou
 
 @pytest.mark.xdist_group("site")
 def test_an_assignment_is_opened_and_handed_in_on_the_static_site(site: Site, page: Page, course: Course) -> None:
-    # Another origin has its own storage and service worker, which must not affect the other tests of the site.
-    page.goto(f"{site.url.replace('127.0.0.1', 'class.localhost')}lab/index.html?path=notebooks/00-start.ipynb")
+    page.goto(f"{site.first_visit('class')}lab/index.html?path=notebooks/00-start.ipynb")
     expect(page.get_by_role("heading", name=START)).to_be_visible()
     open_and_answer(page)
     page.reload()

@@ -9,7 +9,7 @@ import json
 import os
 import re
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from itertools import chain
 from pathlib import Path
 from typing import Any, Literal
@@ -17,7 +17,7 @@ from typing import Any, Literal
 import nbformat
 import pytest
 from execute_notebooks import serialize_notebook
-from lab_in_browser import axe_findings
+from lab_in_browser import axe_findings, notebook_of
 from playwright.sync_api import BrowserContext, Page, Route, expect
 from site_in_browser import Site
 from workbench_in_browser import WorkbenchPage
@@ -33,6 +33,7 @@ NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
 whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
 EXERCISE = "exercises/taints/tolerate-multiple-taints/tolerate-multiple-taints.ipynb"
+INSECURE = "delete Navigator.prototype.serviceWorker; delete window.isSecureContext"
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
@@ -73,9 +74,19 @@ def learner(browser: BrowserContext) -> Iterator[Page]:
     page.close()
 
 
-def first_visit(site: Site, name: str) -> str:
-    """The site's address under the host name *name*, which has its own storage, settings and service worker."""
-    return site.url.replace("127.0.0.1", f"{name}.localhost")
+@pytest.fixture
+def release_python(browser: BrowserContext) -> Iterator[Callable[[], None]]:
+    """Hold back Python's download, and give the function that lets it go on."""
+    downloads: list[Route] = []
+    browser.route("**/pyodide.asm.wasm", lambda route: downloads.append(route))
+
+    def release() -> None:
+        while downloads:
+            downloads.pop().continue_()
+        browser.unroute("**/pyodide.asm.wasm")
+
+    yield release
+    browser.unroute("**/pyodide.asm.wasm")
 
 
 def run_cell(page: Page, text: str) -> None:
@@ -127,13 +138,10 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
     expect(page).to_have_url(f"{site.url}lab/index.html?path=notebooks/sandbox.ipynb")
 
 
+@pytest.mark.usefixtures("release_python")
 def test_the_start_page_shows_the_shop_before_python_has_started(site: Site, page: Page) -> None:
-    page.context.route("**/pyodide.asm.wasm", lambda _route: None)
-    try:
-        page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
-        expect(page.locator(".k8s-dock:visible").get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
-    finally:
-        page.context.unroute("**/pyodide.asm.wasm")
+    page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
+    expect(page.locator(".k8s-dock:visible").get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
 
 
 @pytest.mark.parametrize(("scheme", "other"), [("dark", "Light"), ("light", "Dark")])
@@ -141,7 +149,7 @@ def test_the_course_has_the_systems_theme_until_the_learner_chooses(
     site: Site, page: Page, scheme: Literal["dark", "light"], other: str
 ) -> None:
     page.emulate_media(color_scheme=scheme)
-    page.goto(f"{first_visit(site, scheme)}lab/index.html?path=notebooks/glossary.ipynb")
+    page.goto(f"{site.first_visit(scheme)}lab/index.html?path=notebooks/glossary.ipynb")
     body = page.locator("body")
     expect(body).to_have_attribute("data-jp-theme-name", f"JupyterLab {scheme.title()}")
     page.get_by_role("button", name="Course", exact=True).click()
@@ -154,14 +162,27 @@ def test_the_course_has_the_systems_theme_until_the_learner_chooses(
 def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page) -> None:
     page.goto(f"{site.url}docs/course/moved/")
     expect(page.get_by_role("link", name="Go to the course")).to_have_attribute("href", site.url)
-    page.goto(f"{site.url}lab/index.html?path=notebooks/02-annotations/99-moved.ipynb", wait_until="commit")
-    expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
+    for path in ("notebooks/02-annotations/99-moved.ipynb", "notebooks", "notebooks/glossary.ipynb/pod"):
+        page.goto(f"{site.url}lab/index.html?path={path}", wait_until="commit")
+        expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
-def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(site: Site, page: Page) -> None:
-    downloads: list[Route] = []
-    page.context.route("**/pyodide.asm.wasm", lambda route: downloads.append(route))
-    page.goto(f"{first_visit(site, 'early')}lab/index.html?path=notebooks/01-core-concepts/01-first-application.ipynb")
+def test_the_learners_copy_under_a_lessons_earlier_number_keeps_its_address(site: Site, page: Page) -> None:
+    address = f"{site.first_visit('copy')}lab/index.html?path=notebooks/01-core-concepts"
+    page.goto(f"{address}/01-first-application.ipynb")
+    expect(page.get_by_role("heading", name="Your first application", level=1)).to_be_visible()
+    page.evaluate(
+        "(save) => jupyterapp.serviceManager.contents.save('notebooks/01-core-concepts/99-pods.ipynb', save)",
+        {"type": "notebook", "format": "json", "content": notebook_of(["my_own_note = 1"])},
+    )
+    page.goto(f"{address}/99-pods.ipynb")
+    expect(page.get_by_text("my_own_note")).to_be_visible()
+
+
+def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(
+    site: Site, page: Page, release_python: Callable[[], None]
+) -> None:
+    page.goto(f"{site.first_visit('early')}lab/index.html?path=notebooks/01-core-concepts/01-first-application.ipynb")
     loading_screen = page.get_by_label("Loading the lesson")
     expect(loading_screen).to_be_visible()
     expect(loading_screen).to_be_hidden()
@@ -173,9 +194,7 @@ def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_runnin
     page.keyboard.type("kubectl create configmap typed-early\n")
     page.wait_for_function("() => jupyterapp.serviceManager.kernels.runningCount")
     assert dock.locator(".xterm").count() == 0
-    for route in downloads:
-        route.continue_()
-    page.context.unroute("**/pyodide.asm.wasm")
+    release_python()
     expect(dock.locator(".xterm-rows")).to_contain_text("configmap/typed-early created")
 
     find_session = "[...jupyterapp.serviceManager.sessions.running()].find(({ path }) => path.includes('/03-pods'))"
@@ -212,23 +231,34 @@ def test_the_first_task_is_saved_even_if_the_service_worker_is_late(site: Site, 
     page.add_init_script(
         """const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
         const allowed = new Promise((resolve) => (window.allowServiceWorker = resolve));
-        navigator.serviceWorker.register = (...options) => allowed.then(() => register(...options));"""
+        navigator.serviceWorker.register = (...options) => allowed.then(() => register(...options));
+        navigator.storage.persist = async () => false;"""
     )
-    page.goto(f"{first_visit(site, 'late')}lab/index.html?path=notebooks/00-start.ipynb")
+    page.goto(f"{site.first_visit('late')}lab/index.html?path=notebooks/00-start.ipynb")
     expect(page.locator(".k8s-dock:visible")).to_contain_text("Starting Python")
     page.wait_for_timeout(5000)  # JupyterLite would create the kernel in this time.
     page.evaluate("allowServiceWorker()")
     page.locator(".k8s-dock .xterm-screen").click()
     page.keyboard.type("kubectl delete pods --all\n")
-    # Chromium promises to keep the storage only of a site that is visited often, which this host name is not.
     expect(page.get_by_text("This browser may delete your work")).to_be_visible()
     expect(page.get_by_text(re.compile(r"^1 of \d+ tasks solved"))).to_be_visible()  # This is read from the storage.
 
 
-def test_a_browser_without_service_workers_says_that_it_cannot_save(site: Site, page: Page) -> None:
-    page.add_init_script("delete Navigator.prototype.serviceWorker")
-    page.goto(f"{site.url}lab/index.html?path=notebooks/glossary.ipynb")
-    expect(page.get_by_text("Your tasks cannot be saved")).to_be_visible()
+@pytest.mark.parametrize(
+    ("script", "cause"),
+    [
+        (INSECURE, "HTTPS"),
+        ("navigator.serviceWorker.register = () => Promise.reject(new Error('denied'))", "did not start"),
+    ],
+    ids=["insecure", "denied"],
+)
+def test_a_page_without_a_service_worker_says_why_it_cannot_save(
+    site: Site, page: Page, script: str, cause: str
+) -> None:
+    page.add_init_script(script)
+    page.goto(f"{site.first_visit('unsaved')}lab/index.html?path=notebooks/glossary.ipynb")
+    expect(page.get_by_text("Your tasks cannot be saved")).to_contain_text(cause)
+    expect(page.get_by_role("region", name="Course bar").get_by_role("status")).to_have_text("Not saved")
 
 
 def test_a_milestone_starts_after_one_with_the_same_file_name(site: Site, page: Page) -> None:

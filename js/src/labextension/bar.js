@@ -39,7 +39,7 @@ export class CourseBar extends Widget {
   onUpdateRequest() {
     const lesson = this.#navigator.currentLesson;
     this.#drawTabs(lesson);
-    const hasFailed = this.#navigator.lessons.some(({ isSaved }) => !isSaved);
+    const hasFailed = !this.#course.savesTasks || this.#navigator.lessons.some(({ isSaved }) => !isSaved);
     const saved = hasFailed ? "Not saved" : "Saved";
     if (this.#saved.textContent !== saved) this.#saved.textContent = saved;
     this.#saved.toggleAttribute("data-failed", hasFailed);

@@ -27,6 +27,8 @@ export class Course {
   steps = [];
   /** @type {Assignment[]} */
   assignments = [];
+  /** False if the kernels keep their files only in memory. */
+  savesTasks = true;
   #takesEverything = false;
   #contents;
 
@@ -218,14 +220,24 @@ export class Course {
     );
   }
 
-  /** Lists the folders first, because a request for a missing file is logged as an error. */
-  async #get(path, options = {}) {
-    let folder = "";
+  async hasFile(path) {
+    const entry = await this.#find(path);
+    return Boolean(entry) && entry.type !== "directory";
+  }
+
+  /** Returns the entry of `path` in its folder, or undefined. A request for a missing file would be logged as an error. */
+  async #find(path) {
+    let entry = { path: "", type: "directory" };
     for (const name of path.split("/")) {
-      const { content } = await this.#contents.get(folder, { content: true });
-      if (!content.some((entry) => entry.name === name)) return null;
-      folder = PathExt.join(folder, name);
+      if (entry?.type !== "directory") return undefined;
+      const { content } = await this.#contents.get(entry.path, { content: true });
+      entry = content.find((child) => child.name === name);
     }
+    return entry;
+  }
+
+  async #get(path, options = {}) {
+    if (!(await this.#find(path))) return null;
     return (await this.#contents.get(path, { content: true, ...options })).content;
   }
 

@@ -81,23 +81,26 @@ export class Lesson {
   /** Opens the docks that belong to the notebook, and prepares its kernel. */
   start() {
     this.#otherTabs.claim();
-    const { hasCluster, exercise, codeCells } = this.#page;
-    const task = exercise ?? recall(`task ${this.path}`);
-    if (hasCluster) this.docks.openCluster();
-    const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
-    if (exercise || this.#page.taskCell(task)) this.docks.openTask(task);
-    else if (this.#openingTask) this.docks.openTask(this.#openingTask);
-    else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
+    this.#openDocks(recall(`task ${this.path}`));
+    const { hasCluster, exercise } = this.#page;
     if (hasCluster || exercise) this.#addDockButton(hasCluster);
     this.#connection.follow();
     this.#saver.saveSoon();
     this.#returnToPlace();
   }
 
-  /** The task that opens without Start, because the page's text refers to its picture. Only the start page has one. */
-  get #openingTask() {
+  /** @param {string} [lastTask] The task that was open when the learner left this page. */
+  #openDocks(lastTask) {
+    const { hasCluster, exercise, codeCells } = this.#page;
+    if (!hasCluster) this.docks.cluster?.dispose();
+    else if (!this.docks.cluster) this.docks.openCluster();
     const { start } = this.#course.outline ?? {};
-    return this.path === start?.path ? start.tasks[0]?.id : undefined;
+    const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
+    if (exercise) this.docks.openTask(exercise);
+    else if (this.#page.taskCell(lastTask)) this.docks.openTask(lastTask);
+    else if (this.path === start?.path)
+      this.docks.openTask(start.tasks[0]?.id); // Its text refers to the picture.
+    else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
   }
 
   #addDockButton(hasCluster) {
@@ -280,11 +283,9 @@ export class Lesson {
     this.docks.task?.close();
     this.#presenter.replaceCells(cells);
     setProtected(this.panel, true);
-    if (!this.#page.hasCluster) this.docks.cluster?.dispose();
-    else if (this.docks.all.length === 0) this.docks.openCluster();
-    if (this.#openingTask) this.docks.openTask(this.#openingTask);
     this.panel.content.activeCellIndex = 0;
     void this.panel.content.scrollToItem(0);
+    this.#openDocks();
     await this.#connection.restart();
   }
 

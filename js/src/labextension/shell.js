@@ -48,8 +48,8 @@ export const shellPlugin = {
  */
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
-  if (isStaticSite()) guardSessions(app);
   const course = new Course(app.serviceManager.contents);
+  if (isStaticSite()) guardSessions(app, course);
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     const panel = notebooks.find(({ content }) => content === notebook);

@@ -6,7 +6,8 @@ import { recall, remember } from "./memory.js";
 import { stillOf } from "./sources.js";
 
 const WARNED = "warned about storage";
-const NO_STORAGE = "Your tasks cannot be saved. Open the course with HTTPS, in a window that is not private.";
+const NO_HTTPS = "Your tasks cannot be saved without HTTPS. Open the course at an address that begins with https.";
+const NO_WORKER = "Your tasks cannot be saved: the service worker did not start. Reload, or use another browser.";
 
 export const isStaticSite = () => !PageConfig.getOption("serverRoot");
 
@@ -16,11 +17,16 @@ export const endLoadingScreen = () => document.getElementById("k8scourse-loading
 /**
  * Corrects how JupyterLite starts a notebook's kernel.
  * @param {import("@jupyterlab/application").JupyterFrontEnd} app
+ * @param {import("./course.js").Course} course
  */
-export function guardSessions(app) {
+export function guardSessions(app, course) {
   const { sessions } = app.serviceManager;
   const startNew = sessions.startNew.bind(sessions);
-  const storage = connectStorage(app).catch(() => Notification.error(NO_STORAGE, { autoClose: false }));
+  const storage = connectStorage(app).catch(() => {
+    course.savesTasks = false;
+    course.changed.emit(undefined);
+    Notification.error(isSecureContext ? NO_WORKER : NO_HTTPS, { autoClose: false });
+  });
   sessions.startNew = async (model, options) => {
     await storage;
     // JupyterLite would return a running session of the same name, such as another chapter's `04-project.ipynb`.
@@ -63,9 +69,9 @@ const pathInAddress = () => new URLSearchParams(location.search).get("path");
 export async function followAddress({ commands, serviceManager: { contents } }, notebooks, course, navigator) {
   /** Opens a page of the course with `openPage`, or else any file. Returns whether there is one. */
   const open = async (path, openPage) => {
-    const page = course.pageAt(path) ?? course.renumbered(path);
-    if (page) await openPage(page.path);
-    else if (await exists(contents, path)) await commands.execute("docmanager:open", { path });
+    if (course.pageAt(path)) await openPage(path);
+    else if (await course.hasFile(path)) await commands.execute("docmanager:open", { path });
+    else if (course.renumbered(path)) await openPage(course.renumbered(path).path);
     else return false;
     return true;
   };
@@ -96,8 +102,6 @@ export async function followAddress({ commands, serviceManager: { contents } }, 
     if (!isOpen) record("replaceState");
   });
 }
-
-const exists = (contents, path) => contents.get(path, { content: false }).then(Boolean, () => false);
 
 /**
  * Asks the browser to keep the learner's work, and says once if it will not. Some browsers ask for consent, so this

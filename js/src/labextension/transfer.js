@@ -157,7 +157,7 @@ export class Transfer {
 
   /**
    * Calls a function of replies.py. Returns its result, or null after showing why it failed.
-   * @param {Widget} [subject] The notebook for which the call is made. Closing it cancels the call.
+   * @param {Widget} [subject] The notebook for which the call is made. A failure is not shown once it is closed.
    */
   async #call(progress, failure, call, subject) {
     const notification = Notification.emit(progress, "in-progress", { autoClose: false });
