@@ -33,7 +33,10 @@ NOTEBOOKS = course_notebooks(ROOT / "notebooks")
 ALL = os.environ.get("K8SCOURSE_CHAPTERS") == "all"
 whole_site = pytest.mark.skipif(not ALL, reason="make lite-check runs it")
 EXERCISE = "exercises/taints/tolerate-multiple-taints/tolerate-multiple-taints.ipynb"
-INSECURE = "delete Navigator.prototype.serviceWorker; delete window.isSecureContext"
+INSECURE = """
+delete Navigator.prototype.serviceWorker;
+Object.defineProperty(window, "isSecureContext", { value: false });
+"""
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
