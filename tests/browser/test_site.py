@@ -22,6 +22,7 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 from site_in_browser import Site
 from workbench_in_browser import WorkbenchPage
 
+from k8scourse.course.learner.work_folder import VERSION_KEY
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.answer_cells import as_answers
@@ -37,6 +38,7 @@ INSECURE = """
 delete Navigator.prototype.serviceWorker;
 Object.defineProperty(window, "isSecureContext", { value: false });
 """
+SAVE = "([path, model]) => jupyterapp.serviceManager.contents.save(path, model)"
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
@@ -139,6 +141,9 @@ def test_the_sites_first_page_leads_to_the_course_and_the_sandbox(site: Site, pa
         page.get_by_role("link", name=name).click()
         expect(page.get_by_role("heading", name=heading, level=1)).to_be_visible()
     expect(page).to_have_url(f"{site.url}lab/index.html?path=notebooks/sandbox.ipynb")
+    page.get_by_role("button", name="Course", exact=True).click()
+    expect(page.get_by_role("button", name="Restore my work")).to_be_visible()
+    expect(page.get_by_role("button", name="Reset this lesson", disabled=False)).to_have_count(0)
 
 
 @pytest.mark.usefixtures("release_python")
@@ -170,16 +175,35 @@ def test_the_page_for_a_wrong_address_leads_to_the_course(site: Site, page: Page
         expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
-def test_the_learners_copy_under_a_lessons_earlier_number_keeps_its_address(site: Site, page: Page) -> None:
-    address = f"{site.first_visit('copy')}lab/index.html?path=notebooks/01-core-concepts"
-    page.goto(f"{address}/01-first-application.ipynb")
-    expect(page.get_by_role("heading", name="Your first application", level=1)).to_be_visible()
-    page.evaluate(
-        "(save) => jupyterapp.serviceManager.contents.save('notebooks/01-core-concepts/99-pods.ipynb', save)",
-        {"type": "notebook", "format": "json", "content": notebook_of(["my_own_note = 1"])},
-    )
-    page.goto(f"{address}/99-pods.ipynb")
+@pytest.mark.usefixtures("release_python")
+def test_a_returning_learner_keeps_an_earlier_copy_and_is_told_what_became_of_its_tasks(site: Site, page: Page) -> None:
+    address = f"{site.first_visit('copy')}lab/index.html?path="
+    page.goto(f"{address}notebooks/00-start.ipynb")
+    expect(page.get_by_role("heading", name="Kubernetes without a cluster")).to_be_visible()
+    replaced, *_ = page.request.get(f"{site.url}files/course.json").json()["replaced"]
+    progress = json.dumps({replaced: {"solved": True}, "project/gpu-node": {"solved": True}})
+    copy = notebook_of(["%reload_ext k8scourse", "my_own_note = 1", "%task project/gpu-node"])
+    copy["metadata"] = {**nbformat.read(NOTEBOOKS[0], as_version=4).metadata, VERSION_KEY: "earlier"}
+    path = "notebooks/01-core-concepts/99-pods.ipynb"
+    page.evaluate(SAVE, ["my-work", {"type": "directory"}])
+    page.evaluate(SAVE, ["my-work/progress.json", {"type": "file", "format": "text", "content": progress}])
+    page.evaluate(SAVE, [path, {"type": "notebook", "format": "json", "content": copy}])
+    page.goto(address + path)
     expect(page.get_by_text("my_own_note")).to_be_visible()
+    expect(page.get_by_role("alert").get_by_text("An update has replaced 1 of your tasks")).to_be_visible()
+    page.get_by_role("alert").get_by_role("button", name="Open:").click()
+    expect(page).to_have_url(f"{address}notebooks/03-taints-and-tolerations/04-project.ipynb")
+
+
+def test_a_link_in_a_lesson_opens_in_a_new_tab_or_in_place(site: Site, page: Page) -> None:
+    page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
+    expect(page.get_by_label("Loading the lesson")).to_be_hidden()
+    with page.context.expect_page() as opened:
+        page.get_by_role("link", name="Your first application").click(button="middle")
+    with opened.value as tab:
+        expect(tab.get_by_role("heading", name="Your first application", level=1)).to_be_visible()
+    page.get_by_role("link", name="Your first application").click()
+    expect(page.get_by_role("heading", name="Your first application", level=1)).to_be_visible()
 
 
 def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(

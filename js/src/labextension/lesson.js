@@ -142,6 +142,16 @@ export class Lesson {
     return Boolean(this.#page.exercise);
   }
 
+  /** An exercise's notebook holds the answer, and the Sandbox keeps its cluster until Start over. */
+  get canReset() {
+    return !this.isExercise && !this.#page.isSandbox;
+  }
+
+  /** @param {{id: string}} task */
+  hasTask(task) {
+    return Boolean(this.#page.taskCell(task.id));
+  }
+
   /** False while the last attempt to save the notebook has failed. */
   get isSaved() {
     return this.#saver.isSaved;
@@ -281,6 +291,7 @@ export class Lesson {
   async reset(cells) {
     if (this.#interruption === "elsewhere") await this.#takeBack();
     this.docks.task?.close();
+    this.panel.content.mode = "command"; // In edit mode, the first cell would show its Markdown.
     this.#presenter.replaceCells(cells);
     setProtected(this.panel, true);
     this.panel.content.activeCellIndex = 0;

@@ -15,18 +15,27 @@ import { h } from "./elements.js";
 import { redirectTyping } from "./keyboard.js";
 import { DockLayout } from "./layout.js";
 import lessonStyles from "./lesson.css";
+import { recall, remember } from "./memory.js";
 import { Navigator } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
 import styles from "./shell.css";
-import { endLoadingScreen, followAddress, guardSessions, isStaticSite, keepWork } from "./static-site.js";
+import {
+  endLoadingScreen,
+  followAddress,
+  guardSessions,
+  isStaticSite,
+  keepWork,
+  linkToAddresses,
+} from "./static-site.js";
 import { Transfer } from "./transfer.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {CommandRegistry} from "@lumino/commands" */
 
 const ADAPTIVE_THEME = "apputils:adaptive-theme";
+const ANNOUNCED = "announced replaced tasks";
 
 /** Without JupyterLab's shell, as in Jupyter Notebook, workbenches stay inside the notebook. */
 export const shellPlugin = {
@@ -49,7 +58,10 @@ export const shellPlugin = {
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(h("style", {}, styles, lessonStyles, assignmentStyles));
   const course = new Course(app.serviceManager.contents);
-  if (isStaticSite()) guardSessions(app, course);
+  if (isStaticSite()) {
+    guardSessions(app, course);
+    linkToAddresses();
+  }
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     const panel = notebooks.find(({ content }) => content === notebook);
@@ -75,6 +87,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     for (const command of Object.values(COMMANDS)) palette?.addItem({ command, category: "Course" });
     menu?.fileMenu.addGroup([{ command: COMMANDS.download }, { command: COMMANDS.restore }], 0.5);
     promoteDownload(app.commands);
+    announceReplacedTasks(course);
   }
   navigator.start();
   if (course.outline && isStaticSite()) {
@@ -122,11 +135,10 @@ function addCommands(app, course, navigator, transfer) {
   commands.addCommand(HAND_IN, { execute: ({ folder }) => transfer.handIn(course.assignmentAt(folder)) });
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
-    // An exercise's notebook holds the answer.
     isEnabled: () =>
       Boolean(course.pageAt(navigator.currentLesson?.path)) &&
       !course.assignmentAt(navigator.currentPath) &&
-      !navigator.currentLesson.isExercise,
+      navigator.currentLesson.canReset,
     execute: () => transfer.reset(navigator.currentLesson),
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
@@ -200,6 +212,17 @@ function promoteDownload(commands) {
       autoClose: 15000,
     });
   });
+}
+
+/**
+ * Says once why the learner's count of solved tasks may have fallen.
+ * @param {Course} course
+ */
+function announceReplacedTasks({ replacedTasks: { length } }) {
+  if (!length || length === recall(ANNOUNCED)) return;
+  remember(ANNOUNCED, length);
+  const message = `An update has replaced ${length} of your tasks. The Course menu has the details.`;
+  Notification.info(message, { autoClose: 30000 });
 }
 
 /** Handles the workbench's events, and clicks on task cards and links. */

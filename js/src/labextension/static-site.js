@@ -1,6 +1,7 @@
 // What only the static site needs, because its pages share one address and its files are in the browser's storage.
 import { Notification } from "@jupyterlab/apputils";
 import { PageConfig, URLExt } from "@jupyterlab/coreutils";
+import { RenderMimeRegistry } from "@jupyterlab/rendermime";
 import { h } from "./elements.js";
 import { recall, remember } from "./memory.js";
 import { stillOf } from "./sources.js";
@@ -52,11 +53,21 @@ export function stillFigure(page) {
   const still = isStaticSite() && page.cells.map(stillOf).find(Boolean);
   if (!still) return undefined;
   const { href } = new URL(still.path, URLExt.join(PageConfig.getBaseUrl(), "files", page.path));
-  const image = h("img", { src: href, alt: still.caption, loading: "lazy" });
+  // The picture of a lesson that the course has withdrawn is gone.
+  const image = h("img", { src: href, alt: still.caption, loading: "lazy", onerror: () => image.parentNode.remove() });
   return h("figure", {}, image, h("figcaption", {}, "A picture from this lesson. Your own cluster appears here."));
 }
 
 const pathInAddress = () => new URLSearchParams(location.search).get("path");
+
+/** Gives links to notebooks their addresses. JupyterLite links to their JSON, which "Open in new tab" would show. */
+export function linkToAddresses() {
+  const { prototype } = RenderMimeRegistry.UrlResolver;
+  const { getDownloadUrl } = prototype;
+  prototype.getDownloadUrl = async function (url) {
+    return this.isLocal(url) && url.endsWith(".ipynb") ? `?path=${url}` : getDownloadUrl.call(this, url);
+  };
+}
 
 /**
  * Opens the notebook that the page's address names, and keeps the address equal to the open notebook from then on.

@@ -31,9 +31,11 @@ export class Transfer {
     this.#navigator = navigator;
     navigator.rearranged.connect(() => {
       const lesson = navigator.currentLesson;
-      if (!lesson?.kernel || this.#checked.has(lesson)) return;
+      if (!lesson || this.#checked.has(lesson)) return;
+      const isInCourse = course.pageAt(lesson.path);
+      if (isInCourse && !lesson.kernel) return;
       this.#checked.add(lesson);
-      if (course.pageAt(lesson.path)) void this.#update(lesson);
+      if (isInCourse) void this.#update(lesson);
       else if (lesson.panel.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
     });
   }
@@ -142,15 +144,17 @@ export class Transfer {
     const notes = [
       "This lesson was updated.",
       reply.kept && `Your earlier copy is ${reply.kept}.`,
-      this.#course.replacedTasks.length ? "The Course menu lists your replaced tasks." : "Your tasks are kept.",
+      !this.#course.replacedTasks.length && "Your tasks are kept.",
     ];
     Notification.info(notes.filter(Boolean).join(" "), { autoClose: 15000 });
     await lesson.reset(reply.cells);
   }
 
-  /** Offers the way from a copy of a lesson that the course no longer has under this name. */
-  #leadOn({ path }) {
-    const step = this.#course.renumbered(path) ?? this.#course.nextStep(path);
+  /** Offers the way from a copy of a lesson that the course no longer has under this name, to where its work now is. */
+  #leadOn(lesson) {
+    const course = this.#course;
+    const hasWork = ({ tasks }) => tasks.some((task) => course.isStarted(task) && lesson.hasTask(task));
+    const step = course.steps.find(hasWork) ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
     const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
     Notification.info("This copy of a lesson is not part of the present course.", { actions, autoClose: 30000 });
   }
