@@ -89,7 +89,10 @@ export class Lesson {
     this.#returnToPlace();
   }
 
-  /** @param {string} [lastTask] The task that was open when the learner left this page. */
+  /**
+   * The start page's task opens without Start, because the text refers to its picture.
+   * @param {string} [lastTask] The task that was open when the learner left this page.
+   */
   #openDocks(lastTask) {
     const { hasCluster, exercise, codeCells } = this.#page;
     if (!hasCluster) this.docks.cluster?.dispose();
@@ -98,8 +101,7 @@ export class Lesson {
     const firstStep = codeCells.map(sourceOf).find((source) => !isSetup(source)) ?? "";
     if (exercise) this.docks.openTask(exercise);
     else if (this.#page.taskCell(lastTask)) this.docks.openTask(lastTask);
-    else if (this.path === start?.path)
-      this.docks.openTask(start.tasks[0]?.id); // Its text refers to the picture.
+    else if (this.path === start?.path) this.docks.openTask(start.tasks[0]?.id);
     else if (taskOf(firstStep)) this.docks.reader.follow(); // The reader may reach this card without scrolling.
   }
 

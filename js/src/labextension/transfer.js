@@ -156,7 +156,9 @@ export class Transfer {
     const hasWork = ({ tasks }) => tasks.some((task) => course.isStarted(task) && lesson.hasTask(task));
     const step = course.steps.find(hasWork) ?? course.renumbered(lesson.path) ?? course.nextStep(lesson.path);
     const actions = step ? [{ label: `Open: ${step.title}`, callback: () => this.#navigator.moveOn(step.path) }] : [];
-    Notification.info("This copy of a lesson is not part of the present course.", { actions, autoClose: 30000 });
+    const message = `${PathExt.basename(lesson.path)} is a copy that is not part of the present course.`;
+    const notification = Notification.info(message, { actions, autoClose: 30000 });
+    lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
   /**
