@@ -226,15 +226,17 @@ export class Navigator {
     if (fragment) panel.setFragment(fragment);
   }
 
-  /** Opens the notebook that a link to the site names, in place of the lessons that were restored from the last visit. */
-  async openLinked(path) {
-    const restored = this.#notebooks.filter(
-      ({ context }) => context.path !== path && this.#course.stepAt(context.path),
-    );
-    await this.moveOn(path);
-    for (const panel of restored.filter(({ isDisposed }) => !isDisposed)) {
+  /**
+   * Closes the pages that were restored from the last visit, if a link names another one. This must precede `start`,
+   * which would take them over from the tab that has the link.
+   */
+  async closeRestored(linked) {
+    if (!this.#course.pageAt(linked)) return;
+    const isReplaced = ({ context: { path } }) => path !== linked && this.#course.pageAt(path);
+    for (const panel of this.#notebooks.filter(isReplaced)) {
       await panel.context.ready;
-      await this.#leave(this.adopt(panel));
+      if (!panel.sessionContext.isReady) this.#stopWhenStarted(panel.context.path);
+      panel.dispose();
     }
   }
 

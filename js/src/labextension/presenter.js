@@ -104,6 +104,7 @@ export class Presenter {
       const request = kernel.requestExecute({ code, ...QUIET });
       request.onIOPub = ({ header, content }) => {
         if (!["display_data", "execute_result"].includes(header.msg_type) || cell.isDisposed) return;
+        if (cell.model.executionState === "running") return; // The cell is about to add its own card.
         const { data } = /** @type {KernelMessage.IDisplayDataMsg["content"]} */ (content);
         const { outputs } = cell.model;
         if (cell.model.trusted && outputs.length === 1 && outputs.get(0).data["text/html"] === data["text/html"])

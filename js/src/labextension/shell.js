@@ -28,6 +28,7 @@ import {
   isStaticSite,
   keepWork,
   linkToAddresses,
+  pathInAddress,
 } from "./static-site.js";
 import { Transfer } from "./transfer.js";
 
@@ -89,6 +90,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     promoteDownload(app.commands);
     announceReplacedTasks(course);
   }
+  if (isStaticSite()) await navigator.closeRestored(pathInAddress());
   navigator.start();
   if (course.outline && isStaticSite()) {
     await followAddress(app, notebooks, course, navigator);

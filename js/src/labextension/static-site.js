@@ -58,7 +58,7 @@ export function stillFigure(page) {
   return h("figure", {}, image, h("figcaption", {}, "A picture from this lesson. Your own cluster appears here."));
 }
 
-const pathInAddress = () => new URLSearchParams(location.search).get("path");
+export const pathInAddress = () => new URLSearchParams(location.search).get("path");
 
 /** Gives links to notebooks their addresses. JupyterLite links to their JSON, which "Open in new tab" would show. */
 export function linkToAddresses() {
@@ -94,7 +94,7 @@ export async function followAddress({ commands, serviceManager: { contents } }, 
   };
   if (!pathInAddress()) {
     if (!notebooks.currentWidget) await navigator.resume();
-  } else if (!(await open(pathInAddress(), (path) => navigator.openLinked(path)))) {
+  } else if (!(await open(pathInAddress(), (path) => navigator.moveOn(path)))) {
     return location.replace(URLExt.join(PageConfig.getBaseUrl(), "404.html"));
   }
   record("replaceState");

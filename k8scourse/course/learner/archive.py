@@ -18,13 +18,14 @@ from __future__ import annotations
 import io
 import json
 import os
+import posixpath
 import stat
 import unicodedata
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from itertools import count
+from itertools import accumulate, count
 from pathlib import Path, PurePosixPath
 from typing import Literal
 
@@ -285,8 +286,7 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
         OSError: If a file cannot be read or written.
     """
     files = _read_archive(archive)
-    for name in files:
-        _check_target(folder, name)
+    _check_targets(folder, files)
     merge = _Merge(folder, files)
     try:
         merge.add_all()
@@ -378,12 +378,14 @@ def _validated(name: str, content: bytes) -> bytes:
     return content
 
 
-def _check_target(folder: Path, name: str) -> None:
-    """Raise ArchiveError unless *name* can be written as a regular file inside *folder*."""
-    target = folder / name
-    for path in (target, *(folder / parent for parent in PurePosixPath(name).parents[:-1])):
-        has_right_type = path.is_file() if path == target else path.is_dir()
-        if path.is_symlink() or (path.exists() and not has_right_type):
+def _check_targets(folder: Path, names: Iterable[str]) -> None:
+    """Raise ArchiveError unless each of *names* can be written as a regular file inside *folder*."""
+    # Each path is examined once, from the top. On the static site, that is a round trip to the page.
+    needed_by = {part: name for name in names for part in accumulate(name.split("/"), posixpath.join)}
+    for part, name in needed_by.items():
+        path = folder / part
+        has_right_type = stat.S_ISREG if part == name else stat.S_ISDIR
+        if os.path.lexists(path) and not has_right_type(path.lstat().st_mode):
             raise ArchiveError(f"{name} cannot be restored, because {path} is in the way; move it and try again")
 
 
@@ -412,8 +414,7 @@ class _Merge:
             self._write(name, content)
 
     def save(self) -> None:
-        for name in self.writes:
-            _check_target(self._folder, name)
+        _check_targets(self._folder, self.writes)
         for name, content in self.writes.items():
             (self._folder / name).parent.mkdir(parents=True, exist_ok=True)
             with atomic_write_binary(self._folder / name) as file:
