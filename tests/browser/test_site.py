@@ -206,6 +206,18 @@ def test_a_link_in_a_lesson_opens_in_a_new_tab_or_in_place(site: Site, page: Pag
     expect(page.get_by_role("heading", name="Your first application", level=1)).to_be_visible()
 
 
+@whole_site
+def test_a_wrong_address_in_a_new_tab_leaves_the_lesson_to_the_first(site: Site, page: Page) -> None:
+    address = f"{site.first_visit('tabs')}lab/index.html?path="
+    page.goto(f"{address}notebooks/00-start.ipynb")
+    terminal = page.locator(".k8s-dock .xterm-screen")
+    expect(terminal).to_be_visible()
+    with page.context.new_page() as tab:
+        tab.goto(f"{address}notebooks/missing.ipynb", wait_until="commit")
+        expect(tab.get_by_role("heading", name="Page not found")).to_be_visible()
+    assert terminal.is_visible()
+
+
 def test_a_lesson_is_used_before_python_has_started_and_next_finds_python_running(
     site: Site, page: Page, release_python: Callable[[], None]
 ) -> None:
@@ -328,6 +340,31 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
     page.get_by_role("dialog").get_by_role("button", name="Ok").click()
     page.reload()
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
+
+
+@whole_site
+def test_work_is_restored_in_another_browser(site: Site, page: Page, tmp_path: Path) -> None:
+    notebook = json.loads((ROOT / EXERCISE).read_text("utf-8"))
+    notebook["cells"].append({"cell_type": "markdown", "source": "My notes: 5 € per café"})
+    files = {f"notebooks/files/lesson-{number // 6}/{number}.yaml": f"# {number}\n" for number in range(900)}
+    files |= {"notebooks/files/empty": "", "notebooks/files/image.png": b"\x89\xff\0", "notebooks%2Fnotes.md": "50%"}
+    file = tmp_path / "my-work.zip"
+    with zipfile.ZipFile(file, "w") as archive:
+        for name, content in {**files, EXERCISE: json.dumps(notebook)}.items():
+            archive.writestr(name, content)
+    page.goto(f"{site.first_visit('restored')}lab/index.html?path={EXERCISE}")
+    expect(page.locator(".k8s-dock .cm-content")).to_be_visible()
+    page.get_by_role("button", name="Course", exact=True).click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Restore my work").click()
+    chooser.value.set_files(file)
+    expect(page.get_by_role("dialog")).to_contain_text(f"Files added or updated: {len(files) + 1}.")
+    page.get_by_role("dialog").get_by_role("button", name="Ok").click()
+    expect(page.get_by_text("My notes: 5 € per café").first).to_be_attached()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download my work").click()
+    with zipfile.ZipFile(download.value.path()) as saved, zipfile.ZipFile(file) as restored:
+        assert [name for name in files if saved.read(name) != restored.read(name)] == []
 
 
 @whole_site

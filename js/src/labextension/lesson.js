@@ -146,7 +146,8 @@ export class Lesson {
 
   /** An exercise's notebook holds the answer, and the Sandbox keeps its cluster until Start over. */
   get canReset() {
-    return !this.isExercise && !this.#page.isSandbox;
+    const isCourseCopy = Boolean(this.#course.pageAt(this.path)) && !this.#course.assignmentAt(this.path);
+    return isCourseCopy && !this.isExercise && !this.#page.isSandbox;
   }
 
   /** @param {{id: string}} task */
@@ -274,6 +275,14 @@ export class Lesson {
     const replacesCluster = this.#runner.runPrerequisites(cell, this.kernel, this.docks.cluster?.typed ?? new Set());
     // The dock must show the new cluster, so its request has to follow that of the cell.
     if (replacesCluster) setTimeout(() => this.kernel && this.docks.cluster?.connect(this.kernel));
+  }
+
+  /**
+   * Called when `cell` has failed, or was cancelled because an earlier one has. Its run has removed its card.
+   * @param {import("@jupyterlab/cells").CodeCell} cell
+   */
+  afterFailing(cell) {
+    if (this.kernel) this.#presenter.showCards(this.kernel, [cell]);
   }
 
   /** Shows the notebook as it is on disk. */

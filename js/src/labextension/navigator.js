@@ -118,7 +118,7 @@ export class Navigator {
       this.#lessons.delete(panel);
       void this.#course.refresh(); // A task may have been solved while its picture was still playing.
       this.#course.changed.emit(undefined);
-      if (!panel.sessionContext.isReady) this.#stopWhenStarted(path);
+      this.#stopWhenStarted(panel);
     });
     lesson.start();
     // JupyterLab opens a launcher if the first notebook is slow to load.
@@ -127,7 +127,8 @@ export class Navigator {
   }
 
   /** JupyterLab forgets a kernel whose notebook is closed while it starts. */
-  #stopWhenStarted(path) {
+  #stopWhenStarted({ context: { path }, sessionContext }) {
+    if (sessionContext.isReady) return;
     const { sessions } = this.#app.serviceManager;
     const stop = (_, running) => {
       if (!running.some((session) => session.path === path)) return;
@@ -227,15 +228,15 @@ export class Navigator {
   }
 
   /**
-   * Closes the pages that were restored from the last visit, if a link names another one. This must precede `start`,
+   * Closes the pages that were restored from the last visit, if a link names anything else. This must precede `start`,
    * which would take them over from the tab that has the link.
    */
   async closeRestored(linked) {
-    if (!this.#course.pageAt(linked)) return;
+    if (!linked) return;
     const isReplaced = ({ context: { path } }) => path !== linked && this.#course.pageAt(path);
     for (const panel of this.#notebooks.filter(isReplaced)) {
       await panel.context.ready;
-      if (!panel.sessionContext.isReady) this.#stopWhenStarted(panel.context.path);
+      this.#stopWhenStarted(panel);
       panel.dispose();
     }
   }

@@ -97,8 +97,8 @@ export class Presenter {
    * Shows each `%task` or `%review` cell as its card, so that the learner need not run it.
    * @param {Kernel.IKernelConnection} kernel
    */
-  showCards(kernel) {
-    for (const cell of this.#page.codeCells) {
+  showCards(kernel, cells = this.#page.codeCells) {
+    for (const cell of cells) {
       const code = cardLine(sourceOf(cell));
       if (!code) continue;
       const request = kernel.requestExecute({ code, ...QUIET });

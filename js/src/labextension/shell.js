@@ -68,6 +68,9 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     const panel = notebooks.find(({ content }) => content === notebook);
     if (panel && cell instanceof CodeCell) navigator.adopt(panel)?.beforeRunning(cell);
   });
+  NotebookActions.executed.connect((_, { notebook, cell, success }) => {
+    if (!success && cell instanceof CodeCell) navigator.lessonAt(notebook.node)?.afterFailing(cell);
+  });
   document.body.append(new InterruptionNotice(course, navigator).node);
   listen(course, navigator);
   redirectTyping(navigator);
@@ -137,10 +140,7 @@ function addCommands(app, course, navigator, transfer) {
   commands.addCommand(HAND_IN, { execute: ({ folder }) => transfer.handIn(course.assignmentAt(folder)) });
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
-    isEnabled: () =>
-      Boolean(course.pageAt(navigator.currentLesson?.path)) &&
-      !course.assignmentAt(navigator.currentPath) &&
-      navigator.currentLesson.canReset,
+    isEnabled: () => navigator.currentLesson?.canReset ?? false,
     execute: () => transfer.reset(navigator.currentLesson),
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");

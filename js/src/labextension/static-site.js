@@ -23,7 +23,8 @@ export const endLoadingScreen = () => document.getElementById("k8scourse-loading
 export function guardSessions(app, course) {
   const { sessions } = app.serviceManager;
   const startNew = sessions.startNew.bind(sessions);
-  const storage = connectStorage(app).catch(() => {
+  const storage = connectStorage(app).catch((error) => {
+    console.warn("k8scourse: kernels cannot use the browser's storage", error);
     course.savesTasks = false;
     course.changed.emit(undefined);
     Notification.error(isSecureContext ? NO_WORKER : NO_HTTPS, { autoClose: false });
@@ -80,9 +81,10 @@ export function linkToAddresses() {
 export async function followAddress({ commands, serviceManager: { contents } }, notebooks, course, navigator) {
   /** Opens a page of the course with `openPage`, or else any file. Returns whether there is one. */
   const open = async (path, openPage) => {
+    const renumbered = course.renumbered(path);
     if (course.pageAt(path)) await openPage(path);
     else if (await course.hasFile(path)) await commands.execute("docmanager:open", { path });
-    else if (course.renumbered(path)) await openPage(course.renumbered(path).path);
+    else if (renumbered) await openPage(renumbered.path);
     else return false;
     return true;
   };

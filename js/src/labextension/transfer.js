@@ -2,7 +2,9 @@ import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
+import { BrowserFiles, toBase64 } from "./browser-files.js";
 import { h } from "./elements.js";
+import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
 /** @import {IDocumentWidget} from "@jupyterlab/docregistry" */
@@ -18,6 +20,7 @@ export class Transfer {
   #app;
   #course;
   #navigator;
+  #browserFiles;
   #checked = new WeakSet();
 
   /**
@@ -29,6 +32,7 @@ export class Transfer {
     this.#app = app;
     this.#course = course;
     this.#navigator = navigator;
+    if (isStaticSite()) this.#browserFiles = new BrowserFiles(app.serviceManager.contents);
     navigator.rearranged.connect(() => {
       const lesson = navigator.currentLesson;
       if (!lesson || this.#checked.has(lesson)) return;
@@ -41,11 +45,7 @@ export class Transfer {
   }
 
   async download() {
-    const call = async (kernel) => {
-      await kernel.requestKernelInfo(); // A running command may still write a file.
-      const written = await this.#filesInBrowser();
-      return `download_reply(${written ? JSON.stringify(written) : ""})`;
-    };
+    const call = async () => `download_reply(${toPython(await this.#browserFiles?.read())})`;
     const reply = await this.#call("Collecting your work…", "Your work was not downloaded", call);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
@@ -54,11 +54,18 @@ export class Transfer {
 
   restore() {
     chooseFile(".zip", "restore", async (_, encoded) => {
-      const reply = await this.#call(
-        "Restoring your work…",
-        "Your work was not restored",
-        `restore_reply("${encoded}")`,
-      );
+      const reply = await announce("Restoring your work…", "Your work was not restored", async (showProgress) => {
+        let stored;
+        const merged = await this.#request(async () => {
+          stored = await this.#browserFiles?.read();
+          return `restore_reply("${encoded}", ${toPython(stored)})`;
+        });
+        const skipped = (await this.#browserFiles?.write(merged.files, stored, showProgress)) ?? [];
+        const notes = skipped.map(
+          (path) => `${path} changed in the meantime, and was left out. Restore again to add it.`,
+        );
+        return { ...merged, notes: [...merged.notes, ...notes] };
+      });
       if (!reply) return;
       await this.#showChanges(reply);
       await report("Your work is restored", reply.notes);
@@ -86,20 +93,6 @@ export class Transfer {
     const call = `hand_in_reply(${JSON.stringify(PathExt.basename(assignment.folder))})`;
     const reply = await this.#call("Collecting your answers…", "Your answers were not collected", call);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
-  }
-
-  /**
-   * Returns the paths of the files that the static site has saved, or null on a server.
-   * A search by the kernel is slow there, because JupyterLite reads its whole storage to list each folder.
-   */
-  async #filesInBrowser() {
-    const storage = await /** @type {any} */ (this.#app.serviceManager.contents).defaultDrive?.storage;
-    if (!storage) return null;
-    const paths = [];
-    await storage.iterate(({ type }, path) => {
-      if (type !== "directory") paths.push(PathExt.relative(this.#course.root, path));
-    });
-    return paths;
   }
 
   /** Shows the files that the kernel has written. */
@@ -138,8 +131,11 @@ export class Transfer {
     const version = this.#course.outline.versions?.[`notebooks/${name}`];
     if (!version || version === panel.model.getMetadata(VERSION_KEY)) return;
     const call = `update_reply(${JSON.stringify(name)})`;
+    const text = () => panel.model.sharedModel.cells.map(({ source }) => source).join("\n");
+    const before = text();
     const reply = await this.#call("Updating the lesson…", "The lesson was not updated", call, panel);
     if (!reply || panel.isDisposed) return;
+    if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
     panel.model.setMetadata(VERSION_KEY, version);
     const notes = [
       "This lesson was updated.",
@@ -161,28 +157,18 @@ export class Transfer {
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
-  /**
-   * Calls a function of replies.py. Returns its result, or null after showing why it failed.
-   * @param {Widget} [subject] The notebook for which the call is made. A failure is not shown once it is closed.
-   */
-  async #call(progress, failure, call, subject) {
-    const notification = Notification.emit(progress, "in-progress", { autoClose: false });
-    try {
-      return await this.#request(call);
-    } catch (error) {
-      if (!subject?.isDisposed) void showErrorMessage(failure, error.message);
-      return null;
-    } finally {
-      Notification.dismiss(notification);
-    }
+  /** Calls a function of replies.py. See `announce` for the result and the other arguments. */
+  #call(progress, failure, call, subject) {
+    return announce(progress, failure, () => this.#request(call), subject);
   }
 
   /** `call` is Python code, or a function that makes it once everything is saved. */
   async #request(call) {
     await this.#saveDocuments();
-    const reply = await this.#withKernel(async (kernel) =>
-      evaluate(kernel, typeof call === "string" ? call : await call(kernel)),
-    );
+    const reply = await this.#withKernel(async (kernel) => {
+      await kernel.requestKernelInfo(); // A running command may still write a file.
+      return evaluate(kernel, typeof call === "string" ? call : await call());
+    });
     if (reply.error) throw new Error(reply.error);
     return reply;
   }
@@ -220,6 +206,26 @@ export class Transfer {
   }
 }
 
+/**
+ * Shows `message` while `action` runs. Returns its result, or null after showing why it failed.
+ * @param {(showProgress: (fraction: number) => void) => Promise<any>} action
+ * @param {Widget} [subject] The notebook for which this is done. A failure is not shown once it is closed.
+ */
+async function announce(message, failure, action, subject) {
+  const id = Notification.emit(message, "in-progress", { autoClose: false });
+  try {
+    return await action((progress) => Notification.update({ id, progress }));
+  } catch (error) {
+    if (!subject?.isDisposed) void showErrorMessage(failure, error.message);
+    return null;
+  } finally {
+    Notification.dismiss(id);
+  }
+}
+
+/** @param {Record<string, string> | undefined} files */
+const toPython = (files) => (files ? JSON.stringify(files) : "None");
+
 /** Lets the learner choose a file, and calls `use` with its name and its content in base64. */
 function chooseFile(accept, verb, use) {
   const onchange = async () => {
@@ -228,8 +234,7 @@ function chooseFile(accept, verb, use) {
       await showErrorMessage("This file is too large for the browser", `Use the command: k8scourse work ${verb} FILE`);
       return;
     }
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    await use(file.name, btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")));
+    await use(file.name, toBase64(new Uint8Array(await file.arrayBuffer())));
   };
   const input = h("input", { type: "file", accept, onchange });
   input.click();

@@ -17,13 +17,13 @@ from __future__ import annotations
 
 import io
 import json
-import os
 import posixpath
 import stat
 import unicodedata
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, count
 from pathlib import Path, PurePosixPath
@@ -73,7 +73,7 @@ MAX_FILE_BYTES = 16 * 1024 * 1024
 MAX_TOTAL_BYTES = 128 * 1024 * 1024
 MAX_PATH_BYTES = 200
 
-_PROGRESS = "my-work/progress.json"
+PROGRESS_PATH = "my-work/progress.json"
 _LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
 _DATA_MAGICS = ("%%answer ", "%%manifest ", "%%shell\n")
 """Cells that begin with one of these contain no Python."""
@@ -176,7 +176,7 @@ def hand_in(folder: Path, name: str) -> HandIn:
         ):
             notes.append(f"Left out: {path.name}. If it is a part of your answer, submit it as a separate file.")
     keys = set(map(attempt_key, assignment.items))
-    files[_PROGRESS] = json.dumps(
+    files[PROGRESS_PATH] = json.dumps(
         {key: entry for key, entry in Progress(folder).read().items() if key in keys}
     ).encode()
     claims = _add_receipt(folder, files, assignment, checks=True)
@@ -184,12 +184,11 @@ def hand_in(folder: Path, name: str) -> HandIn:
     return HandIn(assignment.hand_in_name, _zip(files), statuses, notes)
 
 
-def pack_work(folder: Path, written: Iterable[str] | None = None) -> tuple[bytes, list[str]]:
+def pack_work(folder: Path) -> tuple[bytes, list[str]]:
     """Collect the learner's work.
 
     Args:
         folder: The working folder.
-        written: The relative paths of all files that were ever saved there, if known. This spares the search.
 
     Returns:
         The zip file, and a sentence for each file that was left out because it could not be restored.
@@ -197,8 +196,7 @@ def pack_work(folder: Path, written: Iterable[str] | None = None) -> tuple[bytes
     Raises:
         OSError: If a file cannot be read.
     """
-    paths = _files_in(folder) if written is None else _visible_files(folder, written)
-    files, notes = _collect(folder, paths)
+    files, notes = _collect(folder, _files_in(folder))
     for name in list(files):
         if _kind(name) == "assignment":  # Some learners submit this file.
             _add_receipt(folder, files, parse_assignment(json.loads(files[name])), checks=False)
@@ -253,20 +251,11 @@ def _collect(folder: Path, paths: Iterable[Path]) -> tuple[dict[str, bytes], lis
 
 def _files_in(folder: Path) -> Iterator[Path]:
     """Yield all files and links, except in hidden folders such as checkpoints and virtual environments."""
-    # A directory entry knows its type. On the static site, asking for it again is a round trip to the page.
-    for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
-        path = folder / entry.name
-        if not entry.is_dir(follow_symlinks=False):
+    for path in sorted(folder.iterdir(), key=lambda path: path.name):
+        if path.is_symlink() or not path.is_dir():
             yield path
         elif not path.name.startswith("."):
             yield from _files_in(path)
-
-
-def _visible_files(folder: Path, names: Iterable[str]) -> Iterator[Path]:
-    """Yield those of the files *names* that `_files_in` would find, in its order."""
-    for parts in sorted(name.split("/") for name in names):
-        if not any(part.startswith(".") for part in parts[:-1]):
-            yield folder.joinpath(*parts)
 
 
 def restore_work(archive: bytes, folder: Path) -> Restored:
@@ -294,8 +283,8 @@ def restore_work(archive: bytes, folder: Path) -> Restored:
         raise ArchiveError(str(error)) from None
     merge.save()
     progress = Progress(folder)
-    if _PROGRESS in files:
-        progress.merge(json.loads(files[_PROGRESS]))
+    if PROGRESS_PATH in files:
+        progress.merge(json.loads(files[PROGRESS_PATH]))
     solved = sum(entry.get("solved", False) and "points" in entry for entry in progress.read().values())
     summary = f"Files added or updated: {len(merge.writes)}. Tasks solved: {solved}."
     return Restored(list(merge.writes), [summary, *merge.notes])
@@ -319,7 +308,7 @@ def _kind(name: str) -> Kind | None:
         return "preferences"
     if len(parts) == 3 and (parts[0], parts[2]) == (ASSIGNMENTS_FOLDER, MANIFEST):
         return "assignment"
-    if name == _PROGRESS:
+    if name == PROGRESS_PATH:
         return "progress"
     if name.startswith("my-work/") and name.endswith((".jsonl", FILES_SUFFIX)):
         return "log" if name.endswith(".jsonl") else "attempt files"
@@ -380,13 +369,12 @@ def _validated(name: str, content: bytes) -> bytes:
 
 def _check_targets(folder: Path, names: Iterable[str]) -> None:
     """Raise ArchiveError unless each of *names* can be written as a regular file inside *folder*."""
-    # Each path is examined once, from the top. On the static site, that is a round trip to the page.
     needed_by = {part: name for name in names for part in accumulate(name.split("/"), posixpath.join)}
     for part, name in needed_by.items():
-        path = folder / part
         has_right_type = stat.S_ISREG if part == name else stat.S_ISDIR
-        if os.path.lexists(path) and not has_right_type(path.lstat().st_mode):
-            raise ArchiveError(f"{name} cannot be restored, because {path} is in the way; move it and try again")
+        with suppress(FileNotFoundError):
+            if not has_right_type((folder / part).lstat().st_mode):
+                raise ArchiveError(f"{name} cannot be restored, because {part} is in the way; move it and try again")
 
 
 class _Merge:

@@ -4,29 +4,61 @@ from __future__ import annotations
 
 import base64
 import json
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import asdict
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from k8scourse.course.content import content_dir
-from k8scourse.course.learner.archive import ArchiveError, hand_in, open_assignment, pack_work, restore_work
+from k8scourse.course.learner.archive import (
+    PROGRESS_PATH,
+    ArchiveError,
+    hand_in,
+    open_assignment,
+    pack_work,
+    restore_work,
+)
+from k8scourse.course.learner.lab import COPY_PATTERNS
 from k8scourse.course.learner.progress import working_folder
-from k8scourse.course.learner.work_folder import content_without_outputs, keep_edited_copy
+from k8scourse.course.learner.work_folder import content_without_outputs, copy_course, keep_edited_copy
 from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.assignment_file import AssignmentError
 
 
-def download_reply(written: list[str] | None = None) -> dict[str, Any]:
-    """Return all work. See `pack_work` for *written*."""
-    archive, notes = pack_work(working_folder(), written)
+def download_reply(stored: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """Return all work. See `_folder_with` for *stored*."""
+    with _folder_with(stored) as folder:
+        archive, notes = pack_work(folder)
     return {"archive": base64.b64encode(archive).decode(), "notes": notes}
 
 
-def restore_reply(encoded: str) -> dict[str, Any]:
-    """Restore an archive."""
-    try:
-        return asdict(restore_work(base64.b64decode(encoded), working_folder()))
-    except ArchiveError as error:
-        return {"error": f"Nothing was changed: {error}."}
+def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """Restore an archive. If the browser has *stored* the work, return the `files` that it must save."""
+    with _folder_with(stored) as folder:
+        try:
+            result = restore_work(base64.b64decode(encoded), folder)
+        except ArchiveError as error:
+            return {"error": f"Nothing was changed: {error}."}
+        paths = {} if stored is None else {name: folder / name for name in (*result.written, PROGRESS_PATH)}
+        files = {name: base64.b64encode(path.read_bytes()).decode() for name, path in paths.items() if path.exists()}
+    return {**asdict(result), "files": files}
+
+
+@contextmanager
+def _folder_with(stored: Mapping[str, str] | None) -> Iterator[Path]:
+    """Yield the working folder, or a temporary one with the files that a browser has *stored*, by relative path."""
+    if stored is None:
+        yield working_folder()
+        return
+    with TemporaryDirectory() as folder:
+        for part, pattern in COPY_PATTERNS.items():
+            copy_course(content_dir(part), Path(folder, part), pattern)
+        for name, encoded in stored.items():
+            Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+            Path(folder, name).write_bytes(base64.b64decode(encoded))
+        yield Path(folder)
 
 
 def open_reply(encoded: str, learner: str) -> dict[str, Any]:

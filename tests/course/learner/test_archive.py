@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import io
 import json
 import shutil
@@ -19,7 +20,7 @@ from k8scourse.course.learner.archive import MAX_FILE_BYTES, ArchiveError, pack_
 from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.progress import Progress
-from k8scourse.course.learner.replies import original_reply
+from k8scourse.course.learner.replies import download_reply, original_reply, restore_reply
 
 TASK = "concepts/fix-image-and-port"
 NOTEBOOK = f"exercises/{TASK}/fix-image-and-port.ipynb"
@@ -214,10 +215,26 @@ def test_a_lesson_is_reset_to_the_learners_first_copy_and_no_other_file_is_read(
     assert original_reply(f"../{NOTEBOOK}").keys() == {"error"}
 
 
-def test_a_list_of_the_written_files_gives_the_same_archive_as_a_search(home: Path) -> None:
-    written = [POD, "notes.md", ".hidden/notes.md", "../outside.md"]
-    for name in written:
-        (home / name).parent.mkdir(parents=True, exist_ok=True)
-        (home / name).write_text("mine")
-    assert pack_work(home, written) == pack_work(home)
-    assert pack_work(home, [POD]) != pack_work(home)
+def stored_by_browser(folder: Path, pristine: Path) -> dict[str, str]:
+    """The static site stores only the files that differ from those that it serves."""
+    served = {path.relative_to(pristine): content for path, content in contents(pristine).items()}
+    return {
+        path.relative_to(folder).as_posix(): base64.b64encode(content).decode()
+        for path, content in contents(folder).items()
+        if served.get(path.relative_to(folder)) != content
+    }
+
+
+def test_the_files_of_a_browser_are_packed_and_merged_like_a_folder(home: Path, binder: Path, pristine: Path) -> None:
+    Attempt.open(TASK, binder).run("kubectl create namespace mine")
+    add_cell(binder, "import os")  # The other browser has never opened this notebook.
+    for folder in (home, binder):
+        run_manifest_cell(folder)
+        (folder / POD).write_text(folder.name)
+    encoded = download_reply(stored_by_browser(binder, pristine))["archive"]
+    assert base64.b64decode(encoded) == pack_work(binder)[0]
+    stored = stored_by_browser(home, pristine)
+    reply = restore_reply(encoded, stored)
+    assert reply["notes"] == restore_work(base64.b64decode(encoded), home).notes
+    assert stored | reply["files"] == stored_by_browser(home, pristine)
+    assert NOTEBOOK not in reply["files"]
