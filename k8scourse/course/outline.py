@@ -218,15 +218,6 @@ def _chapter(metadata: Mapping[str, Any], pages: tuple[Page, ...], exercises: Pa
     )
 
 
-def unmet_needs(pages: Sequence[Page]) -> list[tuple[str, str]]:
-    """Return pairs of names: a lesson, and one that it needs but that does not come before it in *pages*."""
-    unmet = []
-    for index, page in enumerate(pages):
-        earlier = {other.name for other in pages[:index]}
-        unmet += [(page.name, name) for name in page.needs if name not in earlier]
-    return unmet
-
-
 def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, Any]:
     """Return the outline as JSON data for the Course menu, with paths relative to the working folder.
 

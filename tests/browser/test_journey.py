@@ -559,6 +559,21 @@ def test_a_returning_learner_gets_the_corrected_lesson_and_skips_what_a_lab_cove
         expect(learner.notebook.get_by_role("button", name="Next:")).to_contain_text("What happens after Enter")
 
 
+@pytest.mark.usefixtures("short_course")
+def test_a_task_keeps_its_card_when_run_all_stops_above_it(page: Page, tmp_path: Path) -> None:
+    with running_course(tmp_path / "home") as lab:
+        learner = Learner(page, lab)
+        learner.show_panel().get_by_role("button", name=re.compile("^Services")).click()
+        learner.expect_notebook("Services")
+        learner.expect_terminal("$")
+        cell = learner.notebook.locator(".jp-CodeCell", has_text="kubectl get namespace shop")
+        cell.locator(".cm-content").press("ControlOrMeta+a")
+        page.keyboard.insert_text("1 / 0")
+        page.evaluate("async () => void (await jupyterapp.commands.execute('notebook:run-all-cells'))")
+        expect(learner.notebook.get_by_text("division by zero")).to_be_attached()
+        expect(learner.notebook.locator(".k8s-task-card")).to_have_count(1)
+
+
 def act_at_random(page: Page, chance: random.Random) -> None:
     """Scroll, click, drag or press a key in the lesson, except on what leads to another page."""
     x = chance.randrange(5, 540)

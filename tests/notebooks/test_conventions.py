@@ -18,8 +18,9 @@ from k8scourse.course.learner.namespace import preloaded_names
 from k8scourse.course.learner.predictions import course_predictions
 from k8scourse.course.learner.review_schedule import review_seed
 from k8scourse.course.loader import exercise_ids, find_lesson_start, find_task, task_ids
-from k8scourse.course.outline import Chapter, course_notebooks, course_outline, unmet_needs
+from k8scourse.course.outline import Chapter, course_notebooks, course_outline
 from k8scourse.course.tasks.variants import SELF_STUDY
+from tests.lesson_needs import unmet_needs
 
 ROOT = Path(__file__).resolve().parents[2]
 NOTEBOOKS = course_notebooks(ROOT / "notebooks")

@@ -12,6 +12,7 @@ from k8scourse.kube.kinds.apps.workloads import (
     NO_MATCH,
     check_always_running,
     check_replica_counts,
+    check_status_numbers,
     fill_missing,
     new_workload,
     replica_cells,
@@ -66,11 +67,8 @@ def validate_replication_controller_update(new: Controller, old: Controller) -> 
 
 def validate_replication_controller_status_update(new: Controller, old: Controller) -> list[FieldError]:
     """Return the validation errors for a status update."""
-    errors = check_metadata_update(new["metadata"], old["metadata"])
-    status = new.get("status") or {}
-    for field in _COUNTS:
-        check_nonnegative(errors, f"status.{field}", status.get(field))
-    check_replica_counts(errors, status, "fullyLabeledReplicas")
+    errors = check_status_numbers(new, old, _COUNTS)
+    check_replica_counts(errors, new.get("status") or {}, "fullyLabeledReplicas")
     return errors
 
 

@@ -12,6 +12,7 @@ from dataclasses import replace
 from k8scourse.kube.apiserver.request import MERGE_PATCH, STRATEGIC_MERGE_PATCH
 from k8scourse.kube.kubectl import last_applied, pruning, server_side_apply
 from k8scourse.kube.kubectl.change_cause import with_change_cause
+from k8scourse.kube.kubectl.changes import send
 from k8scourse.kube.kubectl.commands.create import file_builder, post, require_files
 from k8scourse.kube.kubectl.commands.delete import wait_until_gone
 from k8scourse.kube.kubectl.errors import AggregateError, KubectlError, SourcedApiError, flatten, raise_all, with_source
@@ -168,7 +169,7 @@ def _patch(session: Session, info: Info, current: Object, validation: str, dry_r
         if dry_run == "client":
             return _patched_locally(session, info, current, patch, content_type), True
         try:
-            return _send(session, info, patch, content_type, validation), True
+            return send(session, info, patch, content_type, fieldValidation=validation), True
         except ApiError as error:
             # The object changed concurrently, so recompute the patch.
             if error.reason == "Conflict" and attempt < _RETRIES:
@@ -211,19 +212,6 @@ def _patched_locally(session: Session, info: Info, current: Object, patch: Objec
     if content_type == MERGE_PATCH or schema is None:
         return merge_patch.apply_merge_patch(current, patch)
     return strategic.strategic_merge_patch(current, patch, schema)
-
-
-def _send(session: Session, info: Info, patch: Object, content_type: str, validation: str) -> Object:
-    return session.api.patch(
-        info.resource,
-        info.namespace,
-        info.name,
-        patch,
-        content_type,
-        dryRun=session.server_dry_run(),
-        fieldManager=session.flag("field-manager"),
-        fieldValidation=validation,
-    )
 
 
 def _patch_error(info: Info, patch: Object, error: ApiError) -> Exception:
