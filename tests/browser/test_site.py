@@ -22,6 +22,8 @@ from playwright.sync_api import BrowserContext, Page, Route, expect
 from site_in_browser import Site
 from workbench_in_browser import WorkbenchPage
 
+from k8scourse.course.learner.archive import pack_work
+from k8scourse.course.learner.sandbox import open_sandbox
 from k8scourse.course.learner.work_folder import VERSION_KEY
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.outline import course_notebooks
@@ -92,6 +94,18 @@ def release_python(browser: BrowserContext) -> Iterator[Callable[[], None]]:
 
     yield release
     browser.unroute("**/pyodide.asm.wasm")
+
+
+def restore(page: Page, file: Path) -> str:
+    """Restore *file* through the Course menu, and return the report."""
+    page.get_by_role("button", name="Course", exact=True).click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("navigation", name="Course").get_by_role("button", name="Restore my work").click()
+    chooser.value.set_files(file)
+    dialog = page.get_by_role("dialog")
+    report = dialog.inner_text()
+    dialog.get_by_role("button", name="Ok").click()
+    return report
 
 
 def run_cell(page: Page, text: str) -> None:
@@ -332,12 +346,7 @@ def test_an_exercise_is_solved_in_its_dock_and_the_work_is_downloaded_and_restor
         assert [name for name in archive.namelist() if name.endswith(".ipynb")] == [EXERCISE]
         archive.writestr("notebooks/files/note.txt", "my own")
     WorkbenchPage(page).run("kubectl get nodes")  # The answer cell is now ahead of the download.
-    page.get_by_role("button", name="Course", exact=True).click()
-    with page.expect_file_chooser() as chooser:
-        panel.get_by_role("button", name="Restore my work").click()
-    chooser.value.set_files(file)
-    expect(page.get_by_role("dialog")).to_contain_text("Files added or updated: 1.")
-    page.get_by_role("dialog").get_by_role("button", name="Ok").click()
+    assert "Files added or updated: 1." in restore(page, file)
     page.reload()
     expect(page.get_by_role("button", name="Next", exact=True)).to_be_visible()
 
@@ -347,24 +356,36 @@ def test_work_is_restored_in_another_browser(site: Site, page: Page, tmp_path: P
     notebook = json.loads((ROOT / EXERCISE).read_text("utf-8"))
     notebook["cells"].append({"cell_type": "markdown", "source": "My notes: 5 € per café"})
     files = {f"notebooks/files/lesson-{number // 6}/{number}.yaml": f"# {number}\n" for number in range(900)}
-    files |= {"notebooks/files/empty": "", "notebooks/files/image.png": b"\x89\xff\0", "notebooks%2Fnotes.md": "50%"}
+    files |= {"notebooks/files/empty": "", "notebooks/files/image.png": b"\x89\xff\0"}
+    files |= {"notebooks%2Fnotes.md": "not in a folder", "course.json/notes.md": "must not hide the outline"}
     file = tmp_path / "my-work.zip"
     with zipfile.ZipFile(file, "w") as archive:
         for name, content in {**files, EXERCISE: json.dumps(notebook)}.items():
             archive.writestr(name, content)
     page.goto(f"{site.first_visit('restored')}lab/index.html?path={EXERCISE}")
     expect(page.locator(".k8s-dock .cm-content")).to_be_visible()
-    page.get_by_role("button", name="Course", exact=True).click()
-    with page.expect_file_chooser() as chooser:
-        page.get_by_role("button", name="Restore my work").click()
-    chooser.value.set_files(file)
-    expect(page.get_by_role("dialog")).to_contain_text(f"Files added or updated: {len(files) + 1}.")
-    page.get_by_role("dialog").get_by_role("button", name="Ok").click()
+    assert f"Files added or updated: {len(files) + 1}." in restore(page, file)
     expect(page.get_by_text("My notes: 5 € per café").first).to_be_attached()
+    page.reload()
     with page.expect_download() as download:
         page.get_by_role("button", name="Download my work").click()
     with zipfile.ZipFile(download.value.path()) as saved, zipfile.ZipFile(file) as restored:
         assert [name for name in files if saved.read(name) != restored.read(name)] == []
+
+
+@whole_site
+def test_the_sandbox_is_restored_while_its_clock_runs(site: Site, page: Page, tmp_path: Path) -> None:
+    open_sandbox(tmp_path / "work").run("kubectl create configmap elsewhere")
+    file = tmp_path / "my-work.zip"
+    file.write_bytes(pack_work(tmp_path / "work")[0])
+    page.goto(f"{site.first_visit('sandbox')}lab/index.html?path=notebooks/sandbox.ipynb")
+    terminal = page.locator(".k8s-dock .xterm-rows")
+    page.locator(".k8s-dock .xterm-screen").click()
+    page.keyboard.type("kubectl create configmap here\n")
+    expect(terminal).to_contain_text("configmap/here created")
+    restore(page, file)
+    expect(terminal).to_contain_text("configmap/elsewhere created")
+    expect(page.get_by_text("Restoring your work")).to_be_hidden()
 
 
 @whole_site

@@ -2,7 +2,6 @@ import { PathExt } from "@jupyterlab/coreutils";
 
 /** A function call cannot take many more arguments than this. */
 const CHUNK_BYTES = 32768;
-const PROGRESS_STEPS = 20;
 
 /** @param {Uint8Array} bytes */
 export function toBase64(bytes) {
@@ -50,33 +49,40 @@ export class BrowserFiles {
    * Saves `files` in their order, except those that were changed after `read` returned `before`.
    * @param {Record<string, string>} files
    * @param {Record<string, string>} before
-   * @param {(fraction: number) => void} showProgress
    * @returns {Promise<string[]>} The paths that were skipped.
    */
-  async write(files, before, showProgress) {
+  async write(files, before) {
     const storage = await this.#storage;
     const paths = Object.keys(files).filter((path) => files[path] !== before[path]);
     const skipped = [];
-    for (const [index, path] of paths.entries()) {
-      if (index % Math.ceil(paths.length / PROGRESS_STEPS) === 0) showProgress(index / paths.length);
+    for (const path of paths) {
       const model = await storage.getItem(path);
       const present = model ? encode(model) : undefined;
       const content = files[path];
       const type = path.toLowerCase().endsWith(".ipynb") ? "notebook" : "file";
       if (present !== before[path] && present !== content) skipped.push(path);
-      else await store(storage, path, { type, format: "base64", content, size: atob(content).length });
+      else await this.#store(path, { type, format: "base64", content, size: atob(content).length });
     }
     return skipped;
   }
-}
 
-/** Adds a file or folder, with the folders above it. JupyterLite's own `save` would read `%2F` in a name as a slash. */
-async function store(storage, path, model) {
-  const folder = PathExt.dirname(path);
-  if (folder && !(await storage.getItem(folder))) {
-    await store(storage, folder, { type: "directory", format: "json", content: null, size: 0 });
+  /** Adds a file or folder, with the folders above it. JupyterLite's own `save` would read `%2F` in a name as a slash. */
+  async #store(path, model) {
+    const storage = await this.#storage;
+    const folder = PathExt.dirname(path);
+    // A stored folder would hide a file of the same name that the site serves.
+    const exists = !folder || (await storage.getItem(folder)) || (await this.#contents.get(folder).catch(() => null));
+    if (!exists) await this.#store(folder, { type: "directory", format: "json", content: null, size: 0 });
+    const now = new Date().toISOString();
+    const name = PathExt.basename(path);
+    await storage.setItem(path, {
+      name,
+      path,
+      created: now,
+      last_modified: now,
+      mimetype: "",
+      writable: true,
+      ...model,
+    });
   }
-  const now = new Date().toISOString();
-  const name = PathExt.basename(path);
-  await storage.setItem(path, { name, path, created: now, last_modified: now, mimetype: "", writable: true, ...model });
 }

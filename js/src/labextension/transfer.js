@@ -45,7 +45,11 @@ export class Transfer {
   }
 
   async download() {
-    const call = async () => `download_reply(${toPython(await this.#browserFiles?.read())})`;
+    const call = async (kernel) => {
+      await kernel.requestKernelInfo(); // A running command may still write a file.
+      const stored = await this.#browserFiles?.read();
+      return `download_reply(${stored ? JSON.stringify(stored) : ""})`;
+    };
     const reply = await this.#call("Collecting your work…", "Your work was not downloaded", call);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
@@ -54,22 +58,31 @@ export class Transfer {
 
   restore() {
     chooseFile(".zip", "restore", async (_, encoded) => {
-      const reply = await announce("Restoring your work…", "Your work was not restored", async (showProgress) => {
-        let stored;
-        const merged = await this.#request(async () => {
-          stored = await this.#browserFiles?.read();
-          return `restore_reply("${encoded}", ${toPython(stored)})`;
-        });
-        const skipped = (await this.#browserFiles?.write(merged.files, stored, showProgress)) ?? [];
-        const notes = skipped.map(
-          (path) => `${path} changed in the meantime, and was left out. Restore again to add it.`,
-        );
-        return { ...merged, notes: [...merged.notes, ...notes] };
-      });
+      const reply = await announce("Restoring your work…", "Your work was not restored", () => this.#merge(encoded));
       if (!reply) return;
       await this.#showChanges(reply);
       await report("Your work is restored", reply.notes);
     });
+  }
+
+  async #merge(archive) {
+    if (!this.#browserFiles) return this.#request(`restore_reply("${archive}")`);
+    const { node } = this.#app.shell;
+    try {
+      let stored;
+      const reply = await this.#request(async (kernel) => {
+        // This also stops the clocks, whose ticks would change the logs that are being merged.
+        node.inert = true;
+        await kernel.requestKernelInfo();
+        stored = await this.#browserFiles.read();
+        return `restore_reply("${archive}", ${JSON.stringify(stored)})`;
+      });
+      const skipped = await this.#browserFiles.write(reply.files, stored);
+      const notes = skipped.map((path) => `${path} was in use, and was left out. Restore again from another lesson.`);
+      return { ...reply, notes: [...reply.notes, ...notes] };
+    } finally {
+      node.inert = false;
+    }
   }
 
   /** Asks for an assignment file and the learner's ID, and calls `reveal` with the assignment's folder. */
@@ -165,10 +178,9 @@ export class Transfer {
   /** `call` is Python code, or a function that makes it once everything is saved. */
   async #request(call) {
     await this.#saveDocuments();
-    const reply = await this.#withKernel(async (kernel) => {
-      await kernel.requestKernelInfo(); // A running command may still write a file.
-      return evaluate(kernel, typeof call === "string" ? call : await call());
-    });
+    const reply = await this.#withKernel(async (kernel) =>
+      evaluate(kernel, typeof call === "string" ? call : await call(kernel)),
+    );
     if (reply.error) throw new Error(reply.error);
     return reply;
   }
@@ -208,13 +220,13 @@ export class Transfer {
 
 /**
  * Shows `message` while `action` runs. Returns its result, or null after showing why it failed.
- * @param {(showProgress: (fraction: number) => void) => Promise<any>} action
+ * @param {() => Promise<any>} action
  * @param {Widget} [subject] The notebook for which this is done. A failure is not shown once it is closed.
  */
 async function announce(message, failure, action, subject) {
   const id = Notification.emit(message, "in-progress", { autoClose: false });
   try {
-    return await action((progress) => Notification.update({ id, progress }));
+    return await action();
   } catch (error) {
     if (!subject?.isDisposed) void showErrorMessage(failure, error.message);
     return null;
@@ -222,9 +234,6 @@ async function announce(message, failure, action, subject) {
     Notification.dismiss(id);
   }
 }
-
-/** @param {Record<string, string> | undefined} files */
-const toPython = (files) => (files ? JSON.stringify(files) : "None");
 
 /** Lets the learner choose a file, and calls `use` with its name and its content in base64. */
 function chooseFile(accept, verb, use) {

@@ -21,6 +21,7 @@ export class Background {
    * @param {{isBusy: () => boolean, isTyping: () => boolean}} user
    */
   constructor(root, connection, user) {
+    this.root = root;
     this.connection = connection;
     this.user = user;
     this.observer = new IntersectionObserver((entries) => (this.#isOnScreen = entries.at(-1).isIntersecting));
@@ -44,7 +45,8 @@ export class Background {
   }
 
   #tick() {
-    const isWatched = this.#isOnScreen && !document.hidden && Date.now() - this.#lastInput < AWAY_MS;
+    const isUsable = this.#isOnScreen && !document.hidden && !this.root.closest("[inert]");
+    const isWatched = isUsable && Date.now() - this.#lastInput < AWAY_MS;
     if (!isWatched || this.connection.pending || this.user.isBusy()) return;
     // A paused workbench still asks, to notice a stopped kernel and changes from other windows.
     void this.connection.send("tick");

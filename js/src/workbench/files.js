@@ -63,6 +63,7 @@ export class FileEditor {
     this.body = element("div", { className: "k8s-wb-code" });
     this.status = element("div", { className: "k8s-wb-status", role: "status" });
     this.dom = element("div", { className: "k8s-wb-editor", hidden: true });
+    this.dom.addEventListener("focusout", () => this.flush());
     const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary, this.primary);
     this.dom.append(bar, this.body, this.status);
   }

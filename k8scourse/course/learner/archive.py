@@ -66,7 +66,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import ActionError, is_log, parse_log
-from k8scourse.session.journal import continues, current_actions, merge_logs
+from k8scourse.session.journal import continues, current_actions, has_work, merge_logs
 
 MAX_FILES = 5000
 MAX_FILE_BYTES = 16 * 1024 * 1024
@@ -484,8 +484,11 @@ class _Merge:
     def _add_log(self, name: str, local: bytes, other: bytes) -> None:
         merged = merge_logs(local, other)
         self._write(name, merged)
+        before, after = current_actions(local), current_actions(merged)
+        if has_work(before) and not continues(after, before):
+            self.notes.append(f"{name} now shows the restored work. Undo all of that to return to what you did here.")
         files = name.removesuffix(".jsonl") + FILES_SUFFIX
-        if files in self._files and current_actions(merged) != current_actions(local):
+        if files in self._files and after != before:
             self._write(files, self._files[files])
 
     def _add_lesson_file(self, name: str, local: bytes, other: bytes) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8scourse.course.checking.checker import tolerated_keys
-from k8scourse.course.learner.work_folder import plain_notebook, serialize_notebook
+from k8scourse.course.learner.work_folder import PYTHON_METADATA, plain_notebook, serialize_notebook
 from k8scourse.course.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.course.tasks.handout import Handout, serialize_handout
 from k8scourse.course.tasks.markdown import inert_markdown
@@ -64,8 +64,7 @@ def _notebook(task: Task, variant: str, cells: Iterable[dict[str, Any]]) -> dict
         "cells": [{**cell, "id": f"{cell['cell_type']}-{index}"} for index, cell in enumerate(cells, 1)],
         "metadata": {
             "k8scourse": {"format": FORMAT, "exercise": task.id, "version": task.version, "variant": variant},
-            "kernelspec": {"display_name": "Python 3", "language": "python", "name": "python3"},
-            "language_info": {"name": "python"},
+            **PYTHON_METADATA,
         },
         "nbformat": 4,
         "nbformat_minor": 5,

@@ -23,6 +23,8 @@ PREFERENCES_FILE = "preferences.json"
 """The file in the working folder in which the Course menu keeps the path that the learner chose."""
 
 _KERNEL = {"display_name": "Python 3", "language": "python", "name": "python3"}
+PYTHON_METADATA = {"kernelspec": _KERNEL, "language_info": {"name": "python"}}
+"""The static site has no kernel of that name, and chooses one by the language."""
 VERSION_KEY = "k8scourse_version"
 """The notebook metadata that identifies the cells with which a learner's copy began."""
 
@@ -183,7 +185,8 @@ def plain_notebook(notebook: Mapping[str, Any]) -> dict[str, Any]:
         if cell["cell_type"] == "markdown" and cell.get("attachments"):
             common["attachments"] = {name: _images(bundle) for name, bundle in cell["attachments"].items()}
         cells.append({"cell_type": cell["cell_type"], **common, **by_type})
-    metadata = {**course_metadata(notebook), "kernelspec": _KERNEL}
+    version = {key: str(value) for key, value in notebook.get("metadata", {}).items() if key == VERSION_KEY}
+    metadata = {**course_metadata(notebook), **version, **PYTHON_METADATA}
     return {"cells": cells, "metadata": metadata, "nbformat": 4, "nbformat_minor": 5}
 
 

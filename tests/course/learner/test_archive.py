@@ -87,6 +87,8 @@ def test_the_commands_move_attempts_files_and_notebooks(home: Path, binder: Path
     assert (home / POD).read_text() == "mine"
     assert "kubectl get mine" in (home / NOTEBOOK).read_text("utf-8")
     assert "<script>" not in (home / NOTEBOOK).read_text("utf-8")
+    restored, original = (json.loads((folder / NOTEBOOK).read_bytes())["metadata"] for folder in (home, binder))
+    assert restored == original  # Without its version, an edited lesson would be taken for an outdated one.
 
 
 def test_edits_on_both_sides_are_kept_and_a_second_restore_changes_nothing(home: Path, binder: Path) -> None:

@@ -25,6 +25,18 @@ def test_objects_and_files_move_to_another_computer_with_the_download(tmp_path: 
     assert restored.session.files.texts()["notes.txt"] == "my text"
 
 
+def test_other_work_is_announced_when_a_restore_replaces_it_and_undo_returns_to_it(tmp_path: Path) -> None:
+    for place in ("laptop", "binder"):
+        open_sandbox(tmp_path / place).run(f"kubectl create configmap {place}")
+    archive, _ = pack_work(tmp_path / "laptop")
+    assert len(restore_work(archive, tmp_path / "empty").notes) == 1
+    assert "sandbox" in restore_work(archive, tmp_path / "binder").notes[1]
+    sandbox = open_sandbox(tmp_path / "binder")
+    sandbox.undo()
+    sandbox.undo()
+    assert sandbox.cluster.get("configmap", "binder")
+
+
 def test_starting_over_can_be_undone_on_another_day(tmp_path: Path) -> None:
     sandbox = open_sandbox(tmp_path)
     sandbox.run("kubectl create configmap mine")
