@@ -209,6 +209,22 @@ def test_a_returning_learner_keeps_an_earlier_copy_and_is_told_what_became_of_it
     expect(page).to_have_url(f"{address}notebooks/03-taints-and-tolerations/04-project.ipynb")
 
 
+@whole_site
+@pytest.mark.usefixtures("release_python")
+def test_the_course_can_be_used_after_a_lesson_has_failed_to_load(site: Site, page: Page) -> None:
+    address = f"{site.first_visit('damaged')}lab/index.html?path="
+    path = "notebooks/01-core-concepts/03-pods-and-manifests.ipynb"
+    page.goto(f"{address}notebooks/glossary.ipynb")
+    expect(page.get_by_role("heading", name="Glossary", level=1)).to_be_visible()
+    page.evaluate(SAVE, [path, {"type": "file", "format": "text", "content": "{"}])
+    page.goto(address + path)
+    for answer in ("Close", "Discard"):
+        page.get_by_role("dialog").get_by_role("button", name=answer).click()
+    page.get_by_role("button", name="Course", exact=True).click()
+    page.get_by_role("navigation", name="Course").get_by_role("button", name="Sandbox").click()
+    expect(page.get_by_role("heading", name="Sandbox", level=1)).to_be_visible()
+
+
 def test_a_link_in_a_lesson_opens_in_a_new_tab_or_in_place(site: Site, page: Page) -> None:
     page.goto(f"{site.url}lab/index.html?path=notebooks/00-start.ipynb")
     expect(page.get_by_label("Loading the lesson")).to_be_hidden()
@@ -396,6 +412,7 @@ def test_a_link_replaces_the_lesson_of_the_last_visit(site: Site, learner: Page)
     # The start page also opens the tab of its task.
     notebooks = learner.locator("#jp-main-dock-panel").locator("[role=tab]").filter(has_text=".ipynb")
     expect(notebooks).to_have_text(["00-start.ipynb"])
+    expect(learner.get_by_label("Loading the lesson")).to_be_hidden()
 
 
 @pytest.mark.long

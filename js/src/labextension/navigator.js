@@ -21,6 +21,16 @@ function unfinishedTask({ path, title, docks: { unfinishedTask: task } }) {
   return task ? { path, task: task.target, title: task.title ?? title } : undefined;
 }
 
+/**
+ * Resolves to whether a notebook has loaded. Its own promise stays pending if it is closed first, or cannot be read.
+ * @param {NotebookPanel} panel
+ */
+async function hasLoaded(panel) {
+  if (panel.isDisposed) return false;
+  await Promise.race([panel.context.ready, new Promise((resolve) => panel.disposed.connect(resolve))]);
+  return !panel.isDisposed;
+}
+
 /** Keeps track of the open lessons, and moves between them in one tab. */
 export class Navigator {
   /** Emitted when the docks, or what they show, may have changed. */
@@ -139,8 +149,7 @@ export class Navigator {
   }
 
   async #adoptWhenReady(panel) {
-    await panel.context.ready;
-    if (panel.isDisposed) return;
+    if (!(await hasLoaded(panel))) return;
     this.adopt(panel);
     this.#followCurrent();
   }
@@ -218,8 +227,7 @@ export class Navigator {
     this.#waiting = movesOn ? null : this.#lessonToKeep(path);
     const options = previous && { ref: previous.panel.id, mode: "tab-after" };
     const panel = await this.#app.commands.execute("docmanager:open", { path, options });
-    if (!panel) return;
-    await panel.context.ready;
+    if (!panel || !(await hasLoaded(panel))) return;
     const lesson = this.adopt(panel);
     for (const other of replaced) if (other !== lesson && other !== this.#waiting) await this.#leave(other);
     this.#followCurrent();
@@ -235,7 +243,7 @@ export class Navigator {
     if (!linked) return;
     const isReplaced = ({ context: { path } }) => path !== linked && this.#course.pageAt(path);
     for (const panel of this.#notebooks.filter(isReplaced)) {
-      await panel.context.ready;
+      await hasLoaded(panel);
       this.#stopWhenStarted(panel);
       panel.dispose();
     }
