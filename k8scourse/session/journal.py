@@ -7,6 +7,7 @@ the second writer notices this and tries again.
 
 from __future__ import annotations
 
+import hashlib
 import json
 from collections.abc import Iterable
 from pathlib import Path
@@ -45,6 +46,8 @@ class Journal:
         settings: The latest value of each name. They come from a file, so their types are not guaranteed.
         history: The most recent terminal lines, including those that were undone.
         damaged: The number of lines that could not be read.
+        events: Everything that was done, in order, including Undo and Start over but not the passing of time.
+            Unlike `actions`, it only grows, so it tells which of two copies is the later one.
         edition: Increases whenever `actions` changes other than by `extend`.
     """
 
@@ -66,6 +69,7 @@ class Journal:
         self.earlier: list[list[Action]] = []
         self.settings: dict[str, Any] = {}
         self.history: list[str] = []
+        self.events: list[Record] = []
         self.damaged = 0
         self._count = 0
         self._size = 0
@@ -139,46 +143,61 @@ class Journal:
             extend(self.actions, action)
             if action.kind == "line" and action.text.strip():
                 self.history = [*self.history[-MAX_HISTORY + 1 :], action.text]
+            if has_work([action]):
+                self.events.append(record)
             return
+        self.events.append(record)
         self.edition += 1
 
 
-def merge_logs(local: bytes, other: bytes) -> bytes:
+def merge_logs(local: bytes, other: bytes) -> tuple[bytes, bool]:
     """Combine two journal files of the same task, without losing the actions of either.
 
-    If one continues the other, the longer one is the result. Otherwise, the current log is the one with the higher
-    score, or *other* if the scores are equal, and Undo leads back to the rest.
+    If one continues the other, it is the result. Otherwise, the current log is the one with the higher score, or that
+    of *other* if the scores are equal, and Undo leads back to the rest.
 
     Args:
         local: The content of the file in the working folder.
         other: The content of a file from elsewhere. It may be damaged or hostile.
 
     Returns:
-        The content of the merged file.
+        The content of the merged file, and whether each side had work that the other lacked.
     """
-    if local.startswith(other):
-        return local
     if other.startswith(local):
-        return other
-    journals = [Journal.from_bytes(local), Journal.from_bytes(other)]
-    mine, theirs = (_logs_with_work(journal) for journal in journals)
-    if all(any(continues(log, restored) for log in mine) for restored in theirs):
-        return local
-    worse, better = sorted(journals, key=lambda journal: (has_work(journal.actions), _score(journal)))
+        return other, False
+    mine, theirs = Journal.from_bytes(local), Journal.from_bytes(other)
+    if _includes(mine, theirs):
+        return local, False
+    if _includes(theirs, mine):
+        return other, False
+    worse, better = sorted([mine, theirs], key=lambda journal: (has_work(journal.actions), _score(journal)))
     records: list[Record] = []
-    for log in (*_logs_with_work(worse), *better.earlier, better.actions):
+    for log in (*better.earlier, *worse.earlier, worse.actions, better.actions):
         records += [START_OVER, *(action.to_json() for action in log)]
-    records += [setting(name, value) for name, value in {**worse.settings, **better.settings}.items()]
-    return b"".join(_encode(number, record) for number, record in enumerate(records))
+    sources = [*_merged_digests(mine), *_merged_digests(theirs), _digest(mine.events), _digest(theirs.events)]
+    settings = {**worse.settings, **better.settings, "merged": sources}
+    records += [setting(name, value) for name, value in settings.items()]
+    return b"".join(_encode(number, record) for number, record in enumerate(records)), True
+
+
+def _includes(later: Journal, earlier: Journal) -> bool:
+    """Return whether one journal continues another, or was merged from it."""
+    is_continued = later.events[: len(earlier.events)] == earlier.events
+    return is_continued or _digest(earlier.events) in _merged_digests(later)
+
+
+def _merged_digests(journal: Journal) -> list[str]:
+    digests = journal.settings.get("merged")
+    return digests if isinstance(digests, list) else []
+
+
+def _digest(events: list[Record]) -> str:
+    return hashlib.sha256(json.dumps(events).encode()).hexdigest()[:16]
 
 
 def current_actions(content: bytes) -> list[Action]:
     """Return the current log of a journal file, which may be damaged or hostile."""
     return Journal.from_bytes(content).actions
-
-
-def _logs_with_work(journal: Journal) -> list[list[Action]]:
-    return [log for log in (*journal.earlier, journal.actions) if has_work(log)]
 
 
 def has_work(actions: Iterable[Action]) -> bool:

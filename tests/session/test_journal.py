@@ -62,7 +62,15 @@ def test_the_second_of_two_simultaneous_writers_is_told_to_try_again(tmp_path: P
 def test_merging_keeps_the_file_that_continues_the_other(tmp_path: Path) -> None:
     earlier = write(tmp_path / "log", "a")
     later = write(tmp_path / "log", "b")
-    assert merge_logs(earlier, later) == merge_logs(later, earlier) == later
+    assert merge_logs(earlier, later) == merge_logs(later, earlier) == (later, False)
+
+
+def test_an_undo_is_later_work_even_if_time_has_passed_on_the_other_side(tmp_path: Path) -> None:
+    for name, record in (("waited", ["wait", 5]), ("undone", drop(1, 2))):
+        write(tmp_path / name, "right", "mistake")
+        Journal(tmp_path / name).append(record)
+    waited, undone = ((tmp_path / name).read_bytes() for name in ("waited", "undone"))
+    assert merge_logs(waited, undone) == merge_logs(undone, waited) == (undone, False)
 
 
 @pytest.mark.parametrize(("local_score", "current"), [(5, "local"), (0, "other")])
@@ -70,9 +78,10 @@ def test_merging_different_work_continues_with_the_better_and_keeps_both(
     tmp_path: Path, local_score: int, current: str
 ) -> None:
     other = write(tmp_path / "other", "other", earned=3)
-    result = merge_logs(write(tmp_path / "local", "local", earned=local_score), other)
+    result, has_diverged = merge_logs(write(tmp_path / "local", "local", earned=local_score), other)
     (tmp_path / "merged").write_bytes(result)
     journal = Journal(tmp_path / "merged")
     assert lines_of(journal) == [current]
     assert {log[0].text for log in (*journal.earlier, journal.actions)} == {"local", "other"}
-    assert merge_logs(result, other) == result
+    assert has_diverged
+    assert merge_logs(result, other) == merge_logs(other, result) == (result, False)
