@@ -10,7 +10,7 @@ An archive of work has the paths of the working folder. A submission is the part
     preferences.json   the path that they chose through the course
 
 An archive is hostile input. Everything in it is validated before the first file is written. Restoring never puts a
-Python module next to a notebook, and never adds Python to a notebook of the course.
+Python module next to a notebook, and never adds a code cell: other code than the course's comes back as text.
 """
 
 from __future__ import annotations
@@ -39,11 +39,13 @@ from k8scourse.course.learner.assignments import (
     item_claim,
     item_status,
     log_name,
+    own_work,
     typed_cells,
 )
 from k8scourse.course.learner.lesson_folder import RECORD_SUFFIX, was_written_by_cell
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.project_files import FILES_SUFFIX
+from k8scourse.course.learner.restored_notebooks import as_text, has_same_code, with_inert_notes
 from k8scourse.course.learner.work_folder import (
     PREFERENCES_FILE,
     CourseCopies,
@@ -66,7 +68,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.host.atomic import atomic_write_binary
 from k8scourse.host.filenames import is_portable
 from k8scourse.session.actions import ActionError, is_log, parse_log
-from k8scourse.session.journal import continues, current_actions, has_work, merge_logs
+from k8scourse.session.journal import continues, current_actions, merge_logs
 
 MAX_FILES = 5000
 MAX_FILE_BYTES = 16 * 1024 * 1024
@@ -75,8 +77,7 @@ MAX_PATH_BYTES = 200
 
 PROGRESS_PATH = "my-work/progress.json"
 _LESSON_FILES = f"notebooks/{FILES_FOLDER}/"
-_DATA_MAGICS = ("%%answer ", "%%manifest ", "%%shell\n")
-"""Cells that begin with one of these contain no Python."""
+_AS_TEXT = "Its code is in raw cells, which do not run. Read a cell before you change its type to Code."
 
 Kind = Literal[
     "preferences", "assignment", "progress", "log", "attempt files", "lesson record", "lesson file", "notebook", "text"
@@ -416,7 +417,7 @@ class _Merge:
         merged = [manifest]
         for item in (*restored.reading, *restored.items):
             name = restored.path(item)
-            if name not in self._files:
+            if name not in self._files or item.kind in ("task", "chapter"):
                 continue
             if item.kind == "question":
                 self._add_written_answer(name, item)
@@ -449,10 +450,12 @@ class _Merge:
         other = self._files[name]
         if local is not None and typed_cells(other, restored) <= typed_cells(local, present):
             return
-        if local is None or (present.variant == restored.variant and not typed_cells(local, present)):
-            self.writes[name] = other
-        else:
-            self._keep_both(name, other, f"{name.removesuffix('.ipynb')}.restored", ".ipynb", "you changed it here too")
+        work, is_complete = own_work(other, restored)
+        is_free = local is None or (present.variant == restored.variant and not typed_cells(local, present))
+        if is_free:
+            self.writes[name] = work
+        if not (is_free and is_complete):
+            self._keep_as_text(name, other, "it has other code" if is_free else "you changed it here too")
 
     def _add(self, name: str) -> None:
         kind = _kind(name)
@@ -460,7 +463,9 @@ class _Merge:
         other = self._files[name]
         if kind == "progress" or local == other:
             return
-        if local is None or kind == "preferences":
+        if kind == "notebook":
+            self._add_notebook(name, local, other)
+        elif local is None or kind == "preferences":
             self.writes[name] = other
         elif kind == "log":
             self._add_log(name, local, other)
@@ -468,8 +473,6 @@ class _Merge:
             self._write(name, b"".join(line + b"\n" for line in dict.fromkeys([*local.split(), *other.split()])))
         elif kind == "lesson file":
             self._add_lesson_file(name, local, other)
-        elif kind == "notebook":
-            self._add_notebook(name, local, other)
         elif kind == "text":
             self._keep_both(name, other, f"{name.removesuffix('.md')}.restored", ".md", "it is different here")
 
@@ -482,11 +485,12 @@ class _Merge:
             self.writes[name] = content
 
     def _add_log(self, name: str, local: bytes, other: bytes) -> None:
-        merged = merge_logs(local, other)
+        merged, has_diverged = merge_logs(local, other)
         self._write(name, merged)
         before, after = current_actions(local), current_actions(merged)
-        if has_work(before) and not continues(after, before):
-            self.notes.append(f"{name} now shows the restored work. Undo all of that to return to what you did here.")
+        if has_diverged:
+            shown = "the work that you did here" if after == before else "the restored work"
+            self.notes.append(f"{name} was changed in both places. It shows {shown}; undo all of that for the other.")
         files = name.removesuffix(".jsonl") + FILES_SUFFIX
         if files in self._files and after != before:
             self._write(files, self._files[files])
@@ -500,17 +504,25 @@ class _Merge:
             # `kubectl apply -f FOLDER` ignores this extension.
             self._keep_both(name, other, f"{name}.restored", "", "you changed it here too")
 
-    def _add_notebook(self, name: str, local: bytes, other: bytes) -> None:
-        if _includes(local, other):
+    def _add_notebook(self, name: str, local: bytes | None, other: bytes) -> None:
+        if local is None:
+            self.writes[name] = as_text(other)
+            if cell_sources(self.writes[name]) != cell_sources(other):
+                self.notes.append(f"{name} is not a notebook of the course. {_AS_TEXT}")
             return
-        stem = name.rpartition(".")[0]
-        if not (CourseCopies(self._folder).is_unchanged(name) or _includes(other, local)):
-            self._keep_both(name, other, f"{stem}.restored", ".ipynb", "you changed it here too")
-        elif not _python_cells(other) <= _python_cells(local):
-            reason = "the other version has different Python code, which you should read before you run it"
-            self._keep_both(name, other, f"{stem}.restored", ".ipynb", reason)
+        safe = with_inert_notes(other, local)
+        if any(_includes(local, version) for version in (other, safe, as_text(other))):
+            return
+        if not (CourseCopies(self._folder).is_unchanged(name) or _includes(safe, local)):
+            self._keep_as_text(name, other, "you changed it here too")
+        elif has_same_code(other, local):
+            self.writes[name] = safe
         else:
-            self.writes[name] = other
+            self._keep_as_text(name, other, "it has other code")
+
+    def _keep_as_text(self, name: str, other: bytes, reason: str) -> None:
+        self._keep_both(name, as_text(other), f"{name.rpartition('.')[0]}.restored", ".ipynb", reason)
+        self.notes[-1] += f" {_AS_TEXT}"
 
     def _keep_both(self, name: str, other: bytes, stem: str, suffix: str, reason: str) -> None:
         for number in count(1):
@@ -521,7 +533,7 @@ class _Merge:
                 continue
             if not path.exists() or self.local(copy) == other:
                 self._write(copy, other)
-                self.notes.append(f"{name} is unchanged, because {reason}. The restored version is {path.name}.")
+                self.notes.append(f"The restored version of {name} is {path.name}, because {reason}.")
                 return
 
 
@@ -548,8 +560,3 @@ def _continues_answer(later: str, earlier: str) -> bool:
         return continues(parse_log(later_log), parse_log(earlier_log))
     except ActionError:
         return False
-
-
-def _python_cells(notebook: bytes) -> set[str]:
-    cells = cell_sources(notebook) or []
-    return {text for kind, text in cells if kind == "code" and text.strip() and not text.startswith(_DATA_MAGICS)}

@@ -18,6 +18,7 @@ from k8scourse.course.learner.attempt import Attempt, attempt_path, check_of, wo
 from k8scourse.course.learner.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.learner.progress import FOLDER as ATTEMPTS_FOLDER
 from k8scourse.course.learner.progress import Entry, progress_key
+from k8scourse.course.learner.restored_notebooks import with_inert_notes
 from k8scourse.course.learner.work_folder import cell_sources, plain_notebook, serialize_notebook
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.assignment_file import (
@@ -161,6 +162,22 @@ def _add_cells(notebook: dict[str, Any], cells: list[dict[str, Any]]) -> None:
             target["metadata"] |= cell["metadata"]
         else:
             notebook["cells"].append({**cell, "id": f"own-{number}"})
+
+
+def own_work(content: bytes, item: Item) -> tuple[bytes, bool]:
+    """Return an item's notebook with the answers and notes of an untrusted copy, and whether no code was left out.
+
+    Raises:
+        AssignmentError: If the item is invalid.
+    """
+    notebook = _notebook(item)
+    generated = json.dumps(notebook).encode()
+    count = len(notebook["cells"])
+    _add_cells(notebook, _own_cells(content, item) or [])
+    added = notebook["cells"][count:]
+    notes = [cell for cell in added if cell["cell_type"] != "code"]
+    notebook["cells"][count:] = notes
+    return with_inert_notes(json.dumps(notebook).encode(), generated), notes == added
 
 
 def typed_cells(content: bytes | None, item: Item) -> set[str]:

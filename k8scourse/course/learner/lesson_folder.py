@@ -26,7 +26,7 @@ class LessonFolder(HostWorkspace):
     """
 
     def __init__(self, root: Path) -> None:
-        super().__init__(root)
+        super().__init__(root, network=False)  # A cell or a file may come from a restored archive.
         self._record = root.with_name(root.name + RECORD_SUFFIX).absolute()
         self._previous = root.with_name(root.name + PREVIOUS_SUFFIX).absolute()
         self._backups: dict[str, str] | None = None

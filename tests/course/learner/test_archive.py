@@ -21,6 +21,8 @@ from k8scourse.course.learner.lab import sync_work_folder
 from k8scourse.course.learner.lesson_folder import LessonFolder
 from k8scourse.course.learner.progress import Progress
 from k8scourse.course.learner.replies import download_reply, original_reply, restore_reply
+from k8scourse.course.learner.work_folder import cell_sources
+from k8scourse.host.workspace import DownloadError
 
 TASK = "concepts/fix-image-and-port"
 NOTEBOOK = f"exercises/{TASK}/fix-image-and-port.ipynb"
@@ -63,9 +65,9 @@ def run_manifest_cell(folder: Path) -> None:
         lesson.write_text("pod.yaml", "lesson")
 
 
-def add_cell(folder: Path, source: str) -> None:
+def add_cell(folder: Path, source: str, kind: str = "code") -> None:
     notebook = json.loads((folder / NOTEBOOK).read_text("utf-8"))
-    notebook["cells"].append({"cell_type": "code", "source": source, "outputs": [{"text": "<script>"}]})
+    notebook["cells"].append({"cell_type": kind, "source": source, "outputs": [{"text": "<script>"}]})
     (folder / NOTEBOOK).write_text(json.dumps(notebook), "utf-8")
 
 
@@ -79,7 +81,7 @@ def test_the_commands_move_attempts_files_and_notebooks(home: Path, binder: Path
     for folder in (home, binder):
         run_manifest_cell(folder)
     (binder / POD).write_text("mine")
-    add_cell(binder, "%%shell\nkubectl get mine")
+    add_cell(binder, "My note on `kubectl get mine`", "markdown")
     file = str(tmp_path / "work.zip")
     assert main(["work", "download", file, "--folder", str(binder)]) == 0
     assert main(["work", "restore", file, "--folder", str(home)]) == 0
@@ -110,7 +112,9 @@ def work_in_notebook(folder: Path, *commands: str) -> None:
     for command in commands:
         attempt.run(command)
     (log,) = attempt.answers().values()
-    add_cell(folder, f"%%answer {TASK}\n{log}")
+    notebook = json.loads((folder / NOTEBOOK).read_text("utf-8"))
+    notebook["cells"][-1]["source"] = f"%%answer {TASK}\n{log}"
+    (folder / NOTEBOOK).write_text(json.dumps(notebook), "utf-8")
 
 
 @pytest.mark.parametrize("is_archive_newer", [False, True])
@@ -139,10 +143,17 @@ def test_restoring_never_lowers_a_score(home: Path) -> None:
     assert (entry["best"], entry["solved"]) == (12, True)
 
 
-def test_python_is_not_added_to_a_notebook_of_the_course(home: Path, binder: Path) -> None:
-    add_cell(binder, "import os")
-    restored = restore_work(pack_work(binder)[0], home)
-    assert restored.written == [NOTEBOOK.replace(".ipynb", ".restored.ipynb")]
+@pytest.mark.parametrize("source", ["import os", "%%shell\nls"])
+def test_an_added_code_cell_comes_back_as_text_in_a_copy(home: Path, binder: Path, source: str) -> None:
+    add_cell(binder, source)
+    (copy,) = restore_work(pack_work(binder)[0], home).written
+    assert copy == NOTEBOOK.replace(".ipynb", ".restored.ipynb")
+    assert ("raw", source) in cell_sources((home / copy).read_bytes())
+
+
+def test_a_lesson_cannot_download(tmp_path: Path) -> None:
+    with pytest.raises(DownloadError, match="no network"):
+        LessonFolder(tmp_path).download("http://127.0.0.1:1/")
 
 
 def symlink(name: str) -> zipfile.ZipInfo:

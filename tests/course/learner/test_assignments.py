@@ -3,6 +3,7 @@
 import ast
 import io
 import json
+import operator
 import re
 import tempfile
 import zipfile
@@ -236,6 +237,10 @@ def test_no_file_puts_python_or_a_remote_image_into_the_working_folder(edits: di
             assert not any(Path(folder).iterdir())
             return
         files = {path: path.read_bytes() for path in Path(folder).rglob("*") if path.is_file()}
+    assert_inert(files)
+
+
+def assert_inert(files: dict[Path, bytes]) -> None:
     cells = []
     for path, content in files.items():
         assert path.suffix in (".ipynb", ".md", ".json")
@@ -245,8 +250,44 @@ def test_no_file_puts_python_or_a_remote_image_into_the_working_folder(edits: di
     for kind, text in cells:
         if kind == "markdown":
             assert not re.search("<img", MarkdownIt().render(text))
+        if kind != "code":
             continue
         for statement in ast.parse(TransformerManager().transform_cell(text)).body:
             call = r"get_ipython\(\)\.run_\w+_magic\('(reload_ext', 'k8scourse|handout|answer)'.*"
             assert re.fullmatch(call, ast.unparse(statement))
             assert all(isinstance(argument, ast.Constant) for argument in statement.value.args)
+
+
+_HEADERS = ["", f"%%answer {PLACE_ID}\n", "%%answer a/b\n", "%%shell\n", "evil()\n%handout "]
+_CELLS = st.fixed_dictionaries(
+    {
+        "cell_type": st.sampled_from(["code", "markdown", "raw"]),
+        "source": st.builds(operator.add, st.sampled_from(_HEADERS), _TEXTS),
+    }
+)
+
+
+@pytest.mark.slow
+@settings(max_examples=examples(150), deadline=None, suppress_health_check=list(HealthCheck))
+@given(
+    cells=st.lists(_CELLS, min_size=1, max_size=3),
+    name=st.sampled_from([NOTEBOOK, "other.ipynb"]),
+    changes=st.none() | st.sampled_from([{}, {"learner": "bob"}, {"issued": "2001-01-01T00:00:00+00:00"}]),
+    kind=st.sampled_from(["exercise", "task"]),
+    is_open=st.booleans(),
+)
+def test_no_archive_puts_python_or_a_remote_image_into_the_working_folder(
+    cells: list[dict], name: str, changes: dict | None, kind: str, is_open: bool
+) -> None:
+    assignment = read_assignment_file(FILE.read_bytes(), "ada")
+    members = {f"{assignment.folder}/{name}": json.dumps({"cells": cells}).encode()}
+    if changes is not None:
+        forged = replace(assignment, items=(replace(assignment.items[0], kind=kind),), **changes)
+        members[f"{assignment.folder}/assignment.json"] = forged.to_json()
+    with tempfile.TemporaryDirectory() as folder:
+        if is_open:
+            opened("ada", folder)
+        restore_work(zipped(members), Path(folder))
+        opened("ada", folder)  # This keeps the cells of a notebook that was waiting at its path.
+        paths = [path for path in Path(folder).rglob("*") if path.is_file() and path.suffix != ".bak"]
+        assert_inert({path: path.read_bytes() for path in paths})
