@@ -671,16 +671,19 @@ class BaseCluster:
         ).trace()
 
     def _request_from_shell(self, url: str, attempt: int) -> NetworkReply | None:
-        """Send a request to a node, a load balancer or a Gateway. Return None for any other host."""
+        """Send a request to a node, a load balancer, a Gateway or an Ingress. Return None for any other host."""
         from k8scourse.kube.kubelet.pod_network import reply_of
         from k8scourse.kube.networking.addresses import address_of, external_addresses
         from k8scourse.kube.networking.gateway.attachment import gateway_at
+        from k8scourse.kube.networking.ingress_entry import is_ingress_host
+        from k8scourse.kube.networking.request import WORKSTATION
 
         objects, host = self.internals.informers, urlsplit(url).hostname or "-"
         addresses = [address for service in objects.list("services") for address in external_addresses(service)]
-        if host not in (*addresses, *map(address_of, objects.list("nodes"))) and not gateway_at(objects, host):
+        addresses += map(address_of, objects.list("nodes"))
+        if not (host in addresses or gateway_at(objects, host) or is_ingress_host(objects, host)):
             return None
-        reply = reply_of(self.request("outside", url, attempt=attempt), self.internals.servers)
+        reply = reply_of(self.request(WORKSTATION, url, attempt=attempt), self.internals.servers)
         if (kubelet := self.internals.find_component(Kubelet)) is not None:
             kubelet.tools.processes.deliver(url, reply, "172.18.0.1")
         return reply

@@ -51,6 +51,9 @@ from k8scourse.kube.networking.url import parse_url
 from k8scourse.simulation.journal import Reason
 
 OUTSIDE = "outside"
+WORKSTATION = "your computer"
+_EXTERNAL_CLIENTS = {OUTSIDE: "198.51.100.1", WORKSTATION: "192.0.2.200"}
+"""A stranger and the learner's terminal have public addresses in different networks (RFC 5737)."""
 _CONTROL_PLANE_PORTS = (2379, 2380, 6443, 8443, 10250)
 CONTROLLER = Client("ingress-controller", "")
 """The client identity for requests that the Ingress controller originates."""
@@ -158,9 +161,8 @@ class Tracer:
     def _find_client(self, attempt: int) -> Client:
         if self._pod is not None:
             return Client(self._pod["status"]["podIP"], self._pod["spec"].get("nodeName") or "", attempt=attempt)
-        if self.source == OUTSIDE:
-            # A documentation address from TEST-NET-2 (RFC 5737).
-            return Client("198.51.100.1", "", in_cluster=False, attempt=attempt)
+        if self.source in _EXTERNAL_CLIENTS:
+            return Client(_EXTERNAL_CLIENTS[self.source], "", in_cluster=False, attempt=attempt)
         kind, _, name = self.source.partition("/")
         if kind == "node" and name:
             node = self._objects.get("nodes", name)
@@ -307,7 +309,7 @@ class Tracer:
             return self._to_addresses(address)
         # External clients control their own DNS, except for names in the cluster domain.
         aimed = (
-            self.source == OUTSIDE
+            self.source in _EXTERNAL_CLIENTS
             and not f".{host}".endswith(f".{dns.ZONE}")
             and ingress_entry.ingresses_of(self._objects, host)
         )

@@ -33,6 +33,15 @@ def test_host_header_selects_the_rule(cluster: Cluster) -> None:
     assert status(cluster, f"--resolve shop.example:80:{service['clusterIP']} shop.example") == "200"
 
 
+def test_the_terminal_has_a_public_address_that_is_not_a_strangers(cluster: Cluster) -> None:
+    allow = "annotate ingress shop --overwrite nginx.ingress.kubernetes.io/allowlist-source-range"
+    cluster.kubectl(f"{allow}=192.0.2.0/24")
+    assert "Welcome to nginx" in cluster.shell("curl -s shop.example").stdout
+    assert cluster.request("outside", "http://shop.example").code == 403
+    cluster.kubectl(f"{allow}=10.0.0.0/8")
+    assert "403 Forbidden" in cluster.shell("curl -s shop.example").stdout
+
+
 def test_port_forward(cluster: Cluster) -> None:
     cluster.shell("kubectl port-forward -n ingress-nginx svc/ingress-nginx-controller 8080:80 &\nsleep 1")
     assert "Welcome to nginx" in cluster.shell("curl -s -H 'Host: shop.example' localhost:8080").stdout
