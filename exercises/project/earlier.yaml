@@ -84,3 +84,99 @@
         kind: Schedule
         metadata: {name: shop, namespace: velero}
         spec: {schedule: "0 * * * *", template: {includedNamespaces: [shop]}}
+0.3.0:
+  project/staff-page:
+    change: the staff page admits the public addresses of the office, because a stranger can arrive with a private one
+    files:
+      shop/routes.yaml: |
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: shop}
+        spec:
+          ingressClassName: nginx
+          rules:
+          - host: shop.example
+            http:
+              paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port: {number: 80}
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: staff
+          annotations: {nginx.ingress.kubernetes.io/allowlist-source-range: 10.0.0.0/8}
+        spec:
+          ingressClassName: nginx
+          rules:
+          - host: shop.example
+            http:
+              paths:
+              - path: /staff
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port: {number: 80}
+  project/https:
+    change: the same holds with HTTPS
+    files:
+      shop/routes.yaml: |
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: {name: shop}
+        spec:
+          ingressClassName: nginx
+          tls:
+          - hosts: [shop.example]
+            secretName: shop-tls
+          rules:
+          - host: shop.example
+            http:
+              paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port: {number: 80}
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: photos
+          annotations: {nginx.ingress.kubernetes.io/permanent-redirect: 'https://shop.example/'}
+        spec:
+          ingressClassName: nginx
+          rules:
+          - host: photos.example
+            http:
+              paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port: {number: 80}
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: staff
+          annotations: {nginx.ingress.kubernetes.io/allowlist-source-range: 10.0.0.0/8}
+        spec:
+          ingressClassName: nginx
+          rules:
+          - host: shop.example
+            http:
+              paths:
+              - path: /staff
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port: {number: 80}

@@ -16,7 +16,7 @@ milestones:
   settings: {adds: a title and a staff password}
   print-orders: {adds: an order queue in Redis with a worker}
   staff-page: {adds: a staff page that strangers cannot open}
-  gpu-node: {adds: printing on the GPU node}
+  gpu-node: {adds: printing on a reserved node}
   volumes: {adds: volumes for pictures and orders}
   archive: {adds: a nightly archive, optional: true}
   policies: {adds: network policies}

@@ -30,21 +30,20 @@ safe-front-page:
 
 public:
   about: >-
-    The Ingress `shop` sends visitors from `shop.example` to the two Pods of `web`. The Pod `office` stands for a computer of the staff.
+    The Ingress `shop` sends visitors from `shop.example` to the two Pods of `web`.
     A real cluster also needs the Ingress controller ingress-nginx.
   from:
     front-page: [services.yaml]
     safe-updates: [web.yaml]
     routing: [routes.yaml]
   addons: [ingress-nginx]
-  before: [&office kubectl run office --image=curlimages/curl:8.11.1 -- sleep infinity]
   prepare: [kubectl rollout status deployment/web, sleep 10]
   url: http://shop.example
 
 preview:
   about: >-
-    The Ingress `preview` sends visitors from `preview.example` to version 2.0 of the shop. The Pod `office` stands for a computer of
-    the staff. A real cluster also needs the Ingress controller ingress-nginx.
+    The Ingress `preview` sends visitors from `preview.example` to version 2.0 of the shop.
+    A real cluster also needs the Ingress controller ingress-nginx.
   from:
     front-page: [services.yaml]
     safe-updates: [web.yaml]
@@ -56,7 +55,6 @@ preview:
       "periodSeconds: 5": "periodSeconds: 5\n            initialDelaySeconds: 12"
     routes.yaml: {"name: shop": "name: preview", shop.example: preview.example}
   addons: [ingress-nginx]
-  before: [*office]
   prepare: [kubectl rollout status deployment/web, sleep 10]
   url: http://preview.example
 

@@ -3,33 +3,28 @@ diagnosis: true
 variables:
   fault:
   - name: object
-    network: 10.0.0.0/8
-    laptop: 403 Forbidden
-    plant: kubectl annotate service web nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/8
-    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/8
+    network: 192.0.2.0/24
+    plant: kubectl annotate service web nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
+    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/24
     why: The annotation is on the Service, and the controller reads it only on an Ingress.
   - name: range
-    network: 10.0.0.0/8,172.18.0.0/16
-    laptop: "Pictures: alps"
-    plant: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/0,172.18.0.0/16
-    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/8,172.18.0.0/16 --overwrite
-    why: With `/0`, no bit has to be the same, so the range has every address.
+    network: 192.0.2.192/26
+    plant: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.192/2
+    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.192/26 --overwrite
+    why: With `/2`, only two bits have to be the same, so the range has a quarter of all addresses.
   - name: opposite
-    network: 10.0.0.0/8
-    laptop: 403 Forbidden
-    plant: kubectl annotate ingress preview nginx.ingress.kubernetes.io/denylist-source-range=10.0.0.0/8
-    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/denylist-source-range- nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/8
+    network: 192.0.2.128/25
+    plant: kubectl annotate ingress preview nginx.ingress.kubernetes.io/denylist-source-range=192.0.2.128/25
+    fix: kubectl annotate ingress preview nginx.ingress.kubernetes.io/denylist-source-range- nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.128/25
     why: This key refuses the staff, and admits everyone else.
 task: >-
-  Pictures of the new design are all over the internet. Your colleague insists that they limited the preview to the company network,
-  `$(fault.network)`. Find what they did, and make it work.
+  Screenshots of the new design are all over the internet. Mira insists that she limited the preview to the office,
+  `$(fault.network)`. Find what she did, and make it work.
 stage: preview
 cluster: {nodes: 1}
 panels: [Cluster, Metadata]
 setup:
-- shell: |
-    kubectl run laptop --image=curlimages/curl:8.11.1 --overrides='{"spec":{"hostNetwork":true}}' -- sleep infinity
-    $(fault.plant)
+- shell: $(fault.plant)
 - run: 10s
 opening: ["kubectl get ingresses,services"]
 rules:
@@ -44,17 +39,17 @@ goals:
   hints:
   - Three things must be right, the object, the key and the value. `kubectl describe ingress,service` shows all of them.
   - The Ingress needs `nginx.ingress.kubernetes.io/allowlist-source-range` with the value `$(fault.network)`.
-- goal: The staff still see the preview, for example from the Pod `office`.
+- goal: The staff still see the preview, for example from your terminal.
   after: [1]
-  feedback: Only clients whose address is in one of the listed ranges get in. Try `kubectl exec office -- curl -sS http://preview.example`.
-  do: [{kubectl: {command: "exec office -- curl -sS -m 3 http://preview.example", may_fail: true}}]
+  feedback: Only clients whose address is in one of the listed ranges get in. Try `curl -sS http://preview.example`.
+  do: [{shell: "curl -sS -m 3 http://preview.example || true"}]
   expect: [{output: {contains: "Pictures: alps"}}]
-  hints: ["The Pod's address begins with 10, so no rule may refuse that range."]
-- goal: The Pod `laptop`, which stands for a guest's computer, gets in only if its address is in the company network.
+  hints: ["Your computer has the address `192.0.2.200`, so no rule may refuse that."]
+- goal: A request from an address inside the cluster is refused too.
   after: [1]
-  feedback: The number after the slash says how many bits of an address must match. `kubectl get pods -o wide` shows the Pod's address.
-  do: [{kubectl: {command: "exec laptop -- curl -sS -m 3 http://preview.example", may_fail: true}}]
-  expect: [{output: {contains: $(fault.laptop)}}]
+  feedback: Behind a proxy, strangers can arrive with an internal address. `kubectl get pods -o wide` shows some of those.
+  do: [{shell: "kubectl exec deployment/web -- wget -qO- -T 3 http://preview.example 2>&1 || true"}]
+  expect: [{output: {contains: 403 Forbidden}}]
   hints: ["Allow exactly `$(fault.network)`."]
 takeaway: >-
   Strangers are refused, and the staff are not. This is what had been wrong: $(fault.why) That caused no error, so only a request could
@@ -69,8 +64,11 @@ walkthrough:
   shows: source-range
 - fix: Give the Ingress the right key and value.
 - verify: The staff still get in.
-  run: kubectl exec office -- curl -sS http://preview.example
+  run: curl -sS http://preview.example
   shows: Pictures
 wrong_answers:
-- answer: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=10.0.0.0/32 --overwrite
+- answer: kubectl annotate ingress preview nginx.ingress.kubernetes.io/allowlist-source-range=192.0.2.0/32 --overwrite
   misconception: A rule works if it keeps strangers out.
+- answer: kubectl annotate ingress preview nginx.ingress.kubernetes.io/denylist-source-range- nginx.ingress.kubernetes.io/allowlist-source-range=$(fault.network),10.0.0.0/8 --overwrite
+  fails: [3]
+  misconception: A private address always belongs to a colleague.

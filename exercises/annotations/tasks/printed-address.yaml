@@ -17,11 +17,11 @@ rules:
 goals:
 - goal: Customers who open `http://$(host)` are redirected to the shop, in a way that their browsers will not remember.
   feedback: >-
-    Browsers remember a permanent redirect (301 or 308), but not a temporary one (302). `kubectl exec office -- curl -sSi http://$(host)` shows
+    Browsers remember a permanent redirect (301 or 308), but not a temporary one (302). `curl -sSi http://$(host)` shows
     the status and the new location.
   do:
   - show: "**Customers** open the address from the poster."
-  - kubectl: {command: "exec office -- curl -sSi -m 3 http://$(host)/", may_fail: true}
+  - shell: curl -sSi -m 3 http://$(host)/ || true
   expect: [{page: {status: 302}}, {output: {matches: '(?s).*Location: http://shop.example/?(\s.*)?'}}]
   hints:
   - You need a second Ingress for the new host. It must name a backend, although no request will reach it.
@@ -59,7 +59,7 @@ solution:
 walkthrough:
 - fix: The redirect gets an Ingress of its own, so that it does not apply to the shop. It is temporary, because the address will get its own page.
 - verify: The controller answers with the shop's address.
-  run: kubectl exec office -- curl -sSi http://$(host)
+  run: curl -sSi http://$(host)
   shows: ["302", "Location:"]
 wrong_answers:
 - replace: [temporal-redirect, permanent-redirect]

@@ -33,7 +33,7 @@ takeaway: >-
 solution: kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/$(fault.path)","value":$(fault.right)}]'
 walkthrough:
 - symptom: The Ingress controller answers with an error.
-  run: kubectl exec office -- curl -sS http://shop.example
+  run: curl -sS http://shop.example
   shows: title
 - diagnose: $(fault.why)
   run: kubectl describe ingress shop

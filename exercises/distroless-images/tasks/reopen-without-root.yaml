@@ -39,7 +39,7 @@ goals:
   hints: ["One more setting in `securityContext` makes all files of the image read-only."]
 takeaway: >-
   The shop is open again. The API server admits the Pods because their manifest promises not to be root, and the kubelet starts them because
-  their UID keeps that promise. On top of that, an intruder has nowhere to write.
+  their UID keeps that promise. An intruder cannot change the files of the image either, although `/dev/shm` and any volumes stay writable.
 solution:
   files:
     web.yaml:

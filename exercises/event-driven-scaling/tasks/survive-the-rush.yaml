@@ -3,7 +3,7 @@ variables:
   plan: [{cpu: 80, pods: 4}, {cpu: 100, pods: 3}, {cpu: 60, pods: 5}]
 task: >-
   Another article has appeared, and its readers, the Deployment `crowd`, need about `285m` of CPU. A test has shown that a Pod of `web` responds
-  quickly up to `$(plan.cpu)m`. Write an HPA in `hpa.yaml`. Also read `web.yaml`, which a colleague has simplified, and which every release applies.
+  quickly up to `$(plan.cpu)m`. Write an HPA in `hpa.yaml`. Also read `web.yaml`, which Mira has simplified, and which every release applies.
 stage: measured-front-page
 panels: [Cluster, Scaling]
 changes:
@@ -46,7 +46,12 @@ goals:
   - shell: kubectl apply -f web.yaml; kubectl get deployment web -o jsonpath='{.spec.replicas} replicas'
   - show: The release has applied `web.yaml`.
   expect: [{output: {contains: $(plan.pods) replicas}}]
-  hints: ["Remove the line with `replicas` from `web.yaml`, and apply the file."]
+  hints: ["Remove the line with `replicas` from `web.yaml`. Before you apply the file, read the next goal."]
+- goal: While you make these changes, `web` never has fewer than two ready Pods.
+  after: [3]
+  feedback: "`kubectl apply` resets a field that has disappeared from the file, and the default for `replicas` is 1. **Undo** takes that back."
+  expect: [{ready_pods: {selector: app=web, at_least: 2}}]
+  hints: ["After you have removed the line, run `kubectl apply set-last-applied -f web.yaml`. Only then apply the file."]
 takeaway: >-
   The readers get $(plan.pods) Pods, also during a release. The request gives the HPA something to calculate a percentage of, and without
   `replicas` in the manifest, only the HPA decides on that number.
@@ -74,13 +79,21 @@ solution:
     web.yaml:
       "  replicas: 2\n": ""
       "requests:\n": "requests:\n              cpu: 100m\n"
-  run: kubectl apply -f web.yaml -f hpa.yaml
+  run: |
+    kubectl apply set-last-applied -f web.yaml
+    kubectl apply -f web.yaml -f hpa.yaml
 walkthrough:
-- fix: The container needs a CPU request, and $(plan.cpu)% of `100m` is `$(plan.cpu)m`. Without `replicas`, the file leaves that number to the HPA.
+- fix: The container needs a CPU request, and $(plan.cpu)% of `100m` is `$(plan.cpu)m`. Without `replicas`, the file leaves that number to the HPA, and `set-last-applied` keeps it from dropping to 1 first.
 - verify: The HPA can calculate the utilization.
   run: kubectl describe hpa web
   shows: ScalingActive True
+unsafe_detours:
+  recreate: It takes the Pods away from the readers.
+  wrong answer 1: It takes a Pod away from the readers.
 wrong_answers:
+- replace: ["kubectl apply set-last-applied -f web.yaml\n", ""]
+  fails: [4]
+  misconception: A field that is removed from a file keeps its value.
 - replace: ["averageUtilization: $(plan.cpu)", "averageUtilization: 50"]
   fails: [1]
   misconception: The same target suits every application.

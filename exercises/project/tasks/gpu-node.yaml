@@ -1,6 +1,6 @@
-title: Print on the GPU node
+title: Print on the reserved node
 minutes: 10
-task: The node `gpu-1` is reserved for preparing prints. Move `worker` there. Look at the node's labels and taints first.
+task: The photo printer is connected to the node `gpu-1`, which is reserved for that work. Move `worker` there. Look at the node's labels and taints first.
 goals:
 - goal: "`worker` can run on `gpu-1`, and prints orders there."
   feedback: "`kubectl describe node gpu-1` shows its labels and taints."
@@ -24,7 +24,7 @@ goals:
   expect:
   - count: {kind: Pod, namespace: shop, selector: app=worker, where: {status.phase: Running}, equals: 0}
   hints: ["A toleration permits a node, but does not require it.", "Add a `nodeSelector` with the node's label."]
-takeaway: The taint keeps other Pods off the expensive node, and the selector keeps `worker` on it.
+takeaway: The taint keeps other Pods off the node, and the selector keeps `worker` beside its printer. Neither would give it a GPU, which a Pod has to ask for.
 solution:
   files:
     shop/worker.yaml: |

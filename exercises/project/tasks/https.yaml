@@ -70,7 +70,7 @@ solution:
       metadata:
         name: staff
         annotations:
-          nginx.ingress.kubernetes.io/allowlist-source-range: 10.0.0.0/8
+          nginx.ingress.kubernetes.io/allowlist-source-range: 192.0.2.0/24
       spec:
         ingressClassName: nginx
         rules:

@@ -1,11 +1,11 @@
 title: Close the staff page to strangers
 minutes: 15
 task: |
-  Anyone on the internet can open `http://shop.example/staff`, and guess at its password all night. Your staff work in the company network, `10.0.0.0/8`. To see what they get, run:
+  Anyone on the internet can open `http://shop.example/staff`, and guess at its password all night. The staff work in the office, whose public addresses are `192.0.2.0/24`. So do you, and this command shows what they get:
 
-  `kubectl exec -n studio photographer -- curl -sS -u staff:sesame http://shop.example/staff`
+  `curl -sS -u staff:sesame http://shop.example/staff`
 goals:
-- goal: Strangers get `403 Forbidden` for the staff page, and still get the gallery.
+- goal: Strangers get `403 Forbidden` for the staff page, even with an address inside the cluster, and still get the gallery.
   feedback: An annotation applies to every path of its Ingress, but a host can have several Ingresses. `kubectl describe ingress` shows yours.
   causes:
   - when: [{traffic: {url: "http://shop.example/", status: 403}}]
@@ -14,18 +14,20 @@ goals:
   - start_visitors: http://shop.example/staff
   - run: 5s
   - show: "**Strangers** open the staff page. The status 401 means that they may try a password, and 403 that they may not."
+  - {kubectl: {command: "exec -n default visitor -- curl -si -m 3 http://shop.example/staff", may_fail: true}}
   expect:
   - traffic: {url: "http://shop.example/staff", status: 403}
   - traffic: {url: "http://shop.example/", workload: web}
+  - output: {contains: 403 Forbidden}
   hints:
   - An annotation applies to every path of its Ingress, and the gallery must stay public.
   - Add a second Ingress to `shop/routes.yaml`, with the same host and the path `/staff`. Give only this one the annotation.
 - goal: The staff can still log in there.
   after: [1]
   feedback: The range in the annotation must include the addresses of the staff.
-  do: [{kubectl: {command: "exec -n studio photographer -- curl -sS -m 3 -u staff:sesame http://shop.example/staff", may_fail: true}}]
+  do: [{shell: "curl -sS -m 3 -u staff:sesame http://shop.example/staff || true"}]
   expect: [{output: {contains: "Orders: "}}]
-  hints: ["The value of `nginx.ingress.kubernetes.io/allowlist-source-range` is the range of the company network."]
+  hints: ["The value of `nginx.ingress.kubernetes.io/allowlist-source-range` is the range of the office."]
 - goal: A colleague who sees an attack finds your email address in the annotation `shop.example/on-call` of the Deployment `web`.
   feedback: The Deployment and its Pod template each have their own `metadata`. Any address will do.
   expect:
@@ -60,7 +62,7 @@ solution:
       metadata:
         name: staff
         annotations:
-          nginx.ingress.kubernetes.io/allowlist-source-range: 10.0.0.0/8
+          nginx.ingress.kubernetes.io/allowlist-source-range: 192.0.2.0/24
       spec:
         ingressClassName: nginx
         rules:
@@ -133,12 +135,15 @@ walkthrough:
   edit: shop/routes.yaml
 - fix: The contact describes the Deployment, so it goes into the Deployment's own metadata.
 - verify: The staff can still log in.
-  run: kubectl exec -n studio photographer -- curl -sS -u staff:sesame http://shop.example/staff
+  run: curl -sS -u staff:sesame http://shop.example/staff
   shows: "Orders:"
 wrong_answers:
-- replace: ["10.0.0.0/8", "10.0.0.0/32"]
+- replace: ["192.0.2.0/24", "192.0.2.0/32"]
   fails: [2]
   misconception: The number after the slash does not matter.
+- replace: ["192.0.2.0/24", "192.0.2.0/24,10.0.0.0/8"]
+  fails: [1]
+  misconception: A private address always belongs to a colleague.
 - replace: ["allowlist-source-range", "allowed-source-range"]
   fails: [1]
   misconception: A misspelled key causes an error.

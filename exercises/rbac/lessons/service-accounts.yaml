@@ -17,7 +17,7 @@ changes:
         spec:
           containers:
             - name: kubectl
-              image: bitnami/kubectl:1.33
+              image: alpine/kubectl:1.35.4
               command: [sleep, infinity]
 prepare: [kubectl rollout status deployment/web, kubectl rollout status deployment/pipeline]
 cluster: {nodes: 1}

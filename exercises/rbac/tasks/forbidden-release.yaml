@@ -69,7 +69,7 @@ changes:
           serviceAccountName: $(fault.account)
           containers:
             - name: kubectl
-              image: bitnami/kubectl:1.33
+              image: alpine/kubectl:1.35.4
               command: [sleep, infinity]
 prepare: [kubectl rollout status deployment/web, kubectl rollout status deployment/pipeline]
 setup: [{shell: $(fault.plant)}, {run: 45s}]

@@ -1,6 +1,6 @@
 stage: prints
 about: >-
-  The shop takes and prints orders. The nodes `gpu-1` and `gpu-2` have the taint `dedicated=gpu:NoSchedule`, which `worker` tolerates.
+  The shop takes and prints orders. The nodes `print-1` and `print-2` have the taint `dedicated=printing:NoSchedule`, which `worker` tolerates.
   On a real cluster, add that taint to two of your nodes first.
 changes:
   worker.yaml:
@@ -8,11 +8,11 @@ changes:
       memory: 128Mi
             tolerations:
               - key: dedicated
-                value: gpu
+                value: printing
                 effect: NoSchedule
 cluster:
   nodes:
   - cpu-1
-  - {name: gpu-1, taints: ["dedicated=gpu:NoSchedule"]}
-  - {name: gpu-2, taints: ["dedicated=gpu:NoSchedule"]}
+  - {name: print-1, taints: ["dedicated=printing:NoSchedule"]}
+  - {name: print-2, taints: ["dedicated=printing:NoSchedule"]}
 panels: [Shop, Cluster]

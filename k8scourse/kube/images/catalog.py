@@ -157,7 +157,13 @@ _DISTRIBUTIONS = (
     *("almalinux", "amazonlinux", "archlinux", "centos", "fedora", "oraclelinux", "photon", "rockylinux"),
     *("opensuse/leap", "quay.io/centos/centos", "redhat/ubi8", "redhat/ubi9", "radial/busyboxplus"),
 )
-_KUBECTL_IMAGES = ("bitnami/kubectl", "bitnamilegacy/kubectl", "rancher/kubectl", "registry.k8s.io/kubectl")
+_KUBECTL_IMAGES = (
+    "alpine/kubectl",
+    "bitnami/kubectl",
+    "bitnamilegacy/kubectl",
+    "rancher/kubectl",
+    "registry.k8s.io/kubectl",
+)
 _INTERPRETERS = (
     *("bash", "buildpack-deps", "eclipse-temurin", "gcc", "golang", "nicolaka/netshoot", "node", "openjdk", "perl"),
     *("python", "ruby", "rust"),

@@ -100,7 +100,7 @@ def _sale(shop: Cluster) -> Incident:
 def _worst_node_failure(shop: Cluster) -> Incident:
     nodes = set()
     for pod in shop.view.informers.list("pods", NAMESPACE):
-        # The workers need the only GPU, so no design could do without their node.
+        # The workers need the only printer, so no design could do without their node.
         if pod["spec"].get("nodeName") and get_path(pod, "metadata.labels.app") != "worker":
             nodes.add(pod["spec"]["nodeName"])
     failures = [_node_failure(shop, node) for node in sorted(nodes) or ["n1"]]
