@@ -4,6 +4,7 @@ annotations/find-by-annotation: Find the Pods of a bad build
 annotations/find-the-public-page: Find the page that lost its password
 annotations/fix-keys-and-values: Get a release note accepted
 annotations/hand-over-a-service: Take over an incident
+annotations/lab-staff-page: Repair misplaced annotations
 annotations/roll-back-by-cause: Use the history, and keep it useful
 annotations/sort-the-metadata: Record three facts in the right place
 concepts/add-a-readiness-probe: Add a readiness probe
@@ -16,6 +17,9 @@ concepts/fix-a-manifest: Correct a manifest
 concepts/fix-an-image: Repair a Pod that does not start
 concepts/fix-resources: Diagnose two workloads
 concepts/isolate-a-pod: Keep a faulty Pod for examination
+concepts/lab-deployments: Make a Deployment ready for production
+concepts/lab-front-page: Repair the front page
+concepts/lab-pods: Clean up a test environment
 concepts/limit-a-namespace: Limit a namespace
 concepts/mount-a-configmap: Serve a page from a ConfigMap
 concepts/open-a-node-port: Open a node port
@@ -33,18 +37,23 @@ concepts/use-a-secret: Move a password into a Secret
 concepts/write-a-pod: Write a Pod with two containers
 concepts/write-an-ingress: Route two paths
 distroless-images/add-a-final-stage: Complete a multi-stage build
+distroless-images/lab-migration: Migrate prints to distroless
 distroless-images/meet-the-restricted-standard: Meet the restricted standard
 distroless-images/read-without-a-shell: Read a file without a shell
 distroless-images/write-a-dockerfile: Build your first image
 etcd/find-a-key: Find a Secret in etcd
 etcd/finish-a-restore: Finish a colleague's restore
+etcd/lab-recovery: Recover a deleted namespace
 etcd/regain-a-quorum: Regain the quorum
+event-driven-scaling/lab-short-sale: Tune the worker for a sale
 event-driven-scaling/prepare-for-autoscaling: Prepare a Deployment for its HPA
 event-driven-scaling/write-a-scaledobject: Scale a worker on its queue
 garbage-collection/delete-the-owner: Find the owner
 garbage-collection/job-time-to-live: Let a Job clean up after itself
+garbage-collection/lab-previews: Clean up the previews
 garbage-collection/trim-the-history: Shorten a revision history
 network-policies/find-the-open-door: Find the open door
+network-policies/lab-segmentation: Segment the photo shop
 network-policies/protect-the-api: Protect the API
 network-policies/stop-exfiltration: Keep the data in the cluster
 project/backup: Back up and restore
@@ -54,12 +63,16 @@ project/prints: Build the print service
 project/staff-login: Add a staff entrance
 rbac/extend-a-role: Let a colleague restart Pods
 rbac/give-a-pod-an-identity: Give the monitoring its own identity
+rbac/lab-support-team: Permissions for a support team
 rbac/narrow-a-secret-reader: Take back the keys to every Secret
 rbac/onboard-a-team: Give a new team its namespace
+releasing/lab-release: Rescue a release
 storage/claim-both-classes: Put the archive on cheap disks
 storage/finish-a-stuck-update: Finish an update that waits forever
+storage/lab-database-storage: Repair the storage of a database
 storage/mount-a-claim: Stop losing the uploads
 storage/protect-before-deleting: Retire a namespace, but keep the invoices
 taints/clear-the-gpu-node: Clear the GPU node
 taints/fail-over-faster: Bring the checkout back sooner
+taints/lab-gpu-node: Reserve the GPU node
 taints/spread-replicas: Survive the loss of a zone

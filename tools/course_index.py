@@ -59,10 +59,15 @@ def _teaching_notes(root: Path, outline: Outline) -> str:
     text = (root / TEACHING_NOTES).read_text(encoding="utf-8")
     for chapter in outline.chapters:
         lessons = chapter.pages[1:]
-        numbers = [f"**{number}**" if page.core else str(number) for number, page in enumerate(lessons, 1)]
+        numbers = [f"**{_number(page)}**" if page.core else _number(page) for page in lessons]
         table = _table(("Lesson", *numbers), [("Minutes", *(page.minutes for page in lessons))])
         text = re.sub(rf"(?m)^(## {chapter.number}\. .*\n\n)(?:(?:\|.*\n)+\n)?", rf"\1{table}\n\n", text)
     return text
+
+
+def _number(lesson: Page) -> str:
+    """Return the number with which a lesson's file name begins."""
+    return posixpath.basename(lesson.file).partition("-")[0].lstrip("0")
 
 
 def _readme(root: Path, outline: Outline) -> str:
@@ -142,8 +147,6 @@ def _lesson_tables(chapter: Chapter) -> str:
     heading = "Lessons"
     for lesson in lessons:
         path = "Core" if lesson.core else "Optional"
-        if lesson.lab:
-            path += ", or instead of the lessons"
         if lesson.part == PROJECT_PART:
             path = f"{path} project"  # A single milestone needs no table of its own.
         elif lesson.part:

@@ -50,6 +50,6 @@ def _reading_minutes(text: str) -> float:
 
 
 def _task_minutes(name: str, exercises: Path) -> int:
-    """Return the time that a lab or a milestone states, or else one that follows from the number of goals."""
+    """Return the time that a milestone states, or else one that follows from the number of goals."""
     task = find_task(name, exercises)
     return task.raw.get("minutes", MINUTES_PER_TASK + MINUTES_PER_GOAL * len(task.raw["goals"]))

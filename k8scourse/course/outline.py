@@ -64,11 +64,6 @@ class Page:
         """The file without its numbers, such as core-concepts/services, which stays the same if it is reordered."""
         return re.sub(r"(^|(?<=/))\d+-|\.ipynb$", "", self.file)
 
-    @property
-    def lab(self) -> str:
-        """The ID of the page's task if it is a lab, or ""."""
-        return self.tasks[0] if self.tasks and "/lab-" in self.name else ""
-
 
 @dataclass(frozen=True, slots=True)
 class Chapter:
@@ -96,11 +91,6 @@ class Chapter:
     def task_ids(self) -> tuple[str, ...]:
         """The tasks of the lessons, followed by the exercises."""
         return (*(task for page in self.pages for task in page.tasks), *self.exercise_ids)
-
-    def labs_for(self, page: Page) -> list[str]:
-        """Return the IDs of the labs that let a learner skip a lesson: all that follow it in its part."""
-        later = self.pages[self.pages.index(page) + 1 :] if page.tasks and not page.lab else ()
-        return [other.lab for other in later if other.lab and other.part == page.part]
 
 
 @dataclass(frozen=True, slots=True)
@@ -246,7 +236,7 @@ def outline_data(outline: Outline, exercises: Path | None = None) -> dict[str, A
             "about": chapter.about,
             "prerequisites": list(chapter.prerequisites),
             "minutes": chapter.minutes,
-            "pages": [{**page_data(page), "labs": chapter.labs_for(page)} for page in chapter.pages],
+            "pages": [page_data(page) for page in chapter.pages],
             "exercises": [exercise_data(name) for name in chapter.exercise_ids],
         }
         for chapter in outline.chapters

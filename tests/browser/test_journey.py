@@ -19,8 +19,6 @@ import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, memory_samples, notebook_of, running_as_installed, running_course
 from playwright.sync_api import Locator, Page, expect
 
-from k8scourse.course import Attempt
-from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner import lab as lab_module
 from k8scourse.course.learner.work_folder import cell_sources
@@ -542,21 +540,14 @@ def test_a_cause_stays_in_view_after_a_long_story(page: Page, tmp_path: Path) ->
         expect(steps).to_be_focused()
 
 
-def test_a_returning_learner_gets_the_corrected_lesson_and_skips_what_a_lab_covered(page: Page, tmp_path: Path) -> None:
+def test_a_returning_learner_gets_the_corrected_lesson(page: Page, tmp_path: Path) -> None:
     with running_course(tmp_path) as lab:
         lesson = lab.work / "notebooks" / FIRST_LESSON
         write_notebook(lesson, ("# Your first application\n\nAn old text with my own note",))
-        attempt = Attempt.open("concepts/lab-pods", lab.work)
-        answers = as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
-        for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
-            for action in actions_for(entry, attempt.session):
-                attempt.do(action)
-        assert attempt.check().complete
         learner = open_the_first_lesson(page, lab)
         expect(learner.run_cell("kubectl create deployment web")).to_contain_text("web created")
         (kept,) = lesson.parent.glob("*-yours-*")
         assert "my own note" in kept.read_text(encoding="utf-8")
-        expect(learner.notebook.get_by_role("button", name="Next:")).to_contain_text("What happens after Enter")
 
 
 @pytest.mark.usefixtures("short_course")

@@ -138,10 +138,7 @@ export class Course {
     return this.takesEverything ? PATH_NAMES.complete : PATH_NAMES.core;
   }
 
-  /** Whether the learner has solved the labs of a lesson's part instead of the lesson. */
-  isSkipped = (step) => step.labs?.length > 0 && step.labs.every((id) => this.isSolved({ id })) && !this.isDone(step);
-
-  isOnPath = (step) => this.takesEverything || (step.core === true && !this.isSkipped(step));
+  isOnPath = (step) => this.takesEverything || step.core === true;
 
   /** The steps that progress counts, and that Next and Continue follow. */
   get path() {

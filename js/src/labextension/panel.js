@@ -175,7 +175,7 @@ export class CoursePanel extends Widget {
     return this.#folded(
       "replaced",
       `An update has replaced ${tasks.length} of your tasks`,
-      h("p", {}, "The lessons have new tasks in their place. Your earlier work no longer counts, but is kept."),
+      h("p", {}, "These tasks are no longer in the course. Your work on them no longer counts, but is kept."),
       h("p", {}, `${titles}.`),
     );
   }
@@ -189,10 +189,7 @@ export class CoursePanel extends Widget {
   #chapter(chapter) {
     const { number, pages, exercises, prerequisites } = chapter;
     const onPath = this.#course.pathThrough(chapter);
-    const steps = [...pages, ...exercises];
-    // A core lesson that a lab has covered keeps its place.
-    const listed = steps.filter((step) => step.core || onPath.includes(step));
-    const others = steps.filter((step) => !listed.includes(step));
+    const others = [...pages, ...exercises].filter((step) => !onPath.includes(step));
     const { solved, total } = this.#course.score(onPath);
     const isDone = solved > 0 && solved === total;
     const needs = prerequisites.length > 3 ? "the earlier chapters" : `chapter ${prerequisites.join(" and ")}`;
@@ -212,7 +209,7 @@ export class CoursePanel extends Widget {
         `${chapter.about.charAt(0).toUpperCase()}${chapter.about.slice(1)}.`,
         prerequisites.length > 0 && ` Requires ${needs}.`,
       ),
-      this.#steps(chapter, listed),
+      this.#steps(chapter, onPath),
       others.length > 0 &&
         this.#folded(`more ${number}`, "Optional lessons and exercises", this.#steps(chapter, others)),
     );

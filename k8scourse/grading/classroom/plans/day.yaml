@@ -17,7 +17,7 @@ assignments:
     - concepts/shop-in-the-wrong-place
     - concepts/missing-step
     - concepts/from-pod-to-deployment
-  afternoon:   # chapter 1, lessons 12 to 15 and 19 to 21
+  afternoon:   # chapter 1, lessons 12 to 15, 19 and 20
     chapters: [concepts]
     tasks:
     - concepts/ready-but-refused
@@ -26,4 +26,3 @@ assignments:
     - concepts/no-room-to-release
     - concepts/turned-away-at-the-door
     - concepts/broken-by-a-restart
-    - concepts/lab-front-page
