@@ -85,7 +85,7 @@ _REPLACE = f"""(notebook) => {{
     const open = window.jupyterapp.shell.currentWidget;
     open.sessionContext.session.kernel.requestExecute({{code: {RESET_KERNEL!r}, store_history: false}});
     open.content.model.sharedModel.fromJSON(notebook);
-    for (const key of Object.keys(localStorage)) if (/^k8scourse:.*:file:/.test(key)) localStorage.removeItem(key);
+    for (const edit of window.k8scourseEdits?.pending ?? []) window.k8scourseEdits.settle(edit, "");
 }}"""
 _KERNEL_IS_IDLE = "() => window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'"
 

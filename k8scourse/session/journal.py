@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -49,11 +50,14 @@ class Journal:
         events: Everything that was done, in order, including Undo and Start over but not the passing of time.
             Unlike `actions`, it only grows, so it tells which of two copies is the later one.
         edition: Increases whenever `actions` changes other than by `extend`.
+        error: Why the latest records are only in memory, or "" if everything is in the file.
     """
 
     def __init__(self, path: Path | None = None) -> None:
         self.path = path
         self.edition = 0
+        self.error = ""
+        self._unwritten: list[Record] = []
         self._reset()
         self.refresh()
 
@@ -77,7 +81,7 @@ class Journal:
 
     def refresh(self) -> bool:
         """Read the file again if somebody else has changed it, and return whether they have. Raises OSError."""
-        if self.path is None:
+        if self.path is None or self._unwritten:
             return False
         exists = self.path.exists()
         if self._size == (self.path.stat().st_size if exists else 0):
@@ -88,9 +92,36 @@ class Journal:
     def append(self, record: Record) -> bool:
         """Save a record and apply it. Return False, without applying it, if another writer was first.
 
-        Raises:
-            OSError: If the file cannot be written.
+        If the file cannot be written, the record is applied, and waits in memory for `retry`.
         """
+        if not self._unwritten:
+            try:
+                return self._write(record)
+            except OSError as error:
+                self.error = _describe(error)
+        self._apply(record)
+        self._unwritten.append(record)
+        return True
+
+    def retry(self) -> None:
+        """Try again to write the records that are only in memory. They follow what other writers have added."""
+        if self.path is None or not self._unwritten:
+            return
+        try:
+            on_disk = Journal(self.path)
+            while self._unwritten:
+                # A record can be invalid after another writer's, as when both return to the same earlier log.
+                with suppress(ValueError, LookupError):
+                    if not on_disk._write(self._unwritten[0]):
+                        continue
+                del self._unwritten[0]
+            self.error = ""
+            self._load(self.path.read_bytes())
+        except OSError as error:
+            self.error = _describe(error) if self._unwritten else ""
+
+    def _write(self, record: Record) -> bool:
+        """Do what `append` does, but raise OSError if the file cannot be written."""
         if self.path is not None:
             line = (b"\n" if self._is_torn else b"") + _encode(self._count, record)
             self.path.parent.mkdir(parents=True, exist_ok=True)
@@ -209,6 +240,10 @@ def continues(log: list[Action], start: list[Action]) -> bool:
     """Return whether *log* begins with *start*, apart from the time that has passed."""
     longer, shorter = ([action for action in actions if action.kind != "wait"] for actions in (log, start))
     return longer[: len(shorter)] == shorter
+
+
+def _describe(error: OSError) -> str:
+    return f"The file of your work cannot be written: {error.strerror or error}."
 
 
 def _score(journal: Journal) -> int:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.session.actions import Action, ActionError, check_limits
+from k8scourse.session.edits import EditReceiver
 from k8scourse.session.journal import RESUME, START_OVER, Journal, Record, drop, setting
 from k8scourse.session.session import Session, Step, note
 from k8scourse.simulation.engine import StepLimitError
@@ -45,12 +46,14 @@ class Recording:
     Attributes:
         session: The present state. It is replaced whenever the log is replayed.
         notices: Messages about the saved work that the user has not dismissed yet.
+        edits: Saves what is typed in a page's editor.
     """
 
     def __init__(self, start: Callable[[list[Action]], Session], journal: Journal) -> None:
         self._start = start
         self.journal = journal
         self.notices: list[str] = []
+        self.edits = EditReceiver(self)
         self._replay()
         if journal.damaged and journal.damaged != journal.settings.get("damaged"):
             self.notices.append("An action in your saved work was damaged and is lost. Everything else was restored.")
@@ -103,6 +106,7 @@ class Recording:
             ActionError: If the action is malformed.
         """
         action = Action.from_json(action.to_json())
+        self.journal.retry()
         for _ in range(_MAX_RACES):
             self.sync()
             try:
@@ -117,7 +121,7 @@ class Recording:
             except BaseException:
                 self._replay()  # The action is not saved, so its partial effects must not remain.
                 raise
-            if self._save(action.to_json()):
+            if self.journal.append(action.to_json()):
                 return output
         self.sync()
         return note("This task is being changed in another window. Try again.")
@@ -150,13 +154,13 @@ class Recording:
         """Start over with another log."""
         self.sync()
         for record in (START_OVER, *(action.to_json() for action in actions)):
-            self._save(record)
+            self.journal.append(record)
         self.sync()
 
     def remember(self, name: str, value: object) -> None:
         """Save a JSON value with the log."""
         for _ in range(_MAX_RACES):
-            if self.journal.settings.get(name) == value or self._save(setting(name, value)):
+            if self.journal.settings.get(name) == value or self.journal.append(setting(name, value)):
                 return
 
     def sync(self) -> None:
@@ -187,18 +191,8 @@ class Recording:
             self._replay()
 
     def _change(self, record: Record) -> None:
-        self._save(record)
+        self.journal.append(record)
         self._replay()
-
-    def _save(self, record: Record) -> bool:
-        try:
-            return self.journal.append(record)
-        except OSError as error:
-            self.notices.append(
-                f"Your work is no longer being saved: {error.strerror}. Fix this, and open the task again."
-            )
-            self.journal.path = None
-            return self.journal.append(record)
 
     def _replay(self) -> None:
         while (failed := self._first_failure()) is not None:
@@ -206,7 +200,7 @@ class Recording:
             # The whole log stays available, for a version of the simulator that can replay it.
             kept = self.journal.actions[:failed]
             for record in (START_OVER, *(action.to_json() for action in kept)):
-                self._save(record)
+                self.journal.append(record)
         self._edition = self.journal.edition
 
     def _first_failure(self) -> int | None:

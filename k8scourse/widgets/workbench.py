@@ -100,6 +100,7 @@ class BaseWorkbench(CourseWidget):
             "clock": format_elapsed(session.cluster.now - session.started_at),
             "paused": self._is_paused,
             "undo": recording.undo_title,
+            "save_error": recording.journal.error,
             "notices": list(dict.fromkeys(recording.notices)),
             "panels": self.panels.describe(),
             "stale": self.panels.is_stale(session.cluster),
@@ -140,6 +141,7 @@ class BaseWorkbench(CourseWidget):
         return {
             "state": lambda _: None,
             "act": self._act,
+            "edit": self._save_edit,
             "draft": self._check_draft,
             "tick": self._tick,
             "complete_command": self._complete_command,
@@ -165,6 +167,10 @@ class BaseWorkbench(CourseWidget):
         self._typed = None
         return {"output": self.recording.do(Action.from_json(message["action"]))}
 
+    def _save_edit(self, message: Message) -> Message:
+        self._typed = None
+        return {"error": self.recording.edits.receive(message["edit"])}
+
     def _check_draft(self, message: Message) -> Message:
         path, text = str(message["path"]), str(message["text"])
         saved = self.recording.session.files.texts().get(path)
@@ -178,6 +184,7 @@ class BaseWorkbench(CourseWidget):
 
     def _respond(self, handler: Handler, message: Message) -> Message:
         with self.cluster.view.lock:
+            self.recording.journal.retry()
             known = dict(message.get("known") or {})
             was_current = known.get("screen") == _version(self.recording.session.scrollback)
             session = self.recording.session

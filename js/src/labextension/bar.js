@@ -3,6 +3,8 @@ import { handInButton, scoreText } from "./assignment-views.js";
 import { commandButton, h, progressBar, progressText, redraw } from "./elements.js";
 import { COMMANDS, PANEL_ID } from "./panel.js";
 
+const SAVE_LABELS = { saved: "Saved", saving: "Saving…", failed: "Not saved" };
+
 /** The line at the top of the window: the Course menu, the learner's place and progress, and the way to JupyterLab. */
 export class CourseBar extends Widget {
   #course;
@@ -34,15 +36,19 @@ export class CourseBar extends Widget {
     );
     course.changed.connect(() => this.update());
     navigator.rearranged.connect(() => this.update());
+    navigator.saveChanged.connect(() => this.#drawSaved());
+  }
+
+  #drawSaved() {
+    const { state } = this.#navigator.saveStatus;
+    if (this.#saved.textContent !== SAVE_LABELS[state]) this.#saved.textContent = SAVE_LABELS[state];
+    this.#saved.toggleAttribute("data-failed", state === "failed");
   }
 
   onUpdateRequest() {
     const lesson = this.#navigator.currentLesson;
     this.#drawTabs(lesson);
-    const hasFailed = !this.#course.savesTasks || this.#navigator.lessons.some(({ isSaved }) => !isSaved);
-    const saved = hasFailed ? "Not saved" : "Saved";
-    if (this.#saved.textContent !== saved) this.#saved.textContent = saved;
-    this.#saved.toggleAttribute("data-failed", hasFailed);
+    this.#drawSaved();
     this.#viewButton.textContent = this.#commands.label(COMMANDS.view);
     const assignment = this.#course.assignmentAt(lesson?.path);
     if (assignment) {

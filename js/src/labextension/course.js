@@ -87,6 +87,11 @@ export class Course {
     this.changed.emit(undefined);
   }
 
+  /** Whether `path` is a learner's own file. The sources in a clone of the repository are not. */
+  isInWorkingFolder(path) {
+    return Boolean(this.outline) && (!this.root || path.startsWith(`${this.root}/`));
+  }
+
   /** Returns the assignment in whose folder `path` is. */
   assignmentAt(path) {
     return this.assignments.find(({ folder }) => `${path}/`.startsWith(`${folder}/`));

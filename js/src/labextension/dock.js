@@ -19,6 +19,8 @@ export class Dock extends Panel {
   /** Emitted when the workbench has started, stalled or gone, or has shown or hidden its editor. */
   changed = new Signal(this);
   hasEditor = false;
+  /** Why the workbench's latest work is not on disk, or "". */
+  saveError = "";
   /** @type {"slow" | "stopped" | undefined} Why the workbench does not respond. */
   interruption;
   /** The command lines that the learner has entered in the present workbench. */
@@ -75,6 +77,11 @@ export class Dock extends Panel {
       if (this.#offered) this.#drawOffer(detail);
     });
     listen("k8scourse:slow", ({ detail }) => this.#setInterruption(detail ? "slow" : undefined));
+    listen("k8scourse:unsaved", (event) => {
+      event.preventDefault();
+      this.saveError = event.detail;
+      this.changed.emit(undefined);
+    });
     listen("k8scourse:stopped", () => this.showStopped());
     listen("k8scourse:rewound", () => this.typed.clear());
     this.showWaiting();
@@ -208,6 +215,7 @@ export class Dock extends Panel {
   #show(...content) {
     this.#workbench = null;
     this.interruption = undefined;
+    this.saveError = "";
     this.typed.clear();
     this.#typeAhead.hidden = false;
     if (this.hasFocus) this.focus();

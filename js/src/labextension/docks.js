@@ -4,6 +4,7 @@ import { taskIcon } from "./elements.js";
 import { GoalPlacement } from "./goals.js";
 import { remember } from "./memory.js";
 import { Reader } from "./reader.js";
+import { ownerOf } from "./save-status.js";
 import { isTaskTarget, taskId } from "./sources.js";
 import { stillFigure } from "./static-site.js";
 
@@ -183,8 +184,7 @@ export class Docks {
     const page = this.#page;
     const showsStill = kind === "cluster" || !page.hasCluster;
     const dock = new Dock(page.panel.content.rendermime, icon, showsStill ? stillFigure(page) : undefined);
-    if (kind === "cluster") dock.node.dataset.k8sStorageKey = page.path;
-    else if (!page.exercise) dock.node.dataset.k8sClosable = "true";
+    if (kind === "task" && !page.exercise) dock.node.dataset.k8sClosable = "true";
     dock.changed.connect(() => this.#host.showDocks());
     const respectChoice = () => {
       this.#declined = this.reader.tasksInView;
@@ -214,6 +214,7 @@ export class Docks {
     const dock = this.#docks[kind];
     const isCurrent = !isNew && dock.target === target;
     dock.target = target;
+    dock.node.dataset.k8sOwner = ownerOf(this.#page.path, target);
     dock.title.label = label;
     this.#selected = dock;
     this.#host.showDocks();

@@ -40,7 +40,7 @@ export class Lesson {
   /**
    * @param {NotebookPanel} panel
    * @param {import("./course.js").Course} course
-   * @param {Omit<ConstructorParameters<typeof Docks>[3], "reconnect"> & {ending: (step: object) => unknown[]}} host
+   * @param {Omit<ConstructorParameters<typeof Docks>[3], "reconnect"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
    */
   constructor(panel, course, host) {
     this.panel = panel;
@@ -49,8 +49,11 @@ export class Lesson {
     this.#page = new Page(panel);
     this.#runner = new Runner(this.#page);
     this.#otherTabs = new OtherTabs(panel, () => this.#yieldToOtherTab());
-    const canSave = async () => this.#interruption !== "elsewhere" && (await course.isServerReachable());
-    this.#saver = new Saver(panel.context, () => course.changed.emit(undefined), canSave);
+    this.#saver = new Saver(panel.context, {
+      changed: host.saveChanged,
+      canSave: async () => this.#interruption !== "elsewhere" && (await course.isServerReachable()),
+      isAutomatic: () => course.isInWorkingFolder(this.path),
+    });
     this.#connection = new KernelConnection(panel.sessionContext, {
       ready: (kernel) => this.#useKernel(kernel),
       waiting: (isRestart) => {
@@ -155,9 +158,13 @@ export class Lesson {
     return Boolean(this.#page.taskCell(task.id));
   }
 
-  /** False while the last attempt to save the notebook has failed. */
-  get isSaved() {
-    return this.#saver.isSaved;
+  get notebookState() {
+    return this.#saver.state;
+  }
+
+  /** Why the work in one of the docks is not on disk, or "". */
+  get saveError() {
+    return this.docks.all.map(({ saveError }) => saveError).find(Boolean) ?? "";
   }
 
   /** Why the lesson cannot go on until `reconnect`, or undefined. */

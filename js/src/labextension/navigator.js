@@ -1,11 +1,13 @@
 import { PathExt } from "@jupyterlab/coreutils";
 import { Signal } from "@lumino/signaling";
+import { pageEdits } from "../edits.js";
 import { assignmentEnding } from "./assignment-views.js";
 import { isCourseView } from "./course-view.js";
 import { ending } from "./ending.js";
 import { Lesson } from "./lesson.js";
 import { recall, remember } from "./memory.js";
 import { PANEL_ID } from "./panel.js";
+import { saveStatus } from "./save-status.js";
 import { isLesson, taskId } from "./sources.js";
 import { SpareKernel } from "./spare-kernel.js";
 
@@ -35,6 +37,8 @@ async function hasLoaded(panel) {
 export class Navigator {
   /** Emitted when the docks, or what they show, may have changed. */
   rearranged = new Signal(this);
+  /** Emitted when `saveStatus` may have changed. */
+  saveChanged = new Signal(this);
   /** @type {Map<object, Lesson>} */
   #lessons = new Map();
   #app;
@@ -65,6 +69,7 @@ export class Navigator {
     this.#notebooks.widgetAdded.connect((_, panel) => void this.#adoptWhenReady(panel));
     this.#notebooks.currentChanged.connect(() => this.#followCurrent());
     this.#layout.changed.connect(() => this.#showDocks());
+    pageEdits().addEventListener("change", () => this.saveChanged.emit(undefined));
     addEventListener("pagehide", () => {
       for (const lesson of this.lessons) lesson.rememberPlace();
     });
@@ -78,6 +83,10 @@ export class Navigator {
 
   get lessons() {
     return [...this.#lessons.values()];
+  }
+
+  get saveStatus() {
+    return saveStatus(this.#course, this.lessons);
   }
 
   /** The lesson whose notebook or dock is the current tab. */
@@ -116,6 +125,7 @@ export class Navigator {
     if (!this.#course.pageAt(path) && !isLesson(panel.model.sharedModel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
+      saveChanged: () => this.saveChanged.emit(undefined),
       reveal: (widget) => this.reveal(widget),
       revealTask: (task) => this.open(lesson.path, { task }),
       ending: (step) => {

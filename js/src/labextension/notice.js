@@ -4,10 +4,15 @@ import { h } from "./elements.js";
 const SERVER_LOST = "k8scourse:server-lost";
 const RETRY_MS = 3000;
 const NOTICES = {
-  elsewhere: { text: "This page is now open in another tab. Your work is saved.", button: "Continue here" },
+  elsewhere: { text: "This page is now open in another tab.", button: "Continue here" },
   offline: { text: "The server does not respond. Check that it is running and you are online.", button: "Reconnect" },
-  stopped: { text: "The simulator has stopped. Your files and tasks are saved.", button: "Reconnect" },
-  slow: { text: "The simulator has not responded yet. Your files and tasks are saved.", button: "Reconnect" },
+  stopped: { text: "The simulator has stopped.", button: "Reconnect" },
+  slow: { text: "The simulator has not responded yet.", button: "Reconnect" },
+};
+const SAVE_NOTES = {
+  saved: "Your work is saved.",
+  saving: "Your latest changes are not saved yet.",
+  failed: "Your latest changes are not saved yet.",
 };
 
 /** Leaves a lost connection to the notice while a lesson is open. JupyterLab's dialog would be a second one. */
@@ -34,6 +39,7 @@ export class InterruptionNotice {
   #isOffline = false;
   #hadTrouble = false;
   #timer = 0;
+  #text;
 
   /**
    * @param {import("./course.js").Course} course
@@ -44,6 +50,7 @@ export class InterruptionNotice {
     this.#navigator = navigator;
     course.changed.connect(() => this.#followLesson());
     navigator.rearranged.connect(() => this.#followLesson());
+    navigator.saveChanged.connect(() => this.#followLesson());
     document.addEventListener(SERVER_LOST, (event) => {
       if (!navigator.activeLesson) return;
       event.preventDefault();
@@ -53,7 +60,7 @@ export class InterruptionNotice {
 
   #followLesson() {
     const lesson = this.#navigator.currentLesson;
-    const hasTrouble = Boolean(lesson && (lesson.interruption || !lesson.isSaved));
+    const hasTrouble = Boolean(lesson && (lesson.interruption || lesson.notebookState === "failed"));
     if (hasTrouble && !this.#hadTrouble) void this.#checkServer();
     this.#hadTrouble = hasTrouble;
     this.#draw();
@@ -76,17 +83,32 @@ export class InterruptionNotice {
       return;
     }
     const lesson = this.#navigator.currentLesson;
-    if (lesson?.interruption) await lesson.reconnect();
+    if (lesson?.interruption || lesson?.saveError) await lesson.reconnect();
     lesson?.docks.selected?.focus();
   }
 
-  #draw() {
-    const lesson = this.#navigator.currentLesson;
+  /** @returns {{text: string, button: string, press: () => unknown} | undefined} */
+  #notice() {
+    const navigator = this.#navigator;
+    const lesson = navigator.currentLesson;
+    const { state, error, stranded } = navigator.saveStatus;
     const cause = lesson && this.#isOffline ? "offline" : lesson?.interruption;
-    if ((cause ?? "") === this.node.dataset.cause) return;
-    this.node.dataset.cause = cause ?? "";
-    const notice = NOTICES[cause];
-    const button = notice && h("button", { type: "button", onclick: () => this.#reconnect() }, notice.button);
+    if (cause) {
+      const { text, button } = NOTICES[cause];
+      return { text: `${text} ${SAVE_NOTES[state]}`, button, press: () => this.#reconnect() };
+    }
+    if (error) return { text: `Not saved. ${error}`, button: "Try again", press: () => this.#reconnect() };
+    if (!stranded) return undefined;
+    const { title } = this.#course.pageAt(stranded.notebook);
+    const text = `Your edit of ${stranded.path} in "${title}" is not saved yet.`;
+    return { text, button: "Open and save", press: () => navigator.open(stranded.notebook) };
+  }
+
+  #draw() {
+    const notice = this.#notice();
+    if (notice?.text === this.#text) return;
+    this.#text = notice?.text;
+    const button = notice && h("button", { type: "button", onclick: notice.press }, notice.button);
     this.node.replaceChildren(...(notice ? [h("span", {}, notice.text), button] : []));
   }
 }

@@ -2,24 +2,32 @@ const SAVE_DELAY_MS = 500;
 
 /** Saves a notebook shortly after each change. */
 export class Saver {
-  /** False while the last attempt to save the notebook has failed. */
-  isSaved = true;
   #context;
-  #onChange;
+  #host;
   #timer;
   #saving = Promise.resolve(true);
+  #hasFailed = false;
 
   /**
    * @param {import("@jupyterlab/notebook").NotebookPanel["context"]} context
-   * @param {() => void} onChange Called when `isSaved` changes.
-   * @param {() => Promise<boolean>} canSave If this resolves to false, a save fails without JupyterLab's dialog.
+   * @param {object} host
+   * @param {() => void} host.changed Called when `state` may have changed.
+   * @param {() => Promise<boolean>} host.canSave If this resolves to false, a save fails without JupyterLab's dialog.
+   * @param {() => boolean} host.isAutomatic If this returns false, saving is left to the user.
    */
-  constructor(context, onChange, canSave) {
+  constructor(context, host) {
     this.#context = context;
-    this.#onChange = onChange;
-    queueSaves(context, canSave);
-    suppressSaveDialog(context, canSave);
+    this.#host = host;
+    queueSaves(context, host.canSave);
+    suppressSaveDialog(context, host.canSave);
     context.model.contentChanged.connect(() => this.saveSoon());
+    context.model.stateChanged.connect(host.changed);
+  }
+
+  /** @returns {import("./save-status.js").SaveState} */
+  get state() {
+    if (!this.#context.model.dirty) return "saved";
+    return this.#hasFailed || !this.#host.isAutomatic() ? "failed" : "saving";
   }
 
   saveSoon() {
@@ -27,13 +35,13 @@ export class Saver {
     this.#timer = setTimeout(() => this.save(), SAVE_DELAY_MS);
   }
 
-  /** Saves the notebook if it has changed, and resolves to whether that worked. JupyterLab reports a failure. */
+  /** Saves the notebook if it has changed, and resolves to whether it is saved now. JupyterLab reports a failure. */
   save() {
-    this.#saving = this.#saving.then(() => this.#saveChanges()).catch(() => false);
-    void this.#saving.then((isSaved) => {
-      if (isSaved === this.isSaved) return;
-      this.isSaved = isSaved;
-      this.#onChange();
+    this.#saving = this.#saving.then(async () => {
+      const isSaved = await this.#saveChanges().catch(() => false);
+      this.#hasFailed = !isSaved;
+      this.#host.changed();
+      return isSaved;
     });
     return this.#saving;
   }
@@ -41,7 +49,7 @@ export class Saver {
   async #saveChanges() {
     const context = this.#context;
     if (context.isDisposed || !context.model.dirty) return true;
-    if (!context.contentsModel?.writable) return false;
+    if (!this.#host.isAutomatic() || !context.contentsModel?.writable) return false;
     await context.save();
     return true;
   }
@@ -64,9 +72,14 @@ function suppressSaveDialog(context, canSave) {
  */
 function queueSaves(context, canSave) {
   const saveAtOnce = context.save.bind(context);
+  let changes = 0;
+  context.model.contentChanged.connect(() => changes++);
   const save = async () => {
     if (!(await canSave())) throw new Error("k8scourse: the notebook cannot be saved now");
+    const included = changes;
     await saveAtOnce();
+    // JupyterLab would call the notebook saved, although the request had left before these changes.
+    if (changes !== included) context.model.dirty = true;
   };
   let previous = Promise.resolve();
   context.save = () => {

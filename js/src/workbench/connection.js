@@ -29,11 +29,12 @@ export class Connection {
    * Sends a request after the earlier ones have been answered. Resolves to null if the kernel is gone.
    * @param {string} kind
    * @param {object | (() => object | null)} [content] a function is called when it is this request's turn
+   * @param {(response: any) => void} [onResponse] called before the response's state is shown
    * @returns {Promise<any>}
    */
-  send(kind, content = {}) {
+  send(kind, content = {}, onResponse = () => {}) {
     this.pending++;
-    const response = this.#queue.then(() => this.#exchange(kind, content)).finally(() => this.pending--);
+    const response = this.#queue.then(() => this.#exchange(kind, content, onResponse)).finally(() => this.pending--);
     this.#queue = response.catch(() => {});
     return response;
   }
@@ -48,7 +49,7 @@ export class Connection {
     this.channel.close();
   }
 
-  async #exchange(kind, content) {
+  async #exchange(kind, content, onResponse) {
     const request = typeof content === "function" ? content() : content;
     if (!this.isOpen || !request) return null;
     const timer = setTimeout(() => this.listeners.onSlow(true), SLOW_MS);
@@ -60,6 +61,7 @@ export class Connection {
       return null;
     }
     this.#known = response.versions;
+    onResponse(response);
     this.listeners.onState(response);
     return response;
   }

@@ -7,9 +7,11 @@ import { assistance } from "../editor/assistance.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { DEBOUNCE_MS, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
+import { pageEdits } from "../edits.js";
 import { markSelected, tabButton } from "./layout.js";
 
 const SAVE_DELAY_MS = 250;
+const FAILURE = "The simulator failed while it saved a file.";
 /** More files than this, or longer names, do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
 const MAX_TAB_CHARACTERS = 26;
@@ -35,7 +37,7 @@ defineViCommand("quit", "q", (tab, text, isForced, editor) => {
 });
 Vim.map("ZZ", ":wq<CR>", "normal");
 
-/** A tabbed editor for the workbench's files. Changes are saved automatically. */
+/** A tabbed editor for the workbench's files. It draws the kernel's files with the page's pending edits. */
 export class FileEditor {
   /** The open tabs by path. */
   #tabs = new Map();
@@ -45,9 +47,12 @@ export class FileEditor {
   #timer = 0;
   #statusText = "";
   #lastEditTime = 0;
+  #edits = pageEdits();
 
   /** @param {Record<string, any>} options `run(command)` uses the terminal, and `reveal()` brings the editor into view. */
-  constructor({ connection, run, reveal, storage }) {
+  constructor({ connection, run, reveal, storage, owner }) {
+    this.owner = owner;
+    this.#edits.adopt(owner);
     this.connection = connection;
     this.run = run;
     this.reveal = reveal;
@@ -73,6 +78,11 @@ export class FileEditor {
     return Date.now() - this.#lastEditTime < 2 * DEBOUNCE_MS;
   }
 
+  /** Why an edit could not be written, or "". */
+  get saveError() {
+    return this.#edits.errorOf(this.owner);
+  }
+
   /** Opens new files, reloads those that changed outside this editor, and closes those that are gone. */
   update(files) {
     for (const [path, tab] of this.#tabs) {
@@ -88,10 +98,8 @@ export class FileEditor {
         if (!isFirstUpdate && !this.#modal) this.#active = this.#tabs.get(file.path);
         continue;
       }
-      const hasChanged = tab.text !== file.text;
-      Object.assign(tab, file, { confirmed: file.text });
-      if (hasChanged) this.replace(file.text, tab);
-      this.#storeDraft(tab);
+      Object.assign(tab, file);
+      this.#draw(tab);
     }
     const isOpen = this.#active && (this.#active === this.#modal || this.#tabs.has(this.#active.path));
     this.#select(isOpen ? this.#active : this.#tabs.values().next().value);
@@ -100,13 +108,14 @@ export class FileEditor {
   /** Sends pending changes, so that the next request sees them. */
   flush() {
     clearTimeout(this.#timer);
-    for (const tab of this.#tabs.values()) {
-      if (!this.#isUnsaved(tab)) continue;
-      void this.connection.send("act", () => {
-        if (!this.#isUnsaved(tab)) return null;
-        tab.text = tab.view.state.doc.toString();
-        return { action: ["write", tab.path, tab.text] };
-      });
+    for (const { owner, path } of this.#edits.pending) {
+      if (owner !== this.owner) continue;
+      let edit;
+      const request = () => {
+        edit = this.#edits.take(owner, path);
+        return edit ? { edit } : null;
+      };
+      void this.connection.send("edit", request, ({ error = FAILURE }) => this.#edits.settle(edit, error));
     }
   }
 
@@ -156,33 +165,29 @@ export class FileEditor {
     for (const tab of [...this.#tabs.values(), this.#modal]) tab?.view.destroy();
   }
 
-  #isUnsaved(tab) {
-    return tab.view.state.doc.toString() !== tab.text;
-  }
-
   #open(file) {
-    const tab = this.#createTab(file, () => {
+    const tab = this.#createTab(file, (text) => {
+      if (text === tab.drawn) return;
+      this.#edits.type(this.owner, file.path, tab.drawn, text);
+      tab.drawn = text;
       this.#lastEditTime = Date.now();
-      this.#storeDraft(tab);
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.flush(), SAVE_DELAY_MS);
     });
     this.#tabs.set(file.path, tab);
-    // Text that never reached the kernel applies only to the file that it was based on.
-    const draft = this.storage.get(`file:${file.path}`);
-    tab.confirmed = file.text;
-    if (draft?.base === file.text) this.replace(draft.text, tab);
+    this.#draw(tab);
+  }
+
+  /** Shows the file's pending edit, or else its saved text. */
+  #draw(tab) {
+    const text = this.#edits.textOf(this.owner, tab.path) ?? tab.text;
+    tab.drawn = tab.view.state.toText(text).toString(); // The editor has only one kind of line break.
+    this.replace(tab.drawn, tab);
   }
 
   #close(tab) {
     tab.button.remove();
     tab.view.destroy();
-  }
-
-  /** Keeps typed text in the browser until the kernel has confirmed it. */
-  #storeDraft(tab) {
-    const text = tab.view.state.doc.toString();
-    this.storage.set(`file:${tab.path}`, text === tab.confirmed ? null : { base: tab.confirmed, text });
   }
 
   #createTab(file, onChange) {

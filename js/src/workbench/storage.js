@@ -1,4 +1,4 @@
-/** Keeps typed work in the browser across reloads and kernel restarts. An empty key disables it. */
+/** Keeps unfinished input, such as a command line, in the browser across reloads and kernel restarts. An empty key disables it. */
 export function browserStorage(key) {
   return {
     get(name) {
@@ -12,7 +12,7 @@ export function browserStorage(key) {
       try {
         if (key) localStorage.setItem(`k8scourse:${key}:${name}`, JSON.stringify(value));
       } catch {
-        // Storage is blocked or full. The workspace still has the files.
+        // Storage is blocked or full. Files do not depend on this.
       }
     },
   };

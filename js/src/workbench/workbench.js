@@ -54,6 +54,7 @@ function whenAttached(node) {
 class Workbench {
   #state;
   #progress;
+  #saveError = "";
   #reportedPlay;
   #solvedAt = 0;
   #taskTimer = 0;
@@ -62,8 +63,9 @@ class Workbench {
     const initial = model.get("initial");
     const dock = root.closest(".k8s-dock");
     const isDocked = Boolean(dock);
-    // The kernel does not know to which lesson a cluster belongs.
-    const storage = browserStorage(dock?.dataset.k8sStorageKey ?? initial.storage_key);
+    // The kernel does not know to which page a workbench belongs.
+    const owner = dock?.dataset.k8sOwner ?? initial.storage_key;
+    const storage = browserStorage(owner);
     this.root = root;
     this.connection = new Connection(model, {
       onState: (state) => this.#show(state),
@@ -78,6 +80,7 @@ class Workbench {
     this.editor = new FileEditor({
       connection: this.connection,
       storage,
+      owner,
       run: (command) => this.terminal.run(command),
       reveal: () => this.editor.dom.scrollIntoView({ block: "nearest" }),
     });
@@ -124,22 +127,17 @@ class Workbench {
     this.editorObserver.observe(this.editor.dom);
     this.unwatch = watchKernel(model, null, () => this.#disconnect());
     // The initial state is that of the widget's creation, which may be long ago.
-    void this.connection.send("state");
+    void send("state");
     if (!initial.has_terminal) this.#announceReady(initial);
   }
 
   dispose() {
-    this.editor.flush();
     this.unwatch();
     clearTimeout(this.#taskTimer);
     this.editorObserver.disconnect();
     this.background.dispose();
-    void this.connection
-      .send("state", () => null)
-      .then(() => {
-        this.connection.close();
-        for (const part of [this.editor, this.terminal, this.panels, this.task]) part.dispose();
-      });
+    this.connection.close();
+    for (const part of [this.editor, this.terminal, this.panels, this.task]) part.dispose();
   }
 
   get #showsEditor() {
@@ -197,6 +195,8 @@ class Workbench {
     if (state.task) this.#showTask();
     if (state.answer) this.#writeAnswer(state.answer);
     if (String(state.notices) !== String(before?.notices)) this.#showNotices(state.notices);
+    this.#showSaveError(state.save_error || this.editor.saveError);
+    if (before?.save_error && !state.save_error) this.editor.flush();
     void this.panels.update(state.panels);
     if (state.stale) this.background.schedule();
   }
@@ -241,6 +241,14 @@ class Workbench {
     return new Map(buttons.map(({ textContent, dataset }) => [textContent, dataset.result]));
   }
 
+  #showSaveError(error) {
+    if (error === this.#saveError) return;
+    this.#saveError = error;
+    const isShownByPage = this.#emit("unsaved", error);
+    this.connectionNotice.textContent = `Not saved. ${error}`;
+    this.connectionNotice.hidden = isShownByPage || !error;
+  }
+
   #showNotices(notices) {
     const dismiss = () => this.connection.send("dismiss");
     this.notices.replaceChildren(
@@ -263,7 +271,7 @@ class Workbench {
   /** In a dock, the JupyterLab extension replaces the workbench and this notice with its own. */
   #disconnect() {
     if (!this.connection.isOpen) return;
-    this.connectionNotice.textContent = "The kernel has stopped. Your work is saved. Run this cell again to continue.";
+    this.connectionNotice.textContent = "The kernel has stopped. Run this cell again to continue.";
     this.connectionNotice.hidden = false;
     this.connection.close();
     this.background.dispose();

@@ -408,7 +408,7 @@ class Attempt(Recording):
     def _save_files(self) -> None:
         """Keep a copy of the files, for the day on which a newer course replays the log differently."""
         state = self.session, self.session.files.version
-        if state != self._saved_files and self.session.files.version and self.journal.path is not None:
+        if state != self._saved_files and self.session.files.version and not self.journal.error:
             self._saved_files = state
             with suppress(OSError), atomic_write(self._files_path, durable=False) as file:
                 json.dump(self.session.files.texts(), file, indent=1)

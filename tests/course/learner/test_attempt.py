@@ -185,11 +185,15 @@ def test_a_command_that_exceeds_the_step_limit_is_left_out(attempt: Attempt) -> 
     assert attempt.cluster.list("pods") == pods
 
 
-def test_work_that_cannot_be_saved_is_reported(attempt: Attempt) -> None:
+def test_work_that_cannot_be_saved_is_reported_and_saved_later(attempt: Attempt, tmp_path: Path) -> None:
     attempt.journal.path.unlink()
     attempt.journal.path.symlink_to("missing/log")
     attempt.run(FIX_IMAGE)
-    assert "no longer being saved" in attempt.notices[0]
+    assert attempt.journal.error
+    attempt.journal.path.unlink()
+    attempt.run("kubectl get pods")
+    assert not attempt.journal.error
+    assert Attempt.open(attempt.task.id, tmp_path).journal.history[-2:] == [FIX_IMAGE, "kubectl get pods"]
 
 
 def test_a_handout_cannot_choose_where_it_is_saved(attempt: Attempt, tmp_path: Path) -> None:

@@ -1,0 +1,38 @@
+import { PageConfig } from "@jupyterlab/coreutils";
+import { pageEdits } from "../edits.js";
+
+/** @typedef {"saved" | "saving" | "failed"} SaveState */
+
+/** Returns the name under which the edits in the workbench for `target`, beside the notebook `path`, are queued. */
+export const ownerOf = (path, target) => [PageConfig.getBaseUrl(), path, target].join("\n");
+
+/** Adds the `notebook` and the `target` to each edit. Those of other sites and of workbenches in cells are left out. */
+export function locate(edits) {
+  const located = edits.map((edit) => {
+    const [, notebook, target] = edit.owner.split("\n");
+    return { ...edit, notebook, target };
+  });
+  return located.filter(({ owner, notebook, target }) => owner === ownerOf(notebook, target));
+}
+
+/**
+ * Derives whether everything is saved. The bar and every notice that mentions saving read this.
+ * @param {import("./course.js").Course} course
+ * @param {import("./lesson.js").Lesson[]} lessons
+ * @returns {{state: SaveState, error: string, stranded?: {path: string, notebook: string}}} `stranded` is an edit that
+ *   waits for a lesson that is not open.
+ */
+export function saveStatus(course, lessons) {
+  const queue = pageEdits();
+  const edits = locate([...queue.pending, ...queue.abandoned]);
+  const lessonOf = (edit) => lessons.find(({ path }) => path === edit.notebook);
+  const stranded = edits.find((edit) => !lessonOf(edit) && course.pageAt(edit.notebook));
+  const isStuck = edits.some((edit) => lessonOf(edit)?.interruption);
+  const error = lessons.map(({ saveError }) => saveError).find(Boolean) ?? "";
+  const notebooks = lessons.map(({ notebookState }) => notebookState);
+  if (error || stranded || isStuck || !course.savesTasks || notebooks.includes("failed")) {
+    return { state: "failed", error, stranded };
+  }
+  const isSaving = queue.pending.length > 0 || edits.some(lessonOf) || notebooks.includes("saving");
+  return { state: isSaving ? "saving" : "saved", error };
+}

@@ -1,0 +1,72 @@
+"""Saves the numbered edits that a page sends until they are acknowledged. js/src/edits.js is the other side."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import count
+from typing import TYPE_CHECKING, Any
+
+from k8scourse.session.actions import Action
+
+if TYPE_CHECKING:
+    from k8scourse.session.recording import Recording
+
+
+class EditReceiver:
+    """Writes each edit once, although it may arrive late or several times, and never overwrites an unseen text."""
+
+    def __init__(self, recording: Recording) -> None:
+        self._recording = recording
+        self._last_numbers: dict[tuple[str, str], int] = {}
+
+    def receive(self, edit: Mapping[str, Any]) -> str:
+        """Save an edit.
+
+        Args:
+            edit: The `writer`, the `number` of the edit among that writer's, the `path` and the new `text` of a file,
+                and as `bases` the texts that the edit may replace. Any other text is kept in a `.bak` file.
+
+        Returns:
+            Why the edit is not on disk, or "" if it is.
+
+        Raises:
+            ActionError: If the edit is malformed.
+        """
+        recording = self._recording
+        key = str(edit["writer"]), str(edit["path"])
+        number = int(edit["number"])
+        if number > self._last_numbers.get(key, 0):
+            try:
+                self._write(edit)
+            except OSError as error:
+                return str(error)
+            self._last_numbers[key] = number
+        recording.journal.retry()
+        return recording.journal.error
+
+    def _write(self, edit: Mapping[str, Any]) -> None:
+        recording = self._recording
+        write = Action.from_json(["write", edit["path"], edit["text"]])
+        present = self._read(write.target)
+        if present == write.text:
+            return
+        if present and present not in map(_as_saved, edit["bases"]):
+            # `kubectl apply -f FOLDER` ignores this extension.
+            names = (f"{write.target}.bak{number or ''}" for number in count())
+            backup = next(name for name in names if self._read(name) in (None, present))
+            recording.write(backup, present)
+            recording.notices.append(
+                f"{write.target} was changed before your typing was saved. The other version is now {backup}."
+            )
+        recording.write(write.target, write.text)
+
+    def _read(self, path: str) -> str | None:
+        workspace = self._recording.cluster.workspace
+        if workspace.kind(path) != "file":
+            return None
+        return _as_saved(workspace.read_bytes(path).decode(errors="replace"))
+
+
+def _as_saved(text: str) -> str:
+    """Return a text without the control characters that a write removes."""
+    return Action.from_json(["edit", text]).text
