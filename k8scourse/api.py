@@ -36,12 +36,15 @@ class Cluster(BaseCluster):
     """
 
     def _extra_programs(self) -> dict[str, Program]:
-        if self.view.consensus is None:
-            return {}
-        from k8scourse.views.consensus.commands import run_program
+        from k8scourse.cluster.power import POWER_OFF, power_off
 
-        name = "raft" if self.view.raft else "etcd"
-        return {name: partial(run_program, self, name)}
+        programs: dict[str, Program] = {POWER_OFF: partial(power_off, self)}
+        if self.view.consensus is not None:
+            from k8scourse.views.consensus.commands import run_program
+
+            name = "raft" if self.view.raft else "etcd"
+            programs[name] = partial(run_program, self, name)
+        return programs
 
     def explain(self, target: Manifest | DeniedRequest, *, namespace: str = DEFAULT_NAMESPACE) -> Explanation:
         """Explain the state of an object, the effect of a manifest, or a Forbidden error.

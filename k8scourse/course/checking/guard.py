@@ -8,6 +8,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.manifests.errors import is_about_immutable_field
+from k8scourse.cluster.power import POWER_OFF
 from k8scourse.course.checking.answer_cluster import AnswerBackend, request_key
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.writes import WriteTracker
@@ -45,6 +46,8 @@ class AnswerGuard:
         self.program_runs = 0
         self.has_immutable_rejection = False
         self.programs: dict[str, Program] = {name: partial(self._run_program, name) for name in (ETCD, RAFT)}
+        # No rule could see a power failure, because it is not a request.
+        self.programs[POWER_OFF] = lambda _: ProgramResult(1, errors=f"error: a task does not allow `{POWER_OFF}`\n")
 
     def fork(self, backend: AnswerBackend) -> AnswerGuard:
         """Return an independent guard for a fork of the cluster."""

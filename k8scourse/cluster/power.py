@@ -1,0 +1,22 @@
+"""The program `power-off`, which stands for what no client can do: cutting the power of a node."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8scourse.kube.shell.machine import ProgramResult
+
+if TYPE_CHECKING:
+    from k8scourse.cluster.base import BaseCluster
+
+POWER_OFF = "power-off"
+
+
+def power_off(cluster: BaseCluster, words: list[str]) -> ProgramResult:
+    """Stop the containers and the kubelet of the node that *words* names. A mistake gives the exit code 1."""
+    nodes = [node["metadata"]["name"] for node in cluster.list("nodes")]
+    if len(words) != 1 or words[0] not in nodes:
+        return ProgramResult(1, errors=f"error: write `{POWER_OFF} NODE`; the nodes are {', '.join(nodes)}\n")
+    cluster.control.power_off(words[0])
+    cluster.stop_kubelet(words[0])
+    return ProgramResult(0)

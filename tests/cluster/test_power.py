@@ -1,0 +1,25 @@
+"""`power-off` makes a node fail."""
+
+from pathlib import Path
+
+from k8scourse import Cluster
+from k8scourse.course import Attempt
+
+
+def unreachable_nodes(cluster: Cluster) -> list[str]:
+    cluster.run("1m")
+    return [node["metadata"]["name"] for node in cluster.list("nodes") if node["spec"].get("taints")]
+
+
+def test_only_the_named_node_of_the_cluster_that_ran_it_fails() -> None:
+    cluster = Cluster(nodes=2)
+    assert not cluster.shell("power-off n7").ok
+    fork = cluster.fork()
+    assert fork.shell("power-off n2").ok
+    assert (unreachable_nodes(cluster), unreachable_nodes(fork)) == ([], ["n2"])
+
+
+def test_a_task_refuses_it(tmp_path: Path) -> None:
+    attempt = Attempt.open("concepts/first-pod", tmp_path)
+    assert not attempt.run("power-off n1").ok
+    assert unreachable_nodes(attempt.cluster) == []
