@@ -69,6 +69,7 @@ rbac/onboard-a-team: Give a new team its namespace
 releasing/lab-release: Rescue a release
 storage/claim-both-classes: Put the archive on cheap disks
 storage/finish-a-stuck-update: Finish an update that waits forever
+storage/give-replicas-volumes: Give each replica its own disk
 storage/lab-database-storage: Repair the storage of a database
 storage/mount-a-claim: Stop losing the uploads
 storage/protect-before-deleting: Retire a namespace, but keep the invoices

@@ -3,7 +3,7 @@ variables:
   tier: [storefront, public, edge]
   build: [1204, 1311, 1450]
 task: >-
-  A colleague has added some metadata to the shop, and applied both files. The Service was accepted, `web.yaml` was not, and now visitors
+  Theo has added some metadata to the shop, and applied both files. The Service was accepted, `web.yaml` was not, and now visitors
   are refused. The Service is as it should be. Repair `web.yaml`, and keep all the information in it.
 stage: front-page
 cluster: {nodes: 2}

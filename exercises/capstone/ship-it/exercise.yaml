@@ -1,6 +1,6 @@
 title: Ship it
 kind: build
-minutes: 45
+minutes: 90
 objectives:
 - Take a program from its source to a reachable, self-healing deployment.
 variables:

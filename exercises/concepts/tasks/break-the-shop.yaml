@@ -1,6 +1,6 @@
 title: Break the shop
 task: |
-  Type this command into the terminal below the picture, and press Enter. It deletes both Pods. Watch what happens to your visitors.
+  Type this command into the terminal below the live view, and press Enter. It deletes both Pods. Watch what happens to your visitors.
 
   `kubectl delete pods --all`
 stage: front-page
@@ -13,7 +13,7 @@ goals:
   feedback: Type the command into the terminal, and press Enter. `--all` begins with two hyphens.
   expect: [{count: {kind: Pod, selector: original=true, equals: 0}}]
   hints:
-  - The terminal is the dark area below the picture. Select it, and type.
+  - The terminal is the dark area below the live view. Select it, and type.
   - "`kubectl delete pods --all` deletes every Pod. `kubectl get pods` lists them."
 - goal: Visitors get the page again.
   after: [1]

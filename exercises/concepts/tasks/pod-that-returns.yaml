@@ -2,7 +2,7 @@ title: The Pod that keeps coming back
 variables:
   name: [trial, experiment, demo]
 task: >-
-  One visitor in three gets an error, from a broken version that a colleague tried out last week. They have deleted its Pod twice, and it is
+  One visitor in three gets an error, from a broken version that Mira tried out last week. She has deleted its Pod twice, and it is
   still there.
 stage: front-page
 cluster: {nodes: 2}

@@ -2,7 +2,7 @@ title: The rejected manifest
 variables:
   name: [web, storefront, gallery]
 task: >-
-  The shop is closed, because a colleague's manifest was rejected. It has two mistakes. Correct them in the editor, and select **Apply**,
+  The shop is closed, because Theo's manifest was rejected. It has two mistakes. Correct them in the editor, and select **Apply**,
   which runs `kubectl apply` for you.
 stage: address
 cluster: {nodes: 2}

@@ -2,7 +2,7 @@ title: Room for the sale
 variables:
   sale: [{replicas: 6, least: 400m, fits: 600m, all: 11}, {replicas: 8, least: 300m, fits: 500m, all: 13}, {replicas: 10, least: 250m, fits: 400m, all: 17}]
 task: >-
-  The shop has been closed since a colleague added a request to `web.yaml`. Measurements show that a busy Pod needs $(sale.least) of CPU. For
+  The shop has been closed since Theo added a request to `web.yaml`. Measurements show that a busy Pod needs $(sale.least) of CPU. For
   tomorrow's sale, you will scale `web` to $(sale.replicas) replicas, on the nodes that you have.
 stage: front-page
 cluster:

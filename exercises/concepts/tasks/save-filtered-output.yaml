@@ -2,7 +2,7 @@ title: List the failing Pods
 variables:
   name: [orders, sales-db, purchases]
   file: [failing.txt, crashing.txt, broken.txt]
-task: Some of the shop's Pods have the status `CrashLoopBackOff`. A colleague asks you for a list of them.
+task: Some of the shop's Pods have the status `CrashLoopBackOff`. Theo asks you for a list of them.
 setup:
 - kubectl: run web --image=nginx:1.27
 - kubectl: run cache --image=redis:8.0

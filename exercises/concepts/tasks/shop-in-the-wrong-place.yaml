@@ -2,7 +2,7 @@ title: It runs, but where?
 variables:
   place: [testing, sandbox, team-b]
 task: >-
-  Your colleague applied `web.yaml`, and saw both Pods become ready. Yet the visitors, whose Service is in `default`, are refused. Other teams
+  Mira applied `web.yaml`, and saw both Pods become ready. Yet the visitors, whose Service is in `default`, are refused. Other teams
   use this cluster too, so leave their objects alone.
 stage: front-page
 cluster: {nodes: 2}

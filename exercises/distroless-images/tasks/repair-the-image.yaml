@@ -15,7 +15,7 @@ variables:
     missing: COPY photo_shop photo_shop
     module: photo_shop
 task: >-
-  A colleague has moved `web` to a distroless image. It built without an error, but the shop has been down ever since. Repair `app/Dockerfile`,
+  Mira has moved `web` to a distroless image. It built without an error, but the shop has been down ever since. Repair `app/Dockerfile`,
   build it as `my-shop:1.1`, and release that.
 stage: built-front-page
 cluster: {nodes: 1, images: {my-shop: {pull: fails}}}

@@ -1,5 +1,5 @@
 title: Make a full database accept writes
-task: This etcd ran out of space. A colleague compacted the history and went home, but writes still fail. No certificates are needed.
+task: This etcd ran out of space. Theo compacted the history and went home, but writes still fail. No certificates are needed.
 cluster: {components: [etcd], etcd: {quota_bytes: 100000}}
 rules:
   apis: [etcd]

@@ -4,7 +4,7 @@ variables:
   - {node: 2, others: [1, 3, 4, 5]}
   - {node: 3, others: [1, 2, 4, 5]}
   - {node: 1, others: [2, 3, 4, 5]}
-task: The leader, node $(leader.node), has a failing disk and must be switched off. Look at the whole group before you do that. Use the picture or the `raft` command.
+task: The leader, node $(leader.node), has a failing disk and must be switched off. Look at the whole group before you do that. Use the live view or the `raft` command.
 cluster: {raft: {nodes: [1, 2, 3, 4, 5]}}
 rules:
   apis: [raft]

@@ -24,7 +24,7 @@ variables:
     fix: kubectl patch networkpolicy lockdown --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector","value":{"matchLabels":{"app":"web"}}}]'
     why: The peer has an empty selector, which matches every Pod in the namespace.
 task: >-
-  The namespace has a default-deny policy, and yet the attacker in `blog` has just replaced one of your pictures. A colleague has added a second
+  The namespace has a default-deny policy, and yet the attacker in `blog` has just replaced one of your pictures. Mira has added a second
   deny policy, which changed nothing. Find the policy that leaves a door open, and close it. `kubectl edit` opens a policy.
 stage: gallery-and-blog
 cluster: {nodes: 2}

@@ -1,5 +1,5 @@
 title: The finale
-minutes: 30
+minutes: 60
 task: Select **Check** to play four incidents against your files. Read the report, improve your design, and play again.
 panels: [Incidents, Shop, Connections]
 goals:

@@ -23,7 +23,7 @@ goals:
 - goal: Visitors see the gallery at `http://web.shop`.
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]
   expect: [{output: {contains: "Pictures: alps"}}]
-  hints: ["Type both commands into the terminal, and watch the picture."]
+  hints: ["Type both commands into the terminal, and watch the live view."]
 - goal: "`shop/web.yaml` asks for at least two replicas of `web`, and keeps the lines `app: web`."
   after: [1]
   expect:
@@ -55,6 +55,6 @@ solution:
   run: kubectl apply -f shop/
 walkthrough:
 - fix: The Service selects `app=web`, so the Pods need that label.
-- verify: Both Pods are ready, and the picture shows the gallery that visitors get.
+- verify: Both Pods are ready, and the live view shows the gallery that visitors get.
   run: kubectl get pods
   shows: 1/1 Running

@@ -1,5 +1,5 @@
 title: Restrict connections
-minutes: 20
+minutes: 30
 task: Any Pod in the cluster can replace your pictures. `web` must stay open to everyone, and uses `albums` and Redis. `worker` uses Redis, and the namespace `studio` uploads to `albums`. Redis listens on port 6379, and `web` and `albums` on 8080.
 panels: [Shop, Connections, Cluster]
 files:
@@ -11,7 +11,7 @@ goals:
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}
   - connect: {from: studio/photographer, to: shop/newcomer, port: 8080, allowed: false}
-  hints: ["Begin with a policy that selects all Pods and allows nothing. The picture then shows what you have to allow again."]
+  hints: ["Begin with a policy that selects all Pods and allows nothing. The live view then shows what you have to allow again."]
 - goal: The gallery works, and only `web` and the namespace `studio` can connect to `albums`.
   feedback: Each item under `from` admits its own clients, and selectors within one item must all match. **Connections** shows who can reach each Pod.
   do:

@@ -1,5 +1,5 @@
 title: Publish the shop
-minutes: 5
+minutes: 10
 task: Your visitors now come from outside the cluster, and look for `shop.example`. The cluster has the IngressClass `nginx`.
 files:
   shop/routes.yaml: ""

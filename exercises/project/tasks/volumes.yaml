@@ -1,5 +1,5 @@
 title: Keep the data
-minutes: 20
+minutes: 30
 task: |
   `albums` and Redis both keep their data in `/data`. Give them the claims `pictures` and `orders`, and write these in `shop/storage.yaml`.
 

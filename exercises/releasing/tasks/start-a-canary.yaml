@@ -1,7 +1,7 @@
 title: Start a canary release
 variables:
   customer: [wholesale, partner, premium]
-task: The new version runs behind the Service `web-v2`, but gets no requests yet. Watch the **Traffic** picture as you change the route.
+task: The new version runs behind the Service `web-v2`, but gets no requests yet. Watch the **Traffic** view as you change the route.
 cluster: {nodes: 2, visitors: {url: "http://shop.example", from: outside}}
 addons: [gateway-api]
 panels: [Traffic, Cluster]

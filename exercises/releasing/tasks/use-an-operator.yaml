@@ -44,4 +44,4 @@ walkthrough:
   minutes: 3
   run: kubectl get pods
   shows: $(name)*Running
-takeaway: Seven lines gave you a StatefulSet, a Service and a ConfigMap. The **Owners** picture shows who made what.
+takeaway: Seven lines gave you a StatefulSet, a Service and a ConfigMap. The **Owners** view shows who made what.

@@ -2,7 +2,7 @@ title: The vanishing orders
 variables:
   count: [5, 3, 8]
 task: >-
-  Customers have paid for prints that never arrived. It happens whenever the Pod of Redis is replaced, although a colleague has already
+  Customers have paid for prints that never arrived. It happens whenever the Pod of Redis is replaced, although Theo has already
   given it a volume. Redis keeps the orders in `/data`, and needs 1Gi at most. `orders.yaml` is empty, and is there for you to use.
 stage: orders
 cluster: {nodes: 1}
@@ -27,7 +27,7 @@ rules:
 goals:
 - goal: Orders that are waiting when the Pod of Redis is deleted are still printed.
   feedback: >-
-    A claim keeps only the files under the path at which it is mounted, and a mount refers to its volume by name. The picture shows where the
+    A claim keeps only the files under the path at which it is mounted, and a mount refers to its volume by name. The live view shows where the
     orders are.
   causes:
   - when:

@@ -2,7 +2,7 @@ title: Before the reinstallation
 variables:
   count: [4, 2, 7]
 task: >-
-  Tonight, your colleague will reinstall Redis, and will delete the claim `orders` with it. That disk has the shop's only record of
+  Tonight, Theo will reinstall Redis, and will delete the claim `orders` with it. That disk has the shop's only record of
   $(count) printed orders, and it was created long before anyone thought of reclaim policies.
 stage: orders-on-volume
 cluster: {nodes: 1}
@@ -24,7 +24,7 @@ goals:
   do:
   - show: The shop has printed **$(count) orders**.
   - shell: kubectl delete deployment redis --ignore-not-found; kubectl delete pvc orders --ignore-not-found --wait=false; sleep 40
-  - show: Your colleague deletes **Redis** and the claim **orders**.
+  - show: Theo deletes **Redis** and the claim **orders**.
   expect: [{on_volume: {orders: $(count)}}]
   hints:
   - A class affects only new disks. Which object has the policy of this one?

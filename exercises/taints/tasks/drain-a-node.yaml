@@ -3,7 +3,7 @@ diagnosis: true
 variables:
   name: [checkout, cashier, till]
 task: >-
-  `n1` needs a new kernel tonight. A colleague's `kubectl drain` never finished. Find out why. The cluster has spare capacity, and the
+  `n1` needs a new kernel tonight. Theo's `kubectl drain` never finished. Find out why. The cluster has spare capacity, and the
   budget is not yours to change. Add `--timeout=60s` to a drain so that it gives up.
 given:
 - apiVersion: apps/v1

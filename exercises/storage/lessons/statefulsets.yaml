@@ -1,0 +1,3 @@
+stage: orders-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Cluster]
