@@ -11,6 +11,7 @@ from enum import Enum
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.kubectl.output import format_note
+from k8scourse.kube.machinery.lookalikes import lookalike_in_command
 from k8scourse.session.actions import Action, ActionError, extend
 from k8scourse.session.files import TrackedFiles
 
@@ -179,7 +180,9 @@ class Session:
         match action.kind:
             case "line":
                 self.scrollback += f"{terminal.prompt}{action.text}\n"
-                return terminal.feed(action.text)
+                lookalike = terminal.idle and lookalike_in_command(action.text)
+                output = terminal.feed(action.text)
+                return _line(output) + note(f"In this command, {lookalike}.") if lookalike else output
             case "poll":
                 return self._poll(action.seconds)
             case "interrupt":

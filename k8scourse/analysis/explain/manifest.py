@@ -25,6 +25,7 @@ from k8scourse.host.workspace import Workspace
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal, is_terminating
 from k8scourse.kube.machinery.error_locations import position_of
+from k8scourse.kube.machinery.lookalikes import lookalike_in_yaml
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.status import ApiError
@@ -47,6 +48,9 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
     Raises OSError if a file cannot be read.
     """
     text, source = _read_manifest(target, cluster.workspace)
+    if lookalike := lookalike_in_yaml(text):
+        line, remedy = lookalike
+        return Explanation(source, f"Line {line}: {remedy}.", BAD, SourceLocation(source, line, 1))
     try:
         documents = objects_in(read_documents(text, source))
     except ManifestError as error:

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from k8scourse.analysis.manifests.errors import (
     FieldError,
+    hidden_mistake,
     immutable_error,
     is_about_immutable_field,
     rejection_errors,
-    repeated_key,
     syntax_remedy,
 )
 from k8scourse.analysis.manifests.lineage import reference
@@ -79,9 +79,9 @@ def dry_run(cluster: BaseCluster, text: str, source: str = "<text>") -> DryRun:
     except StepLimitError:
         return DryRun(errors, refusals)
     is_applied = not (errors or refusals)
-    # Whatever the server says about such an object follows from the key that was lost.
-    if repeated := repeated_key(text):
-        errors = [_mark_line(text, *repeated, "warning" if is_applied else "error")]
+    # Whatever the server says about such an object follows from this mistake.
+    if mistake := hidden_mistake(text):
+        errors = [_mark_line(text, *mistake, "warning" if is_applied else "error")]
         refusals = []
     return DryRun(errors, refusals, fork if is_applied else None, written)
 

@@ -19,6 +19,7 @@ from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.machinery import field as field_errors
 from k8scourse.kube.machinery.error_locations import invalid_fields
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path
+from k8scourse.kube.machinery.lookalikes import lookalike_in_yaml
 from k8scourse.kube.machinery.quantity import parse_quantity
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import ManifestError, read_documents
@@ -174,6 +175,8 @@ def syntax_remedy(text: str, error: ManifestError, cluster: BaseCluster | None =
 
     The parser often stops one field after the mistake. The schemas of a *cluster* tell which line is out of place.
     """
+    if lookalike := lookalike_in_yaml(text):
+        return lookalike
     lines = {number: line[:_MAX_LINE_LENGTH] for number, line in enumerate(text.splitlines(), 1)}
     for number, line in lines.items():
         for pattern, remedy in _PASTED.items():
@@ -238,6 +241,11 @@ def _is_well_formed(cluster: BaseCluster, text: str) -> bool:
         return False
     objects = [value for value in values if get_path(value, "kind") not in (MISSING, "Kustomization")]
     return not any(field_error(cluster, obj) for obj in objects) and repeated_key(text) is None
+
+
+def hidden_mistake(text: str) -> tuple[int, str] | None:
+    """Return the line of a mistake that leaves the YAML valid but changes its meaning, and a clause about it."""
+    return lookalike_in_yaml(text) or repeated_key(text)
 
 
 def repeated_key(text: str) -> tuple[int, str] | None:

@@ -13,8 +13,8 @@ from typing import NamedTuple
 from k8scourse.analysis.manifests.dry_run import refusal_of
 from k8scourse.analysis.manifests.errors import (
     field_error,
+    hidden_mistake,
     is_about_immutable_field,
-    repeated_key,
     syntax_remedy,
     validation_errors,
 )
@@ -66,8 +66,8 @@ def obstacles(case: Case, trials: Trials) -> Iterator[Obstacle]:
         use = answer.last_use(path)
         is_changed = path in answer.changed_files
         is_yaml = is_changed and path.endswith(YAML_SUFFIXES) and documents_of(answer.files[path])
-        if is_yaml and (repeated := repeated_key(answer.files[path])):
-            yield Obstacle(at_line(answer, path, repeated[0], f"In {code(path)}, {repeated[1]}."), is_latest=True)
+        if is_yaml and (mistake := hidden_mistake(answer.files[path])):
+            yield Obstacle(at_line(answer, path, mistake[0], f"In {code(path)}, {mistake[1]}."), is_latest=True)
         if answer.task.project:
             if is_changed and (diagnosis := _undeployable(case, path)):
                 yield Obstacle(diagnosis, is_latest=True)
