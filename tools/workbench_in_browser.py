@@ -30,6 +30,10 @@ class WorkbenchPage:
     def write(self, text: str) -> None:
         """Replace the editor's text."""
         self.editor.press("Control+a")
+        self.paste_into_editor(text)
+
+    def paste_into_editor(self, text: str) -> None:
+        """Paste *text* at the editor's cursor."""
         self.editor.evaluate(_PASTE, text)
 
     def click(self, name: str) -> None:

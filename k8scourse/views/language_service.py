@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.analysis.manifests.changed_lines import changed_lines
 from k8scourse.analysis.manifests.custom_fields import Definitions
 from k8scourse.analysis.manifests.dry_run import dry_run
-from k8scourse.analysis.manifests.fields import completions
+from k8scourse.analysis.manifests.fields import completions, field_names
+from k8scourse.analysis.manifests.indentation import fitted_block
 from k8scourse.views.manifests.fields import field_help
 
 if TYPE_CHECKING:
@@ -54,7 +55,16 @@ def changes(_cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]
     return {"lines": changed_lines(request["path"], request["text"], request["earlier"])}
 
 
-HANDLERS = {"complete": complete, "help": describe, "lint": lint, "changes": changes}
+def fit(cluster: BaseCluster, request: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the `text` that replaces the cursor's line if `block` is pasted there, or "" to leave it as pasted."""
+
+    def is_field(text: str, line: int, column: int, name: str) -> bool:
+        return name in field_names(text, line, column, schemas=cluster.view.schemas, definitions=_definitions(cluster))
+
+    return {"text": fitted_block(request["text"], request["line"], request["column"], request["block"], is_field)}
+
+
+HANDLERS = {"complete": complete, "fit": fit, "help": describe, "lint": lint, "changes": changes}
 """The handler for each `kind` of request."""
 
 

@@ -1,6 +1,7 @@
 import { indentService } from "@codemirror/language";
 import { completion, fieldHelp } from "./completion.js";
 import { marks } from "./lint.js";
+import { fitPastedBlocks } from "./pasting.js";
 
 /** Indents after a key that opens a block. The YAML grammar does so only once the block has content. */
 const indentBlock = indentService.of((context, position) => {
@@ -18,7 +19,7 @@ export function assistance(send, language) {
   if (language !== "yaml" && language !== "dockerfile") return [];
   const service = { ask: (kind, request) => send(kind, { ...request, language }) };
   return [
-    language === "yaml" ? indentBlock : [],
+    language === "yaml" ? [indentBlock, fitPastedBlocks(service)] : [],
     completion(service),
     fieldHelp(service),
     marks((text) => service.ask("lint", { text })),

@@ -1,5 +1,12 @@
-import { autocompletion, startCompletion } from "@codemirror/autocomplete";
-import { closeHoverTooltips, EditorView, hasHoverTooltips, hoverTooltip } from "@codemirror/view";
+import {
+  acceptCompletion,
+  autocompletion,
+  moveCompletionSelection,
+  selectedCompletionIndex,
+  startCompletion,
+} from "@codemirror/autocomplete";
+import { Prec } from "@codemirror/state";
+import { closeHoverTooltips, EditorView, hasHoverTooltips, hoverTooltip, keymap } from "@codemirror/view";
 import { element } from "../dom.js";
 import { placeAt } from "./positions.js";
 
@@ -16,7 +23,15 @@ export function completion(channel) {
     if (!response?.options?.length || context.aborted) return null;
     return { from: word?.from ?? context.pos, options: response.options.map(option), validFor: /^[\w./-]*$/ };
   };
-  return autocompletion({ override: [source], icons: false, defaultKeymap: true });
+  // Nothing is selected at first, so Enter makes a new line until the learner has chosen an option with the arrow keys.
+  const list = autocompletion({ override: [source], icons: false, selectOnOpen: false });
+  return [list, Prec.highest(keymap.of([{ key: "Tab", run: acceptFirst, stopPropagation: true }]))];
+}
+
+/** Tab takes the chosen option, or else the first. */
+export function acceptFirst(view) {
+  if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
+  return acceptCompletion(view);
 }
 
 /**

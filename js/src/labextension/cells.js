@@ -1,9 +1,10 @@
-import { acceptCompletion, closeCompletion, startCompletion } from "@codemirror/autocomplete";
+import { closeCompletion, startCompletion } from "@codemirror/autocomplete";
 import { indentUnit, Language } from "@codemirror/language";
 import { Compartment, EditorState, Prec } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirror/view";
 import { Parser } from "@lezer/common";
 import { assistance } from "../editor/assistance.js";
+import { acceptFirst } from "../editor/completion.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { wrapping } from "../editor/wrapping.js";
 import { changedLines } from "./changed-lines.js";
@@ -51,7 +52,7 @@ function cellLanguage(source, model) {
 function completeOnTab(view) {
   const { head, empty } = view.state.selection.main;
   const before = view.state.sliceDoc(view.state.doc.lineAt(head).from, head);
-  return acceptCompletion(view) || (empty && before.trim() !== "" && startCompletion(view));
+  return acceptFirst(view) || (empty && before.trim() !== "" && startCompletion(view));
 }
 
 function extensions(language, { send, findChanges }) {

@@ -45,6 +45,19 @@ def completions(
     return [] if struct is None else [_field(field, cursor) for field in _available_fields(struct, cursor)]
 
 
+def field_names(text: str, line: int, column: int, *, schemas: Schemas, definitions: Definitions = ()) -> list[str]:
+    """Return the fields that the schema allows in the mapping at the 1-based *line* and *column*."""
+    cursor = cursor_at(text, line, column)
+    root = find_root(cursor, schemas, definitions)
+    if root is None or not cursor.path:
+        return list(root.fields) if root else []
+    field = find_field(root, cursor.path)
+    struct = _struct(field)
+    if field is None or struct is None or (field.type == "array") != (cursor.path[-1] == ITEM):
+        return []
+    return list(struct.fields)
+
+
 def find_root(cursor: Cursor, schemas: Schemas, definitions: Definitions) -> Struct | None:
     """Return the built-in or custom type of the object at the cursor, or None."""
     builtin = schemas.find_kind(cursor.api_version, cursor.kind)

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from k8scourse.analysis.manifests.indentation import with_indented_lists
 from k8scourse.course.content import content_dir
 from k8scourse.course.learner.manifest_text import MARK
 from k8scourse.course.learner.progress import Progress
@@ -93,6 +94,8 @@ def carried_files(task: Task, progress: Progress) -> tuple[dict[str, str], list[
     if own:
         files, merge_notices = _merged_with_reference(project, own, latest.covered, latest.release)
         notices += merge_notices
+        # `kubectl -o yaml` does not indent lists, so the lessons' examples would not line up with its files.
+        files = {path: with_indented_lists(text) if path.endswith(".yaml") else text for path, text in files.items()}
     else:
         files = reference
         if project.adds:
