@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { LineEditor } from "./line-editor.js";
-import { wrapOutput } from "./wrap-output.js";
+import { tableWidth, wrapCharacters, wrapOutput } from "./wrap-output.js";
 
 /** Splits input into escape sequences, control characters and runs of text. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals send keys as control characters
@@ -43,6 +43,9 @@ export class ShellTerminal {
   #offset = 0;
   /** The finished lines and outputs, before wrapping. */
   #printed = [];
+  /** The columns that can be seen without scrolling. A wide table gives the terminal more. */
+  #visible = 80;
+  #tableWidth = 0;
   #rewrapTimer = 0;
   #lastKeyTime = 0;
   /** The kernel's latest description of the terminal. */
@@ -65,6 +68,7 @@ export class ShellTerminal {
     this.line.text = storage.get("line") ?? "";
     this.log = element("div", { className: "k8s-wb-log", role: "log", "aria-label": "Terminal output" });
     const viewport = element("div", { className: "k8s-wb-screen", "data-jp-suppress-context-menu": "" });
+    this.viewport = viewport;
     host.append(viewport, this.log);
     const fontFamily = 'ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace';
     this.xterm = new libraries.Terminal({
@@ -137,17 +141,18 @@ export class ShellTerminal {
   }
 
   #resize(columns, rows) {
-    if (columns !== this.xterm.cols && this.#printed.length) {
+    if (columns !== this.#visible && this.#printed.length) {
       clearTimeout(this.#rewrapTimer);
       this.#rewrapTimer = setTimeout(() => this.#rewrap(), REWRAP_DELAY_MS);
     }
-    this.xterm.resize(columns, rows);
+    this.#visible = columns;
+    this.xterm.resize(Math.max(columns, this.#tableWidth), rows);
   }
 
-  /** xterm.js itself would break the rows of a table inside words. */
+  /** xterm.js cannot reflow the lines that were broken for it. */
   #rewrap() {
     const printed = this.#printed;
-    this.#clear();
+    this.#clear(Math.max(0, ...printed.map(tableWidth)));
     for (const text of printed) this.#print(text);
     if (!this.#busy) this.#draw();
   }
@@ -160,6 +165,7 @@ export class ShellTerminal {
 
   #input(data) {
     if (data) this.onInput();
+    this.viewport.scrollLeft = 0;
     this.#lastKeyTime = Date.now();
     if (data === "\x03") {
       this.#queue = this.#queue.filter((key) => key.screen);
@@ -263,7 +269,7 @@ export class ShellTerminal {
     if (completed.length > this.line.before.length) this.line.before = completed;
     else {
       const width = Math.max(...options.map((option) => option.length)) + 2;
-      const columns = Math.max(1, Math.floor(this.xterm.cols / width));
+      const columns = Math.max(1, Math.floor(this.#visible / width));
       const output = options
         .map((option, index) => ((index + 1) % columns ? option.padEnd(width) : `${option}\n`))
         .join("");
@@ -285,17 +291,26 @@ export class ShellTerminal {
   #print(text) {
     this.#printed.push(text);
     if (this.#printed.length > MAX_PRINTED_ENTRIES) this.#printed.shift();
-    this.xterm.write(wrapOutput(text, this.xterm.cols));
+    const width = tableWidth(text);
+    this.#tableWidth = Math.max(this.#tableWidth, width);
+    if (width <= this.xterm.cols) return this.xterm.write(wrapOutput(text, this.#visible, this.xterm.cols));
+    // Earlier long lines would spread over the new columns.
+    const printed = this.#printed;
+    this.#clear(width);
+    this.#printed = printed;
+    for (const entry of printed) this.xterm.write(wrapOutput(entry, this.#visible, width));
   }
 
-  #clear() {
+  #clear(widthForTables = 0) {
     this.#printed = [];
+    this.#tableWidth = widthForTables;
+    this.xterm.resize(Math.max(this.#visible, widthForTables), this.xterm.rows);
     this.xterm.write("\x1b[2J\x1b[3J\x1b[H");
     this.#offset = 0;
   }
 
   #erase() {
-    this.xterm.write(`${"\x1b[A".repeat(Math.floor(this.#offset / this.xterm.cols))}\r\x1b[J`);
+    this.xterm.write(`${"\x1b[A".repeat(Math.floor(this.#offset / this.#visible))}\r\x1b[J`);
     this.#offset = 0;
   }
 
@@ -311,8 +326,8 @@ export class ShellTerminal {
   #draw() {
     this.#erase();
     // The trailing space forces a wrap if the text exactly fills its last row.
-    this.xterm.write(`${this.#promptedLine} `);
-    const { cols } = this.xterm;
+    const cols = this.#visible;
+    this.xterm.write(wrapCharacters(`${this.#promptedLine} `, cols).join("\n"));
     this.#offset = [...this.prompt, ...this.line.before].length;
     const rowsBelow = Math.floor((this.#offset + [...this.line.after].length) / cols) - Math.floor(this.#offset / cols);
     this.xterm.write(`${"\x1b[A".repeat(rowsBelow)}\x1b[${(this.#offset % cols) + 1}G`);

@@ -1,66 +1,59 @@
-// Wraps tables and the course's notes between words. A terminal itself wraps wherever a row is full.
+// Lays out output for a narrow terminal. A table's rows stay whole, and the terminal grows so that it can be scrolled.
 
-const INDENT = "    ";
 const NOTE = "\x1b[33m";
+const MAX_TABLE_COLUMNS = 400;
 /** The header of a table of kubectl, docker or helm: capitalized words, with wide gaps between them. */
 const HEADER = /^[A-Z][A-Z\d()%/. -]*?(?: {2,}|\t)[A-Z][A-Z\d()%/. \t-]*$/;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colors are escape sequences
+const CHARACTER = /(?:\x1b\[\d+m)*.(?:\x1b\[0m)?/gu;
+
+/** Returns the width of the widest table in some output, or 0. */
+export function tableWidth(output) {
+  const rows = withRoles(output).filter(({ isRow }) => isRow);
+  return Math.min(MAX_TABLE_COLUMNS, Math.max(0, ...rows.map(({ line }) => line.trimEnd().length)));
+}
 
 /**
- * Returns output in which no table or note is wider than a terminal. Other text may be copied, and stays as it is.
+ * Returns output in which only tables are wider than the visible part of a terminal.
  * @param {string} output
- * @param {number} columns
+ * @param {number} visible The columns that can be seen without scrolling.
+ * @param {number} columns The terminal's columns. If all are visible, it wraps text itself, which keeps it fit to copy.
  */
-export function wrapOutput(output, columns) {
-  const lines = output.split("\n");
-  const wrapped = [];
-  let starts = [];
-  for (const [index, line] of lines.entries()) {
-    if (HEADER.test(line)) starts = rowStarts(tableAt(lines, index), columns);
-    else if (!isRowOf(line, starts)) starts = [];
-    if (starts.length) wrapped.push(...splitRow(line, starts, columns));
-    else if (line.startsWith(NOTE)) wrapped.push(...wrapWords(line, columns, ""));
-    else wrapped.push(line);
-  }
+export function wrapOutput(output, visible, columns) {
+  const wrapped = withRoles(output).flatMap(({ line, isRow }) => {
+    if (isRow) return [line];
+    const parts = line.startsWith(NOTE) ? wrapWords(line, visible) : [line];
+    return columns > visible ? parts.flatMap((part) => wrapCharacters(part, visible)) : parts;
+  });
   return wrapped.join("\n");
 }
 
-const columnStarts = (header) => [...header.matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index);
-
-const isRowOf = (line, starts) => line !== "" && starts.every((start) => !line[start - 1]?.trim());
-
-function tableAt(lines, index) {
-  const starts = columnStarts(lines[index]);
-  const end = lines.findIndex((line, position) => position > index && !isRowOf(line, starts));
-  return lines.slice(index, end < 0 ? undefined : end);
+/** Breaks a line wherever a row is full, as a terminal does. */
+export function wrapCharacters(line, columns) {
+  const characters = line.match(CHARACTER) ?? [""];
+  const rows = [];
+  for (let start = 0; start < characters.length; start += columns)
+    rows.push(characters.slice(start, start + columns).join(""));
+  return rows;
 }
 
-/** Returns the offsets at which all rows of a table continue on a new line, so that their columns stay aligned. */
-function rowStarts(rows, columns) {
-  const starts = columnStarts(rows[0]);
-  const chosen = [0];
-  for (const [index, start] of starts.entries()) {
-    const width = Math.max(...rows.map((row) => row.slice(chosen.at(-1), starts[index + 1]).trimEnd().length));
-    const room = chosen.length > 1 ? columns - INDENT.length : columns;
-    if (width > room && start > 0) chosen.push(start);
-  }
-  return chosen;
+function withRoles(output) {
+  let starts = [];
+  return output.split("\n").map((line) => {
+    if (HEADER.test(line)) starts = [...line.matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index);
+    else if (line === "" || starts.some((start) => line[start - 1]?.trim())) starts = [];
+    return { line, isRow: starts.length > 0 };
+  });
 }
 
-function splitRow(row, starts, columns) {
-  const parts = starts.map((start, index) => (index ? INDENT : "") + row.slice(start, starts[index + 1]).trimEnd());
-  // An empty part stays, or the next one would seem to belong to other headings.
-  const count = parts.findLastIndex((part) => part.trim()) + 1;
-  return parts.slice(0, count).flatMap((part) => wrapWords(part, columns, INDENT));
-}
-
-function wrapWords(text, columns, indent) {
+function wrapWords(text, columns) {
   const lines = [];
   let rest = text;
   while (rest.length > columns) {
     const gap = rest.lastIndexOf(" ", columns);
-    if (gap <= indent.length) break; // One word fills the row.
+    if (gap <= 0) break; // One word fills the row.
     lines.push(rest.slice(0, gap).trimEnd());
-    rest = indent + rest.slice(gap).trimStart();
+    rest = rest.slice(gap).trimStart();
   }
   return [...lines, rest];
 }
