@@ -78,7 +78,8 @@ def update(path: Path, shell: Any, page: Page) -> None:
         return
     picture = play(shell, cells[:index])
     caption = re.split(r"(?<=\.) ", cells[index]["source"][2:].partition("](")[0])[0]
-    page.evaluate(_DRAW, {"story": [], "present": {**picture.present, "invitation": escape(caption)}, "preview": {}})
+    present = {**picture.present, "invitation": escape(caption)}
+    page.evaluate(_DRAW, {"story": [], "test": {}, "present": present, "preview": {}})
     page_path = path.relative_to(ROOT / "notebooks")
     name = f"{page_path.parts[0][:2]}-{path.stem.partition('-')[2]}.png"
     page.locator(".k8s-live").screenshot(path=STILLS / name)

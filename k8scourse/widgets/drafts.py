@@ -48,9 +48,9 @@ class Previewer:
         self.preview: Preview | None = None
         self.is_outdated = False
 
-    def update(self, cluster: BaseCluster, draft: Draft | None) -> None:
-        """Bring the attributes up to date. *cluster* does not change."""
-        state = cluster.view.store, cluster.revision
+    def update(self, cluster: BaseCluster, draft: Draft | None, *, has_preview: bool = True) -> None:
+        """Bring the attributes up to date, or only `diagnostics`. *cluster* does not change."""
+        state = cluster.view.store, cluster.revision, has_preview
         if (draft, state) == (self._draft, self._state):
             return
         # Half of what is typed is not valid yet, and the picture must not flicker between two keys.
@@ -72,7 +72,8 @@ class Previewer:
         if not self._hides_causes:
             for place, sentence in unmatched_selectors(run.fork, run.written):
                 self.diagnostics.append(diagnostic(draft.text, place.line, place.column, sentence, "warning"))
-        self.preview = preview_of(cluster, run.fork, draft.text, run.written)
+        if has_preview:
+            self.preview = preview_of(cluster, run.fork, draft.text, run.written)
 
     def _with_companions(self, cluster: BaseCluster, draft: Draft) -> BaseCluster:
         if not draft.companions:

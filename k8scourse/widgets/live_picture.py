@@ -19,9 +19,10 @@ from k8scourse.views.live.metadata import MetadataStage
 from k8scourse.views.live.preview import Preview, preview_caption
 from k8scourse.views.live.relations import OwnerStage, RoleStage
 from k8scourse.views.live.scene import News, Objects, Scene, Stage
-from k8scourse.views.live.story import Step, before_last_command, queues_at, steps_since
+from k8scourse.views.live.story import Step, before_last_command, steps_since
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import CourseWidget, Message
+from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
@@ -31,9 +32,15 @@ MAX_STORY_LENGTH = 30
 """The number of steps through which a learner can go back."""
 _NOTICEABLE_DELAY = 5 * SECOND
 _MS_PER_CHARACTER = 38
-_MIN_TEST_MS = 2500
+_MIN_TEST_MS = 2200
 """Each step of a test stays long enough to read its caption and to look at the picture."""
-_TEST_HEADING = element("div", element("b", "Test"), " on a copy of your cluster", class_="k8s-lp-test")
+_SUCCESS_MS = 7500
+"""How long a success is played, however much has happened."""
+_SUCCESS_STEP_MS = 800
+"""The same as in playback.js."""
+_SUCCESS_TEST_MS = 1600
+_MAX_SUCCESS_MOMENTS = 3
+"""If the tests of a success have more moments, each test shows only its last."""
 _SYMPTOMS_ONLY = "The picture hides settings here. Look them up with commands."
 
 
@@ -64,8 +71,10 @@ class LivePicture(CourseWidget):
     _renderer = traitlets.Unicode("picture").tag(sync=True)
     story = traitlets.List().tag(sync=True)
     """The steps since the last command. Each has a `number`, a `caption`, the `keys` to highlight, and a frame."""
+    test = traitlets.Dict().tag(sync=True)
+    """What the last Check, test or success plays: its `number`, the `steps` on a copy, and whether it `stays` there."""
     present = traitlets.Dict().tag(sync=True)
-    """The frame for the present state: its `scene` as HTML, and its `traffic`."""
+    """The frame for the present: its `scene` as HTML, its `traffic`, its time in `seconds`, and the goals `met`."""
     preview = traitlets.Dict().tag(sync=True)
     """The frame and the `caption` for a manifest that is not applied yet, or nothing."""
 
@@ -78,6 +87,7 @@ class LivePicture(CourseWidget):
         self._command_time: int | None = None
         self._trouble: Mapping[str, tuple[str, str]] = {}
         self._has_looked = False
+        self._marks = Marks()
         self._previewed: tuple[Preview, Message] | None = None
         super().__init__(cluster)
 
@@ -88,7 +98,8 @@ class LivePicture(CourseWidget):
     def state(self) -> object:
         return super().state(), unstored_state(self.cluster)
 
-    def refresh(self) -> None:
+    def refresh(self, marks: Marks | None = None) -> None:
+        """Add what has happened to the story, and draw the present with *marks*, or with the same ones as before."""
         cluster = self.cluster
         # After Undo or a restore, the history is no longer the one that was shown.
         is_same_store = cluster.view.store is self._store
@@ -98,66 +109,57 @@ class LivePicture(CourseWidget):
         if not (is_continued and self._has_looked):
             list(self._stage.observe(cluster))  # What is already there is no news.
         self._has_looked = True
-        steps = []
-        if is_continued:
-            told = [step["cause"] for step in self.story]
-            steps = steps_since(cluster, self._revision, self._stage, first_decision=self._next_decision, told=told)
-        story = list(self.story) if is_continued and not any(step.is_command for step in steps) else []
-        if not story:
-            self._stage.begin_story()
-            self._command_time = None
-        first_new = len(story)
-        story += self._frames(steps)
+        marks = marks or self._marks
+        story = self._continued_story(marks) if is_continued else self._new_story()
+        self._marks = marks
         self._store = cluster.view.store
         self._revision = cluster.revision
         self._next_decision = cluster.view.journal.end
         objects = self._stage.objects_of(cluster)
-        was_empty = bool(steps) and not self._scene_of(objects, cluster.now).cards
-        for news in self._stage.observe(cluster):
-            if was_empty:
-                del story[first_new:]  # These steps would play over the note that there is nothing to show.
-                was_empty = False
-            if news.is_command:
-                story = []
-            frame = self._frame(
-                self._scene_of(objects, cluster.now), self._traffic(objects, cluster.now, is_result=True)
-            )
-            story.append(self._numbered(frame, news))
+        story = self._with_observations(story, objects)
         self._scene = self._scene_of(objects, cluster.now)
-        present = self._frame(self._scene, self._traffic(objects, cluster.now, is_result=True))
+        present = self._present_frame(self._scene, objects)
         if restores:
             story.append(self._numbered(present, News(restores[0].symptom, cause=restores[0].cause)))
         story += self._news_from_visitors(present)
-        self._heading_html = self._heading()
+        self._heading_html = self._heading(cluster)
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
             self.present = {**present, "heading": self._heading_html, "invitation": self._stage.invitation}
             self.html = self.static_html()
 
-    def play_test(self, moments: Sequence[tuple[str, Cluster]], verdict: News, *, interrupts: bool) -> None:
-        """Play a test that has run on a copy of the cluster, and then return to the present state.
+    def show_marks(self, marks: Marks) -> None:
+        """Change the goals that are ticked in the present."""
+        self._marks = marks
+        if "met" in self.present:
+            self.present = {**self.present, "met": marks.beside(self.present["traffic"])}
+
+    def play(self, tests: Sequence[PlayedTest], marks: Marks, *, stays: bool, is_on_new_cluster: bool) -> None:
+        """Play tests that have run on copies of the cluster. A success follows the story, and the rest interrupts it.
 
         Args:
-            moments: The caption and the state of each step.
-            verdict: The result, which stays in view.
-            interrupts: Whether the test replaces the steps that may still be playing. Otherwise it follows them.
+            tests: The tests, of which there may be none.
+            marks: The marks of the present afterward. If the task is newly solved in them, this is a success.
+            stays: Whether to stay on the last frame. Otherwise the picture returns to the present.
+            is_on_new_cluster: Whether the copies were made from the learner's files, and not from their cluster.
         """
-        own_stage = self._stage
-        self._stage = own_stage.fork()
+        is_success = SOLVED in marks.met - self._marks.met
+        if is_success and sum(len(test.moments) for test in tests) > _MAX_SUCCESS_MOMENTS:
+            tests = [test._replace(moments=test.moments[-1:]) for test in tests]
+        place = "a new cluster with your files" if is_on_new_cluster else "a copy of your cluster"
+        shown = self._marks if is_success else marks
         steps = []
-        for index, (caption, cluster) in enumerate(moments):
-            changes = list(self._stage.observe(cluster))
-            objects = self._stage.objects_of(cluster)
-            traffic = self.present["traffic"] and traffic_at(cluster, objects, cluster.now)
-            # The first moment differs from the present only because the copy has had time to settle.
-            observed = " ".join(change.caption for change in changes) if index else ""
-            step = self._numbered(self._frame(self._stage.scene(objects, {}), traffic), News(caption, cause=observed))
-            duration = _MS_PER_CHARACTER * len(caption + observed)
-            step |= {"heading": _TEST_HEADING, "duration": max(duration, _MIN_TEST_MS)}
-            steps.append(step | {"is_main": True, "is_test": True})
-        self._stage = own_stage
-        steps.append(self._numbered(self.present, verdict) | {"is_main": True})
-        self.story = [*([] if interrupts else self.story), *steps][-MAX_STORY_LENGTH:]
+        for test in tests:
+            steps += self._test_steps(test, place, shown)
+            shown = shown if test.failure else shown._replace(met=shown.met | {test.goal.id})
+        if steps and stays:
+            steps[-1]["met"] = marks.beside(steps[-1]["traffic"])
+        lead = _lead_of_success(self.story, steps) if is_success else None
+        self._step_count += 1
+        with self.hold_sync():
+            if steps or is_success:
+                self.test = {"number": self._step_count, "steps": steps, "stays": stays, "lead": lead}
+            self.show_marks(marks)
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
         """Show what applying a manifest would change in place of the present state.
@@ -196,7 +198,7 @@ class LivePicture(CourseWidget):
         """Return a stage and its scene for a fork, and the keys of the cards about which it has news."""
         stage = self._stage.fork()
         keys = [key for news in stage.observe(fork) for key in news.keys]
-        return stage, stage.scene(stage.objects_of(fork), {}), keys
+        return stage, stage.scene_at(fork, stage.objects_of(fork), fork.now), keys
 
     def _preview_frame(self, preview: Preview) -> Message:
         fork = preview.cluster
@@ -209,12 +211,71 @@ class LivePicture(CourseWidget):
             "caption": caption_html(preview_caption(self.cluster, preview, self._scene, scene)),
         }
 
-    def _frames(self, steps: list[Step]) -> list[Message]:
+    def _new_story(self) -> list[Message]:
+        self._stage.begin_story()
+        self._command_time = None
+        return []
+
+    def _continued_story(self, marks: Marks) -> list[Message]:
+        """Return the story with the steps that the history has gained. A command begins a new one."""
+        cluster = self.cluster
+        told = [step["cause"] for step in self.story]
+        steps = steps_since(cluster, self._revision, self._stage, first_decision=self._next_decision, told=told)
+        is_new = not self.story or any(step.is_command for step in steps)
+        story = self._new_story() if is_new else list(self.story)
+        return story + self._frames(steps, marks)
+
+    def _with_observations(self, story: list[Message], objects: Objects) -> list[Message]:
+        """Add the steps that no history holds, such as those of a build."""
+        was_empty = story[-1:] != self.story[-1:] and not self._scene_of(objects, self.cluster.now).cards
+        for news in self._stage.observe(self.cluster):
+            if was_empty:
+                # The new steps would play over the note that there is nothing to show.
+                story = [step for step in story if step in self.story]
+                was_empty = False
+            step = self._numbered(self._present_frame(self._scene_of(objects, self.cluster.now), objects), news)
+            story = [step] if news.is_command else [*story, step]
+        return story
+
+    def _present_frame(self, scene: Scene, objects: Objects) -> Message:
+        now = self.cluster.now
+        return self._frame(scene, self._traffic(objects, now, is_result=True), now, self._marks)
+
+    def _test_steps(self, test: PlayedTest, place: str, marks: Marks) -> list[Message]:
+        """Return the frames of a test. Its goal has no mark until the last of them."""
+        stage = self._stage.fork()
+        banner = caption_html(f"**{test.goal.test or 'The result'}** · on {place}")
+        steps = []
+        for index, (caption, cluster) in enumerate(test.moments):
+            is_last = index + 1 == len(test.moments)
+            changes = list(stage.observe(cluster))
+            objects = stage.objects_of(cluster)
+            traffic = self.present["traffic"] and traffic_at(cluster, objects, cluster.now)
+            met = marks.met | {test.goal.id} if is_last and not test.failure else marks.met - {test.goal.id}
+            scene = stage.scene_at(cluster, objects, cluster.now)
+            frame = self._frame(scene, traffic, cluster.now, marks._replace(met=met))
+            # The first moment differs from the present only because the copy has had time to settle.
+            observed = " ".join(change.caption for change in changes) if index else ""
+            text = f"{caption} {test.failure if is_last else ''}".strip() or test.goal.text
+            step = self._numbered(frame, News(text, cause=observed))
+            step["duration"] = max(_MS_PER_CHARACTER * len(text + observed), _MIN_TEST_MS)
+            step["verdict"] = ("failed" if test.failure else "passed") if is_last else ""
+            step["awaited"] = [] if is_last else [test.goal.id]
+            step["since"] = test.started // SECOND
+            steps.append(step | {"banner": banner, "heading": self._heading(cluster), "is_main": True})
+        return steps
+
+    def _frames(self, steps: list[Step], marks: Marks) -> list[Message]:
+        """Return the frames on the way to the present, which has *marks*."""
         scenes = [self._scene_of(step.objects, step.time) for step in steps]
+        throughout = marks._replace(met=marks.met & self._marks.met)
         frames = []
         for index, step in enumerate(steps):
-            is_result = index + 1 == len(steps) or steps[index + 1].time > step.time
-            frame = self._frame(scenes[index], self._traffic(step.objects, step.time, is_result=is_result))
+            is_last = index + 1 == len(steps)
+            is_result = is_last or steps[index + 1].time > step.time
+            traffic = self._traffic(step.objects, step.time, is_result=is_result)
+            is_present = is_last and step.time == self.cluster.now
+            frame = self._frame(scenes[index], traffic, step.time, marks if is_present else throughout)
             news = News(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
@@ -257,24 +318,46 @@ class LivePicture(CourseWidget):
         }
 
     def _scene_of(self, objects: Objects, time: int) -> Scene:
-        return self._stage.scene(objects, queues_at(self.cluster, objects, time))
+        return self._stage.scene_at(self.cluster, objects, time)
 
-    def _frame(self, scene: Scene, traffic: Message | None) -> Message:
-        html = Drawing(is_interactive=True).html(self._stage.with_room(scene))
-        flows = [flow._asdict() for flow in scene.flows]
-        return {"scene": html, "traffic": self._shown_traffic(scene, traffic), "flows": flows}
+    def _frame(self, scene: Scene, traffic: Message | None, time: int, marks: Marks) -> Message:
+        """Return everything that the window shows of one cluster at one *time*, in nanoseconds."""
+        return {
+            "scene": Drawing(is_interactive=True).html(self._stage.with_room(scene)),
+            "traffic": self._shown_traffic(scene, traffic),
+            "flows": [flow._asdict() for flow in scene.flows],
+            "seconds": time // SECOND,
+            "met": marks.beside(traffic),
+        }
 
     def _shown_traffic(self, scene: Scene, traffic: Message | None) -> Message | None:
         """Return the traffic as it is drawn in *scene*."""
         return traffic
 
-    def _heading(self) -> Html:
+    def _heading(self, cluster: Cluster) -> Html:
         """Return what stands above the scene. No object can record that the API server is down."""
-        problem = self.cluster.view.api_problem
+        problem = cluster.view.api_problem
         if not problem:
             return element("div", _SYMPTOMS_ONLY, class_="k8s-lp-remark") if self._stage.hides_causes else Html("")
         cause = "" if self._stage.hides_causes else f": {problem}"
         return element("div", element("b", "The API server is down"), f"{cause}.", class_="k8s-lp-outage")
+
+
+def _lead_of_success(story: Sequence[Message], test_steps: list[Message]) -> list[int]:
+    """Shorten the steps of the tests, and return the numbers of the story's steps for which there is time before."""
+    for step in test_steps:
+        step["duration"] = min(_SUCCESS_TEST_MS, _SUCCESS_MS * 2 // 3 // len(test_steps))
+    room = (_SUCCESS_MS - sum(step["duration"] for step in test_steps)) // _SUCCESS_STEP_MS
+    # The end matters most, and then the steps in which a goal or the visitors' page changes.
+    ranks = {}
+    for before, step in zip([{}, *story], story, strict=False):
+        is_turn = (step["met"], _error_in(step)) != (before.get("met"), _error_in(before))
+        ranks[step["number"]] = step is story[-1], is_turn, step["is_main"]
+    return sorted(sorted(ranks, key=ranks.__getitem__, reverse=True)[:room])
+
+
+def _error_in(frame: Message) -> str:
+    return (frame.get("traffic") or {}).get("error", "")
 
 
 class ChapterPicture(LivePicture):

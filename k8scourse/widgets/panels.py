@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
+from pkgutil import resolve_name
 from typing import TYPE_CHECKING
 
 import traitlets
 
-from k8scourse import widgets
+from k8scourse.analysis.manifests.dry_run import Diagnostic
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
@@ -19,6 +20,7 @@ from k8scourse.views.live.preview import Preview
 from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.drafts import Draft, Previewer
+from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.live_picture import LivePicture, unstored_state
 
 if TYPE_CHECKING:
@@ -78,14 +80,23 @@ class PanelTabs:
         panels: The pictures by title.
         hides_causes: Whether the learner is to find a fault, which a preview must not name.
         load: The requests with which an autoscaler is previewed.
+        marks: Returns the goals that hold in the present.
 
     Attributes:
-        draft: The manifest that is being edited, whose effect the picture previews.
+        draft: The manifest that is being edited. It always gets marks in the editor.
+        shows_preview: Whether the picture previews the draft's effect.
     """
 
     def __init__(
-        self, panels: Mapping[str, Panel], *, hides_causes: bool = False, load: Arrivals | None = None
+        self,
+        panels: Mapping[str, Panel],
+        *,
+        hides_causes: bool = False,
+        load: Arrivals | None = None,
+        marks: Callable[[], Marks] = Marks,
     ) -> None:
+        self._marks = marks
+        self.shows_preview = True
         self._panels = panels
         self._hides_causes = hides_causes
         self._load = load
@@ -106,6 +117,18 @@ class PanelTabs:
         """The widget that is on the screen."""
         return self._card if self._card_title else self.widget
 
+    @property
+    def live(self) -> LivePicture | None:
+        """The selected picture, if it plays frames."""
+        return self.widget if isinstance(self.widget, LivePicture) else None
+
+    def show_live(self, cluster: Cluster) -> None:
+        """Change from a chart or a table to the first picture that plays frames, if there is one."""
+        titles = [title for title, panel in self._panels.items() if isinstance(panel, LivePanel)]
+        if titles and self.live is None:
+            self.select(titles[0], cluster)
+        self._card_title = ""
+
     def describe(self) -> Message:
         """Return the titles, the selected one, and the model ID of its widget."""
         selected = self._card_title or self._selected
@@ -113,8 +136,8 @@ class PanelTabs:
 
     def is_stale(self, cluster: Cluster) -> bool:
         """Return whether the cluster or the draft has changed since the picture was drawn, or a forecast is due."""
-        is_current = (self._drawn, self._previewed) == (_state(cluster), self.draft) and not self._awaits_forecast
-        return bool(self._panels) and not is_current
+        is_current = (self._drawn, self._previewed) == (_state(cluster), self._wanted_preview)
+        return bool(self._panels) and (self._awaits_forecast or not is_current)
 
     def select(self, title: str, cluster: Cluster) -> None:
         """Show another picture. Until the next command, a preview does not change to one that fits it better."""
@@ -128,14 +151,14 @@ class PanelTabs:
 
     def update(self, cluster: Cluster) -> None:
         """Draw the present state and the preview. A forecast takes longer, and follows with the next call."""
-        if self._awaits_forecast and self._previewed == self.draft:
+        if self._awaits_forecast and self._previewed == self._wanted_preview:
             self._draw_forecast(cluster)
         if self.is_stale(cluster):
             self.update_preview(cluster)
 
     def update_preview(self, cluster: Cluster) -> None:
         """Do the same as `update`, but leave any forecast for later."""
-        self.previewer.update(cluster, self.draft)
+        self.previewer.update(cluster, self._wanted_preview)
         if not self._panels:
             return
         preview = self.previewer.preview
@@ -152,7 +175,17 @@ class PanelTabs:
             self.widget.show_preview(None if self._card_title else preview, is_outdated=self.previewer.is_outdated)
         if preview and self._card_title:
             self._draw_card(cluster, preview)
-        self._previewed = self.draft
+        self._previewed = self._wanted_preview
+
+    @property
+    def _wanted_preview(self) -> Draft | None:
+        return self.draft if self.shows_preview else None
+
+    def diagnose_draft(self, cluster: Cluster) -> list[Diagnostic]:
+        """Return the editor's marks for the draft, and preview it if that is wanted."""
+        self.update_preview(cluster)
+        self.previewer.update(cluster, self.draft, has_preview=self.shows_preview)
+        return self.previewer.diagnostics
 
     def _fitting_title(self, preview: Preview) -> str:
         """Return the picture that shows the effect of the edited kinds, preferring the selected one."""
@@ -205,6 +238,10 @@ class PanelTabs:
         try:
             if self.widget is None:
                 self.widget = self._panels[self._selected](cluster)
+                if self.live:
+                    self.live.show_marks(self._marks())
+            elif self.live:
+                self.live.refresh(self._marks())
             else:
                 self.widget.refresh()
         except ApiError as error:
@@ -260,7 +297,8 @@ class LivePanel:
     hides_causes: bool = False
 
     def __call__(self, cluster: Cluster) -> CourseWidget:
-        return getattr(widgets, self.name)(cluster, has_history=self.has_history, hides_causes=self.hides_causes)
+        picture_type = resolve_name(f"k8scourse.widgets.{self.name}")
+        return picture_type(cluster, has_history=self.has_history, hides_causes=self.hides_causes)
 
 
 def _permissions(cluster: Cluster) -> CourseWidget:
@@ -294,12 +332,6 @@ def _scaling(cluster: Cluster) -> CourseWidget:
     return Placeholder(cluster, "The autoscaler's decisions appear here once a ScaledObject or an HPA exists.")
 
 
-def _shop(cluster: Cluster) -> CourseWidget:
-    from k8scourse.widgets.shop_picture import ShopPicture
-
-    return ShopPicture(cluster, has_history=False)
-
-
 PANELS: Mapping[str, Panel] = {
     "Cluster": LivePanel("LivePicture"),
     "Metadata": LivePanel("MetadataView"),
@@ -312,7 +344,7 @@ PANELS: Mapping[str, Panel] = {
     "Layers": LivePanel("LayerStack"),
     "Owners": LivePanel("ObjectGraph"),
     "Traffic": LivePanel("TrafficSplit"),
-    "Shop": _shop,
+    "Shop": LivePanel("shop_picture.ShopPicture", has_history=False),
 }
 """The pictures by title, as named under `panels` in a task."""
 

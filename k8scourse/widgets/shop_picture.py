@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
@@ -20,6 +20,7 @@ from k8scourse.views.live.scene import News, Scene
 from k8scourse.views.live.shop import ShopStage
 from k8scourse.views.live.traffic import traffic_at
 from k8scourse.widgets.base import Message
+from k8scourse.widgets.frames import Marks, PlayedTest
 from k8scourse.widgets.live_picture import LivePicture
 
 if TYPE_CHECKING:
@@ -50,12 +51,15 @@ class Finale:
     Attributes:
         count: The number of completed plays.
         progress: What is being simulated, or "".
+        goal_ids: The ID of each incident's goal, by the incident's title.
     """
 
     def __init__(self, task: Task, variant: Variant) -> None:
         self._task = task
         self._variant = variant
         self.play = play_of(task)
+        goals = [goal for goal in task.instance(variant).goals if "survives" in goal.expect[0].value]
+        self.goal_ids = {goal.expect[0].value["survives"]: goal.id for goal in goals}
         self._shown = 0
         self.count = 0
         self.progress = ""
@@ -112,7 +116,7 @@ class _OpeningPicture(ShopPicture):
         self._stage_type = type("OpeningStage", (ShopStage,), {"invitation": play.invitation})
         super().__init__(cluster, has_history=False)
 
-    def _heading(self) -> Html:
+    def _heading(self, cluster: Cluster) -> Html:
         return _program(self._play, {}, "")
 
 
@@ -124,7 +128,7 @@ class FinalePicture(ShopPicture):
         self._starts_playing = starts_playing
         super().__init__(cluster, has_history=False)
 
-    def refresh(self) -> None:
+    def refresh(self, marks: Marks | None = None) -> None:
         incidents = self._finale.incidents
         story = list(self.story)[:-1] or self._incident_steps(incidents)
         self._heading_html = _program(self._finale.play, incidents, "Report")
@@ -137,31 +141,38 @@ class FinalePicture(ShopPicture):
 
     def _incident_steps(self, incidents: Incidents) -> list[Message]:
         steps = []
+        awaited = set(self._finale.goal_ids.values())
         for title, incident in incidents.items():
             self._stage.begin_story()
             # All scenes come first, so that each node has its final size from the start.
             scenes = [self._scene_at(moment) for moment in incident.moments]
             for moment, scene in zip(incident.moments, scenes, strict=True):
-                heading = _program(self._finale.play, incidents, title, moment.seconds)
-                steps.append(self._step(moment, scene) | {"heading": heading})
+                heading = _program(self._finale.play, incidents, title)
+                steps.append(self._step(moment, scene) | {"heading": heading, "awaited": sorted(awaited)})
+            awaited.discard(self._finale.goal_ids.get(title, ""))
             self._scene = scenes[-1]
         return steps
+
+    def play(self, tests: Sequence[PlayedTest], marks: Marks, *, stays: bool, is_on_new_cluster: bool) -> None:
+        pass  # The incidents are the tests, and the report is their result.
 
     def show_preview(self, preview: Preview | None, *, is_outdated: bool = False) -> None:
         pass  # The report stays in view while the learner improves a file.
 
     def _scene_at(self, moment: Moment) -> Scene:
         list(self._stage.observe(moment.cluster))
-        scene = self._stage.scene(self._stage.objects_of(moment.cluster), {})
+        scene = self._stage.scene_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
         return replace(scene, flows=moment.flows)
 
     def _step(self, moment: Moment, scene: Scene) -> Message:
         traffic = traffic_at(moment.cluster, self._stage.objects_of(moment.cluster), moment.cluster.now)
-        step = self._numbered(self._frame(scene, traffic), News(moment.caption, moment.keys))
-        return step | {"duration": _MS_PER_CHARACTER * len(moment.caption)}
+        marks = Marks(frozenset(self._finale.goal_ids.values()))
+        step = self._numbered(self._frame(scene, traffic, moment.cluster.now, marks), News(moment.caption, moment.keys))
+        since = step["seconds"] - moment.seconds
+        return step | {"duration": _MS_PER_CHARACTER * len(moment.caption), "since": since}
 
 
-def _program(play: Play, incidents: Incidents, current: str, seconds: int | None = None) -> Html:
+def _program(play: Play, incidents: Incidents, current: str) -> Html:
     """Return the row of incidents, with the result of those before *current*. Selecting one plays it."""
     items = []
     first_step = 0
@@ -183,8 +194,7 @@ def _program(play: Play, incidents: Incidents, current: str, seconds: int | None
         )
         items.append(button)
         first_step += len(incidents[title].moments) if title in incidents else 0
-    clock = "" if seconds is None else f"{seconds // 60}:{seconds % 60:02}"
-    return element("div", items, element("span", clock), class_="k8s-finale-program")
+    return element("div", items, class_="k8s-finale-program")
 
 
 def _report(finale: Finale) -> Html:
@@ -205,5 +215,5 @@ def _report(finale: Finale) -> Html:
         if finale.previous:
             cells.append(element("td", finale.previous[name]))
         rows.append(element("tr", element("th", name, scope="row"), cells))
-    table = element("table", element("tbody", rows), class_="k8s-finale-report", data_play=str(finale.count))
+    table = element("table", element("tbody", rows), class_="k8s-finale-report")
     return element("div", table, class_="k8s-lp-scene")

@@ -8,14 +8,13 @@ import time
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import asdict, replace
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING
 
-from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.course.checking.checker import Steps
 from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.exam.generator import Exam
 from k8scourse.course.learner.attempt import Attempt
-from k8scourse.course.learner.goals import GoalView, goals_of, problems_of, summary_of
+from k8scourse.course.learner.goals import GoalView, goals_of, problems_of
 from k8scourse.course.learner.practice_exam import practice_exam_id, review
 from k8scourse.course.learner.walkthrough import INTRODUCTION
 from k8scourse.course.tasks.answer_cells import answer_cell, answer_source
@@ -27,17 +26,16 @@ from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.journal import has_work
 from k8scourse.session.session import FileUse, note
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.live.scene import News
 from k8scourse.widgets.base import Message
-from k8scourse.widgets.live_picture import LivePicture
+from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import PANELS, PANELS_FOR_KIND, LivePanel
+from k8scourse.widgets.task_story import TaskStory
 from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
 if TYPE_CHECKING:
     from k8scourse.widgets.shop_picture import Finale
 
 _INCIDENTS = "Incidents"
-_Occasion = Literal["opened", "checked", "solved"]
 
 _IDLE_FACTOR = 5
 """While only time passes, the goals are checked again after this many times as long as the last check took."""
@@ -66,6 +64,8 @@ class TaskWorkbench(BaseWorkbench):
         <TaskWorkbench taints/dedicated-pool>
     """
 
+    _has_preview_switch = True
+
     def __init__(self, task: str | Attempt) -> None:
         self.attempt = attempt = Attempt.open(task) if isinstance(task, str) else task
         self._is_timed = attempt.task.is_timed
@@ -86,14 +86,13 @@ class TaskWorkbench(BaseWorkbench):
         self._solution: Message | None = None
         self._answer: Message | None = None
         self._answer_signature: object = None
-        # A new task shows its problem at once, and every task shows the recovery when it is solved.
-        self._due_test: _Occasion | None = None if has_work(attempt.journal.actions) else "opened"
-        self._was_solved = attempt.setting("solved", bool)
+        self._judged_activity: object = None
+        self._story = TaskStory(attempt)
         attempt.terminal_check = self._check_for_terminal
         if attempt.setting("solved", bool) and not self._is_timed:
-            self._check({})
-            self._has_feedback = False
-            self._due_test = None
+            self._judge()
+            if self._is_complete:
+                self._story.resume_solved()
         known = {**PANELS, _INCIDENTS: self._finale} if self._finale else PANELS
         panels = {title: known[title] for title in self._panel_titles() if title in known}
         hides_causes = attempt.instance.is_diagnosis or attempt.task.is_timed
@@ -114,7 +113,7 @@ class TaskWorkbench(BaseWorkbench):
         if self._finale is not None:
             state["task"] |= self._finale_card(state["task"], self._finale)
         state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)}"
-        state["stale"] |= self._needs_live_check() or self._is_test_due()
+        state["stale"] |= self._needs_live_check() or self._is_success_due()
         state["stale"] |= self._answer_signature != self._cell_signature()
         state["versions"]["answer"] = self._answer and self._answer["version"]
         if self._answer is not None and known.get("answer") != self._answer["version"]:
@@ -134,6 +133,7 @@ class TaskWorkbench(BaseWorkbench):
         return {
             **shared,
             "check": self._start_finale if self._finale else self._check,
+            "test": self._test,
             "hint": self._hint,
             "solution": self._reveal_solution,
         }
@@ -141,21 +141,45 @@ class TaskWorkbench(BaseWorkbench):
     def _is_paused_by_default(self) -> bool:
         return self._starts_paused
 
+    def _marks(self) -> Marks:
+        return self._story.look()
+
+    def _applied_paths(self, path: str) -> list[str]:
+        """Return what Apply applies while a manifest is open: that file, and all that Check would miss otherwise."""
+        session = self.attempt.session
+        folder = self._project_folder(path)
+        others = session.unapplied_files()
+        if folder:
+            others = [name for name in session.files.texts() if posixpath.dirname(name) == folder]
+        return sorted({path, *(name for name in others if session.file_command(name)[0] is FileUse.APPLY)})
+
+    def _project_folder(self, path: str) -> str:
+        """Return the folder of a milestone's file, which the goals apply as a whole, or ""."""
+        return posixpath.dirname(path) if self.attempt.task.project else ""
+
     def _file_command(self, path: str) -> tuple[FileUse, str]:
         use, command = super()._file_command(path)
-        folder = posixpath.dirname(path)
-        if self.attempt.task.project and use is FileUse.APPLY and folder:
-            # A milestone is checked with all its files applied, and the picture should show the same.
-            return use, shlex.join(["kubectl", "apply", "-f", f"{self.attempt.session.relative_path(folder)}/"])
-        return use, command
+        if use is not FileUse.APPLY:
+            return use, command
+        relative_path = self.attempt.session.relative_path
+        if folder := self._project_folder(path):
+            return use, shlex.join(["kubectl", "apply", "-f", f"{relative_path(folder)}/"])
+        options = [word for name in self._applied_paths(path) for word in ("-f", relative_path(name))]
+        return use, shlex.join(["kubectl", "apply", *options])
 
     def _companions(self, path: str) -> tuple[str, ...]:
-        folder = posixpath.dirname(path)
-        if not (self.attempt.task.project and folder):
-            return ()
-        files = sorted(self.attempt.session.files.texts().items())
-        others = [(name, text) for name, text in files if name != path and posixpath.dirname(name) == folder]
-        return tuple(text for name, text in others if name.endswith((".yaml", ".yml")))
+        files = self.attempt.session.files.texts()
+        return tuple(files[name] for name in self._applied_paths(path) if name != path)
+
+    def _unapplied(self) -> Message | None:
+        """Return the files that Check would judge differently from the cluster, and the commands that apply them."""
+        attempt = self.attempt
+        is_about_cluster = all(part.is_about_cluster for part in attempt.task.parts)
+        paths = attempt.session.unapplied_files() if is_about_cluster and not self._finale else []
+        # An image must exist before a manifest can use it.
+        buttons = sorted(map(self._file_command, paths), key=lambda button: button[0] is not FileUse.BUILD)
+        commands = list(dict.fromkeys(command for _, command in buttons))
+        return {"paths": paths, "commands": commands, "action": buttons[0][0].value} if paths else None
 
     def _panel_titles(self) -> list[str]:
         task = self.attempt.task
@@ -205,31 +229,36 @@ class TaskWorkbench(BaseWorkbench):
     def _update_in_background(self) -> None:
         if self.panels.is_stale(self.cluster):
             super()._update_in_background()
-        elif self._is_test_due():
-            self._play_test()
+            self._story.look()
+        elif self._is_success_due():
+            self._play_success()
         elif self._needs_live_check():
             self._continue_live_check()
         else:
             self._update_answer()
 
-    def _is_test_due(self) -> bool:
-        return self._due_test is not None and self.attempt.result is not None
+    @property
+    def _is_complete(self) -> bool:
+        """Whether the present work has been found to solve the task."""
+        result = self.attempt.result
+        is_checked = self._live_check is None and self._checked_work == self._work_signature()
+        return result is not None and result.complete and is_checked
 
-    def _play_test(self) -> None:
-        occasion, self._due_test = self._due_test, None
-        if self._checked_work != self._work_signature():
-            return  # A test of earlier work would report a failure after the command that has fixed it.
-        picture = self.panels.widget
-        if not isinstance(picture, LivePicture) or self._is_timed or not (test := self.attempt.record_test()):
-            return
-        if occasion == "opened" and test.goal.only_looks:
-            return
-        verdict = News("**This goal is met.**", cause=test.goal.text)
-        if test.result.verdict == "failed":
-            # This caption stays beside the present state, which may look healthy.
-            found = test.result.found if test.goal.only_looks else f"on a copy of your cluster, {test.result.found}"
-            verdict = News("**The test failed.**", cause=as_sentence(found))
-        picture.play_test(test.moments, verdict, interrupts=occasion == "checked")
+    def _is_success_due(self) -> bool:
+        return not (self._story.has_ended or self._is_timed) and self._is_complete and not self._awaits_apply()
+
+    def _awaits_apply(self) -> bool:
+        """Return whether a milestone's files, which alone count, are ahead of the cluster in the picture."""
+        return bool(self.attempt.task.project and self._unapplied())
+
+    def _play_success(self) -> None:
+        self._story.play_success(self.panels)
+        # What the story did in the terminal is not new work.
+        self._checked_work = self._work_signature()
+        self._judged_activity = self._activity()
+
+    def _activity(self) -> object:
+        return self.attempt.session, self.attempt.session.activity()
 
     def _continue_live_check(self) -> None:
         if self._live_check is None or self._checked_work != self._work_signature():
@@ -265,18 +294,30 @@ class TaskWorkbench(BaseWorkbench):
                     self.panels.widget.refresh()
         return (yield from self.attempt.check_in_steps(diagnoses=self._has_feedback))
 
-    def _check(self, _message: Message) -> None:
+    def _judge(self) -> TaskResult:
+        """Check the present work at once."""
         self._live_check = None
         self._checked_work = self._work_signature()
-        self._has_feedback = True
-        self._due_test = "checked"
         result = self.attempt.check()
+        self._show_result()
+        return result
+
+    def _test(self, message: Message) -> None:
+        self._judge()
+        self._story.play_test(self.panels, str(message["goal"]))
+
+    def _check(self, _message: Message) -> None:
+        self._has_feedback = True
+        result = self._judge()
         goals = zip(self.attempt.instance.goals, result.goals, strict=True)
-        if not self._is_timed and any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
+        if any(outcome.verdict == "failed" and not goal.question for goal, outcome in goals):
             # The search for the cause runs between the learner's requests, so that the terminal stays usable.
             self._live_check = self._search = self.attempt.check_in_steps(diagnoses=True)
             self._observations = self.attempt.observations()
-        self._show_result()
+        if result.complete and not self._awaits_apply():
+            self._play_success()
+        elif not result.complete and (self.attempt.task.project or not self._unapplied()):
+            self._story.play_failure(self.panels)
 
     def _check_for_terminal(self) -> TaskResult | None:
         deadline = time.monotonic() + _TERMINAL_CHECK_SECONDS
@@ -292,15 +333,16 @@ class TaskWorkbench(BaseWorkbench):
         if attempt.result is not None:
             problems = problems_of(attempt.task, attempt.session, attempt.result)
             self._problems = [problem._asdict() for problem in problems]
-            if attempt.result.complete and not self._was_solved:
-                self._due_test = self._due_test or "solved"
-            self._was_solved = attempt.result.complete
+        self._judged_activity = self._activity()
+        self._story.forget_failed()
+        self._story.look()
         self._update_answer()
 
     def _start_over(self, _message: Message) -> None:
         super()._start_over(_message)
         self._has_feedback = False
         self.attempt.result = None
+        self._story.forget_failed()
         for name in ("started", "finished", "flags") if self._is_timed else ():
             self.attempt.remember(name, None)
 
@@ -360,17 +402,22 @@ class TaskWorkbench(BaseWorkbench):
         result = attempt.result if self._is_live or attempt.is_result_current else None
         if self._finale and attempt.result is not None and not attempt.result.complete:
             result = attempt.result  # The learner needs the feedback while editing.
-        goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=self._has_feedback)]
+        # A failure of earlier work would stand beside the command that has fixed it.
+        has_feedback = self._has_feedback and (self._finale is not None or self._judged_activity == self._activity())
+        goals = [_goal_message(goal) for goal in goals_of(instance, result, has_feedback=has_feedback)]
         is_searching = self._search is not None and self._search is self._live_check
         for goal, check in zip(goals, instance.goals, strict=False):
             if is_searching and goal["verdict"] == "failed" and (observed := self._observations.get(goal["id"])):
                 goal["feedback"] = (*goal["feedback"], observed)
+            if check.test and goal["id"] == check.id:
+                goal["test"] = check.test
             if check.question:
                 goal["options"] = [{"name": option.name, "label": option.text} for option in check.options]
                 goal["chosen"] = attempt.session.choices.get(check.id)
         files = [part.file_name for part in task.parts if part.file_name and not part.is_about_cluster]
         subject = " ".join(f"The goals check the file `{name}`, as it is in the editor." for name in files)
         is_solved = result is not None and result.complete
+        offers_apply = self._awaits_apply() and not self._story.has_ended if is_solved else self._has_feedback
         return {
             "id": attempt.key,
             "title": task.title,
@@ -378,12 +425,14 @@ class TaskWorkbench(BaseWorkbench):
             "rules": instance.text.removeprefix(task.definition(attempt.variant)["task"].strip()).strip(),
             "goals": goals,
             "subject": _MILESTONE_SUBJECT if task.project else subject,
-            "summary": "" if result is None else summary_of(attempt.instance, result),
+            "is_checked": result is not None,
+            "has_violation": result is not None and result.has_violation,
             "solved": is_solved,
-            "is_test_due": self._is_test_due(),
+            "met": sorted(self._story.marks.met),
+            "unapplied": self._unapplied() if offers_apply else None,
             "is_searching": is_searching,
             "success": task.definition(attempt.variant).get("takeaway") or "**Solved.** Your progress is saved.",
-            "problems": self._problems if result is not None and (self._has_feedback or is_solved) else [],
+            "problems": self._problems if result is not None and (has_feedback or is_solved) else [],
             "warnings": self._warnings(),
             "hints": self._hints(),
             "has_hint": bool(attempt.hints.left),
@@ -392,16 +441,10 @@ class TaskWorkbench(BaseWorkbench):
         }
 
     def _finale_card(self, task: Message, finale: Finale) -> Message:
-        """Return one goal for each incident, and their score. Other goals appear only if they fail."""
-        incidents = {goal.id: goal.expect[0].value.get("survives") for goal in self.attempt.instance.goals}
-        goals = [{**goal, "incident": incidents.get(goal["id"])} for goal in task["goals"]]
-        goals = [goal for goal in goals if goal["incident"] or goal["verdict"] == "failed"]
-        summary = task["summary"]
-        if self._live_check is not None:
-            summary = finale.progress
-        elif self.attempt.result is not None and summary:
-            summary = summary_of(self.attempt.instance, self.attempt.result, among=[goal["id"] for goal in goals])
-        return {"goals": goals, "summary": summary, "subject": _FILES_COUNT, "play": finale.count}
+        """Return one goal for each incident. Other goals appear only if they fail."""
+        incidents = finale.goal_ids.values()
+        goals = [goal for goal in task["goals"] if goal["id"] in incidents or goal["verdict"] == "failed"]
+        return {"goals": goals, "status": finale.progress if self._live_check else "", "subject": _FILES_COUNT}
 
     def _exam(self) -> Message:
         attempt = self.attempt
@@ -439,7 +482,7 @@ class TaskWorkbench(BaseWorkbench):
 
     def _finish_exam(self, _message: Message) -> None:
         self.attempt.remember("finished", True)
-        self._check({})
+        self._judge()
 
 
 def _goal_message(goal: GoalView) -> Message:

@@ -10,9 +10,9 @@ from textwrap import dedent
 
 import traitlets
 
-from k8scourse.analysis.clock import format_elapsed
 from k8scourse.api import Cluster
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
+from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.session.actions import Action
 from k8scourse.session.recording import Recording, Sandbox
 from k8scourse.session.session import FileUse, note
@@ -20,6 +20,7 @@ from k8scourse.views import language_service
 from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.drafts import Draft
+from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import PANELS, Panel, PanelTabs, find_panel
 
 MAX_LISTED_FILES = 200
@@ -53,7 +54,8 @@ class BaseWorkbench(CourseWidget):
     ) -> None:
         self.recording = recording
         self._typed: tuple[str, str] | None = None
-        self.panels = PanelTabs(panels, hides_causes=hides_causes, load=self._load)
+        self.panels = PanelTabs(panels, hides_causes=hides_causes, load=self._load, marks=self._marks)
+        self.panels.shows_preview = not self._has_preview_switch
         self.panels.draft = self._draft()
         self.panels.update(recording.cluster)
         initial = {**self.describe_state({}), "storage_key": storage_key, "has_terminal": self._has_terminal}
@@ -92,18 +94,26 @@ class BaseWorkbench(CourseWidget):
         terminal = session.terminal
         files = self._files()
         self.panels.draft = self._draft()
+        is_stale = self.panels.is_stale(session.cluster)
         editor = terminal.editor
-        edit = editor and {"path": editor.name, "text": editor.text, "is_vi": editor.program in ("vi", "vim")}
+        edit = editor and {
+            "path": editor.name,
+            "text": editor.text,
+            "is_vi": editor.program in ("vi", "vim"),
+            "is_object": editor.name.startswith("kubectl-edit-"),
+        }
         state: Message = {
             "versions": {"files": _version(files), "screen": _version(session.scrollback)},
             "terminal": {"prompt": terminal.prompt, "running": terminal.running, "edit": edit},
-            "clock": format_elapsed(session.cluster.now - session.started_at),
+            "started": session.started_at // SECOND,
+            "seconds": session.cluster.now // SECOND,
             "paused": self._is_paused,
             "undo": recording.undo_title,
             "save_error": recording.journal.error,
             "notices": list(dict.fromkeys(recording.notices)),
-            "panels": self.panels.describe(),
-            "stale": self.panels.is_stale(session.cluster),
+            "panels": {**self.panels.describe(), "is_stale": is_stale},
+            "preview": self.panels.shows_preview if self._has_preview_switch else None,
+            "stale": is_stale,
         }
         if known.get("files") != state["versions"]["files"]:
             state["files"] = files
@@ -119,8 +129,7 @@ class BaseWorkbench(CourseWidget):
         """
         self._typed = path, text
         self.panels.draft = self._draft()
-        self.panels.update_preview(self.cluster)
-        return {"diagnostics": self.panels.previewer.diagnostics}
+        return {"diagnostics": self.panels.diagnose_draft(self.cluster)}
 
     def end_preview(self) -> None:
         """Forget the text that was passed to `preview`."""
@@ -130,7 +139,12 @@ class BaseWorkbench(CourseWidget):
     # What subclasses may change
 
     _has_terminal = True
+    _has_preview_switch = False
     _load: Arrivals | None = None
+
+    def _marks(self) -> Marks:
+        """Return the goals that hold in the present."""
+        return Marks()
 
     def _is_paused_by_default(self) -> bool:
         """Return whether the clock stands still if the user has not chosen."""
@@ -149,6 +163,7 @@ class BaseWorkbench(CourseWidget):
             "start_over": self._start_over,
             "pause": lambda message: self.recording.remember("paused", bool(message["paused"])),
             "panel": lambda message: self.panels.select(message["title"], self.cluster),
+            "preview": self._switch_preview,
             "update": lambda _: self._update_in_background(),
             "dismiss": lambda _: self.recording.notices.clear(),
         }
@@ -178,6 +193,9 @@ class BaseWorkbench(CourseWidget):
         if text != saved or (edited is not None and edited[0] == path):
             return self.preview(path, text)
         return self._ask_language_service("lint", message)
+
+    def _switch_preview(self, message: Message) -> None:
+        self.panels.shows_preview = bool(message["is_on"])
 
     def _tick(self, _message: Message) -> Message | None:
         return None if self._is_paused else {"output": self.recording.do(Action("wait", seconds=1))}

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 import pytest
 from lab_in_browser import Lab, axe_findings_in_both_themes
 from playwright.sync_api import Locator, Page, expect
+from workbench_in_browser import WorkbenchPage
 
 from k8scourse.widgets.bundle import bundle_id, loader
 
@@ -96,7 +97,7 @@ def test_the_picture_previews_each_edit_and_can_show_the_present(editor: Editor)
     editor.to_end_of_line(7)
     editor.page.keyboard.type("x")
     expect(editor.preview.locator(".k8s-lp-tray")).to_contain_text("gpu-pod")
-    editor.root.get_by_role("button", name="Show the present").click()
+    editor.root.get_by_role("button", name="Back to the present").click()
     expect(editor.root.locator(".k8s-lp-pod")).to_have_count(0)
     editor.content.press("Control+z")
     expect(editor.preview.locator(".k8s-lp-node")).to_contain_text("gpu-pod")
@@ -127,8 +128,34 @@ def test_fields_and_values_are_completed(editor: Editor) -> None:
     editor.page.keyboard.type("  restartP")
     expect(options).to_contain_text("restartPolicy")
     editor.page.wait_for_timeout(150)  # CodeMirror takes no choice in the first 75 ms, against slips
-    editor.press("Enter")
+    editor.press("ArrowDown", "Enter")
     expect(options).to_contain_text("OnFailure")
+
+
+def test_enter_makes_a_new_line_unless_a_completion_was_chosen(editor: Editor) -> None:
+    editor.content.press("Control+a")
+    editor.page.keyboard.type("apiVersion: v1", delay=40)
+    expect(editor.page.locator(".cm-tooltip-autocomplete")).to_be_visible()
+    editor.page.wait_for_timeout(300)
+    editor.page.keyboard.type("\nkind: Pod")
+    expect(editor.content.locator(".cm-line")).to_have_text(["apiVersion: v1", "kind: Pod"])
+
+
+def test_a_click_below_the_text_places_the_cursor(editor: Editor) -> None:
+    pane = editor.root.locator(".k8s-wb-code")
+    height = pane.evaluate("(node) => node.clientHeight")
+    pane.click(position={"x": 150, "y": height - 10})
+    editor.page.keyboard.type("# mine")
+    expect(editor.content).to_contain_text("# mine")
+
+
+def test_a_pasted_block_is_indented_to_fit_and_undo_leaves_it_as_pasted(editor: Editor) -> None:
+    editor.content.press("Control+End")
+    WorkbenchPage(editor.page).paste_into_editor("readinessProbe:\n  tcpSocket:\n    port: 80")
+    last = editor.content.locator(".cm-line").last
+    expect(last).to_have_js_property("textContent", "        port: 80")
+    editor.press("Control+z")
+    expect(last).to_have_js_property("textContent", "    port: 80")
 
 
 def test_apply_by_keyboard_writes_to_the_cluster_and_can_be_undone(editor: Editor) -> None:

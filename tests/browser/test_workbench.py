@@ -41,6 +41,8 @@ def test_editor_terminal_and_map_share_one_cluster(bench: WorkbenchPage, lab: La
     expect(bench.editor).to_contain_text("third")
     bench.choose("Pause the clock")
     expect(bench.root.get_by_role("button", name="paused")).to_be_visible()
+    # While the picture catches up, the clock shows the time of its frame.
+    expect(bench.root.locator(".k8s-live")).to_have_attribute("data-playing", "false")
     seconds = bench.clock.inner_text().removeprefix("00:")
     bench.choose("Skip 1 minute")
     expect(bench.clock).to_have_text(f"01:{seconds}")

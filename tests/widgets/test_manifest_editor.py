@@ -139,6 +139,7 @@ def test_a_forecast_follows_the_marks_and_compares_the_file_with_the_cluster() -
 @pytest.mark.slow
 def test_a_milestone_previews_its_whole_folder(tmp_path: Path) -> None:
     view = open_task("project/front-page", tmp_path)
+    view.send("preview", is_on=True)
     manifest = Cluster().kubectl("create deployment web --image=photo-shop:1.0 --replicas=2 --dry-run=client -o yaml")
     type_into(view, manifest.stdout, "shop/web.yaml")
     assert "Service/shop/web" in preview(view)["scene"]

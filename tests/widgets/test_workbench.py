@@ -9,7 +9,7 @@ import pytest
 
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.course import Attempt
-from k8scourse.course.checking.answer_log import TypedCommand, TypedManifest, actions_for, parse_answer
+from k8scourse.course.checking.answer_log import TypedCommand, actions_for, parse_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.variants import SELF_STUDY
@@ -43,6 +43,10 @@ def open_task(name: str, folder: Path) -> View:
     return View(TaskWorkbench(Attempt.open(name, folder)))
 
 
+def elapsed(state: dict[str, Any]) -> int:
+    return state["seconds"] - state["started"]
+
+
 def verdicts(task: dict[str, Any]) -> list[str]:
     return [goal["verdict"] for goal in task["goals"]]
 
@@ -57,11 +61,11 @@ def test_a_response_has_the_files_and_the_screen_only_if_the_view_lacks_them() -
 
 def test_the_clock_of_a_lesson_runs_for_a_while_after_a_typed_command() -> None:
     view = View(Workbench(Cluster(workspace=MemoryWorkspace())))
-    assert view.send("tick")["clock"] == "00:00:00"
+    assert elapsed(view.send("tick")) == 0
     view.run("kubectl run web --image=nginx:1.27")
     for _ in range(40):
         view.send("tick")
-    assert (view.state["clock"], view.state["paused"]) == ("00:00:30", True)
+    assert (elapsed(view.state), view.state["paused"]) == (30, True)
     assert "Running" in view.run("kubectl get pods")["output"]
 
 
@@ -70,10 +74,10 @@ def test_a_cell_or_the_pause_button_stops_the_clock_that_a_command_started() -> 
     view = View(Workbench(cluster))
     view.run("kubectl get pods")
     cluster.kubectl("create namespace shop")
-    assert view.send("tick")["clock"] == "00:00:00"
+    assert elapsed(view.send("tick")) == 0
     view.send("pause", paused=True)
     view.run("kubectl get pods")
-    assert view.send("tick")["clock"] == "00:00:00"
+    assert elapsed(view.send("tick")) == 0
 
 
 @pytest.mark.parametrize("seconds", [0, float("inf")])
@@ -190,33 +194,6 @@ def test_an_exercise_opens_with_its_pictures_and_without_warnings(name: str, tmp
         assert "output" not in view.send("panel", title=title)
     assert not view.state["task"]["warnings"]
     assert not view.state["notices"]
-    view.workbench.close()
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", [*exercise_ids(), *task_ids()])
-def test_every_solution_passes_through_its_buttons_while_the_pictures_play(name: str, tmp_path: Path) -> None:
-    attempt = Attempt.open(name, tmp_path)
-    view = View(TaskWorkbench(attempt))
-    answers = as_answers(attempt.task, load_solution(attempt.task).solution, attempt.variant)
-    for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
-        for action in actions_for(entry, attempt.session):
-            view.send("state")
-            buttons = {file["path"]: file["command"] for file in view.state["files"]}
-            path = action.text.removeprefix("kubectl apply -f ") if action.kind == "line" else action.text
-            if path != action.text and (path in buttons or isinstance(entry, TypedManifest)):
-                view.run(buttons[path])
-            else:
-                attempt.do(action)
-            if action.kind != "poll":
-                view.workbench.panels.update(attempt.cluster)
-    for title in view.state["panels"]["titles"]:
-        assert "output" not in view.send("panel", title=title)
-    if attempt.task.is_timed:
-        assert attempt.check().complete
-    else:
-        view.send("check")
-        assert view.wait_until_current()["solved"], view.state["task"]
     view.workbench.close()
 
 

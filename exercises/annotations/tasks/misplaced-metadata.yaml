@@ -27,6 +27,7 @@ goals:
   feedback: >-
     A Service selects Pods by their labels, and new Pods get only those in the Pod template. Compare `Selector` in `kubectl describe service
     web` with `kubectl get pods --show-labels`.
+  test: Replace the Pods
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=web; sleep 20

@@ -40,6 +40,7 @@ goals:
   causes:
   - when: [{gallery: 6}]
     text: The shop runs, but not in version $(fault.release).0. The last line of its page names the version.
+  test: Replace the Pods
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=web; sleep 30

@@ -26,6 +26,7 @@ goals:
   causes:
   - when: [{absent: {kind: Pod, name: shop}}, {count: {kind: Deployment, equals: 0}}]
     text: The Pod `shop` is gone, and no Deployment has replaced it. To see how it was set up, select **Undo** until it is back.
+  test: Delete all Pods
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods --all; sleep 30

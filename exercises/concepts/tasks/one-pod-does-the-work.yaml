@@ -28,6 +28,7 @@ goals:
 - goal: The shop stays open if `web-1` is lost.
   after: [1]
   feedback: A Pod is an endpoint only if it has every label of the selector, with exactly the same value.
+  test: Delete web-1
   do:
   - shell: kubectl delete pod web-1 --ignore-not-found; sleep 10
   - show: The Pod **web-1** is deleted.

@@ -34,6 +34,7 @@ goals:
   feedback: >-
     A Service accepts requests on its `port`, and forwards them to the `targetPort` of the Pods that its selector matches. Begin with
     `Endpoints` in `kubectl describe service web`. The logs of a Pod say where its program listens.
+  test: Replace the Pods
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods --all; sleep 20

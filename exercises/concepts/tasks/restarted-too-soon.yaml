@@ -25,6 +25,7 @@ rules:
 goals:
 - goal: Visitors see the gallery, and the containers are not restarted.
   feedback: A liveness probe also counts its failures while the program is still starting. `kubectl events --types=Warning` shows them.
+  test: Start new Pods
   do:
   - shell: kubectl delete pods -l app=web; sleep 60
   - show: New Pods have had a minute to start.
@@ -43,6 +44,7 @@ goals:
 - goal: No request fails when a third replica is added.
   after: [1]
   feedback: A Pod gets requests as soon as it is ready. Without a probe that holds this back, that is as soon as its container runs.
+  test: Add a replica
   do:
   - start_visitors: http://web
   - shell: kubectl scale deployment web --replicas=3; sleep 40

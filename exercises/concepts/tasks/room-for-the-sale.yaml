@@ -23,6 +23,7 @@ goals:
 - goal: In the sale, all $(sale.replicas) replicas run.
   after: [1]
   feedback: The requests of all Pods on a node must add up to no more than its two cores.
+  test: Start the sale
   do:
   - shell: kubectl scale deployment web --replicas=$(sale.replicas); sleep 30
   - show: The **sale** begins, and `web` is scaled to $(sale.replicas) replicas.
@@ -31,6 +32,7 @@ goals:
 - goal: No node gets more Pods than it can give $(sale.least) each.
   after: [1, 2]
   feedback: The scheduler knows only what you request, and not what a Pod uses. With a lower request, it puts more Pods on a node.
+  test: Ask for 11 replicas
   do: [{shell: "kubectl scale deployment web --replicas=$(sale.all); sleep 30; kubectl get pods"}]
   expect: [{output: {contains: Pending}}]
   hints: ["Request at least $(sale.least)."]

@@ -45,6 +45,7 @@ goals:
   causes:
   - when: [{field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "my-shop:1.0"}}]
     text: The Deployment `web` still names the broken image `my-shop:1.0`. Building another image does not release it.
+  test: Start new Pods
   do: [{shell: kubectl delete pods -l app=web; sleep 30}, {show: New Pods of **web** start from the released image.}]
   expect: [{gallery: 6}]
   hints:
@@ -54,6 +55,7 @@ goals:
 - goal: An intruder in `web` finds no shell.
   after: [1]
   feedback: The last `FROM` decides what the image contains.
+  test: Send the intruder
   do: [{shell: "kubectl delete pods -l app=web; sleep 30; kubectl exec deployment/web -- sh -c 'echo the intruder has a shell' 2>&1 || true"}]
   expect: [{output: {contains: executable file not found}}]
   hints: [Keep the distroless base in the last stage.]

@@ -20,6 +20,7 @@ goals:
   feedback: >-
     KEDA asks for one worker for every `listLength` orders, up to the maximum. `READY` in `kubectl get scaledobject` shows whether it can read
     the list.
+  test: Send the orders at once
   do:
   - run: 1m
   - order_prints: $(plan.orders)
@@ -41,6 +42,7 @@ goals:
 - goal: After a quiet night, a single order is printed within 15 seconds.
   after: [1]
   feedback: Without a running worker, an order waits for KEDA's next poll, and then for a Pod to start.
+  test: Order after a quiet night
   do:
   - run: 10m
   - order_prints: 1

@@ -58,6 +58,7 @@ goals:
 - goal: The workers stop when nothing is waiting, and start again for the next order.
   after: [1]
   feedback: A worker that you start yourself prints today's orders, but does not repair the trigger.
+  test: Order after a pause
   do:
   - run: 10m
   - show: Nobody has ordered for **ten minutes**.

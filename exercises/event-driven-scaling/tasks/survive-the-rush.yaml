@@ -34,12 +34,14 @@ goals:
 - goal: Seven minutes after they have left, `web` is back at two Pods.
   after: [1]
   feedback: Without load, an HPA goes down to its own minimum, whatever the Deployment's file says. The default is 1.
+  test: Let the readers leave
   do: [{kubectl: delete deployment crowd}, {run: 7m}]
   expect: [{replicas: {kind: Deployment, name: web, equals: 2}}]
   hints: ["Without load, an HPA runs `minReplicas` Pods."]
 - goal: A release during the rush does not take Pods away from the readers.
   after: [1]
   feedback: "`kubectl apply` sets every field that the file has, even one that the HPA manages. Check applies `web.yaml` while the readers are there."
+  test: Release during the rush
   do:
   - run: 7m
   - show: The readers are here, and a release is about to apply `web.yaml`.

@@ -24,6 +24,7 @@ goals:
   feedback: >-
     Each release leaves one old ReplicaSet, and a rollback needs the ReplicaSet of its revision. `revisionHistoryLimit` says how many old ones
     are kept.
+  test: Ship the broken releases
   do:
   - shell: |
       good=$(kubectl get deployment web -o jsonpath='{.metadata.annotations.deployment\.kubernetes\.io/revision}')
@@ -40,6 +41,7 @@ goals:
 - goal: However many releases follow, there are at most $(limit.sets) ReplicaSets.
   after: [1, 2]
   feedback: The current ReplicaSet exists in addition to those that the limit counts.
+  test: Release eight times
   do: [{shell: "for n in $(seq 8); do kubectl set env deployment/web RELEASE=$n; sleep 15; done"}, {shell: "kubectl get replicasets -o name | wc -l"}]
   expect: [{output: {matches: "[1-$(limit.sets)]"}}]
   hints: [The limit must be lower than that number.]

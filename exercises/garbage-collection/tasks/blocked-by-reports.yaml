@@ -55,6 +55,7 @@ goals:
 - goal: Three hours from now, the next release goes out too.
   after: [1]
   feedback: Deleting Jobs by hand helps only once, because the CronJob keeps as many finished Jobs as its history limits allow.
+  test: Release in three hours
   do:
   - run: 3h
   - show: "**Three hours** have passed."
@@ -65,6 +66,7 @@ goals:
 - goal: The CronJob still runs, and the log of its latest run can be read until the next one starts.
   after: [1]
   feedback: A log is deleted with its Pod, so keep at least one Job for the whole 20 minutes.
+  test: Read the logs in an hour
   do:
   - run: 1h
   - shell: |

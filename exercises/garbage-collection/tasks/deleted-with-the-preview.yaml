@@ -35,6 +35,7 @@ rules:
 goals:
 - goal: Visitors see the gallery after `preview` is deleted and the Pods of `web` are replaced.
   feedback: An object is deleted with the owner in its `ownerReferences`, whoever else uses it. Look at `kubectl get services,configmaps -o yaml`.
+  test: Delete the preview
   do:
   - show: The shop and its preview are running.
   - shell: kubectl delete deployment preview --ignore-not-found; sleep 10
@@ -48,6 +49,7 @@ goals:
 - goal: The preview's own ConfigMap, `$(fault.copy)`, still disappears with it.
   after: [1]
   feedback: That ConfigMap does belong to the preview, so it should keep its owner. **Undo** brings the reference back.
+  test: Delete only the preview
   do: [{shell: "kubectl delete deployment preview --ignore-not-found; sleep 10"}]
   expect: [{absent: {kind: ConfigMap, name: $(fault.copy)}}]
   hints: [Remove only the reference that is wrong.]

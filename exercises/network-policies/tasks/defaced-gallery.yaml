@@ -76,6 +76,7 @@ goals:
   feedback: >-
     Policies only add permissions, so none can take away what another allows. `kubectl describe networkpolicies` says in words what each one
     allows. Their names may not tell the truth.
+  test: Send the attacker
   do:
   - kubectl: run newcomer --image=busybox:1.37 -- sleep infinity
   - shell: |

@@ -39,6 +39,7 @@ goals:
   feedback: >-
     An isolated Pod also needs a rule for DNS, and a `podSelector` alone matches only in the policy's namespace. `kubectl logs
     deployment/worker` shows whether the name or the connection fails.
+  test: Order three prints
   do:
   - order_prints: 3
   - show: Customers order **three prints**.

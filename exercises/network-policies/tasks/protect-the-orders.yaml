@@ -16,6 +16,7 @@ rules:
 goals:
 - goal: Neither the attacker nor any other stranger can connect to Redis.
   feedback: A rule without `from` admits everyone. The first `podSelector` chooses the Pods to protect, and those under `from` their clients.
+  test: Send a stranger
   do: [{kubectl: "run newcomer --image=busybox:1.37 -- sleep infinity"}, {run: 10s}]
   expect:
   - connect: {from: default/$(app), to: svc/default/redis, port: 6379, allowed: false}
@@ -27,6 +28,7 @@ goals:
   feedback: >-
     One part of the shop adds orders to Redis, and another takes them out. A connection must match a peer and a port of one rule, and a peer
     needs all the labels of its selector.
+  test: Order three prints
   do:
   - order_prints: 3
   - show: Customers order **three prints**.

@@ -26,6 +26,7 @@ goals:
     - field: {kind: Deployment, namespace: shop, name: albums, path: spec.replicas, greater_than: 1}
     - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].env[0].value", matches: "http://albums.*"}
     text: Each Pod of `albums` has its own files, and the Service spreads the uploads over the Pods. So no Pod has all the pictures.
+  test: Upload two pictures
   do:
   - start_visitors: http://web.shop
   # A Service spreads these requests, so that no Pod has both pictures if there are several.

@@ -18,12 +18,14 @@ goals:
 - goal: The first order of the day is printed within a minute.
   after: [1]
   feedback: Order one print, and watch `ACTIVE` in `kubectl get scaledobject`.
+  test: Order the first print
   do: [{run: 1m}, {start_visitors: "http://web.shop"}, {order_prints: 1}, {run: 1m}]
   expect: [{printed: 1}]
   hints: ["Check `listName`. The order also waits for KEDA's next poll, so `pollingInterval` must leave time to start a Pod."]
 - goal: In a sale, 40 orders that arrive at once are printed within two minutes.
   after: [2]
   feedback: One worker prints 20 orders in a minute, and the first starts only after KEDA's next poll.
+  test: Start the sale
   do:
   - run: 1m
   - start_visitors: http://web.shop
@@ -38,6 +40,7 @@ goals:
 - goal: In the hour of that sale, all workers together run for at most 10 minutes.
   after: [3]
   feedback: Printing takes two minutes in all. For the rest of the time, workers wait to be removed.
+  test: Count the minutes of the sale
   do: [{run: 1m}, {start_visitors: "http://web.shop"}, {order_prints: 40}]
   expect: [{worker_minutes: 10}]
   hints:
@@ -46,6 +49,7 @@ goals:
 - goal: Applying your files again does not reset the number of workers.
   after: [1]
   # With one trial, a file that happens to have that number would pass.
+  test: Apply the files again
   do:
   - kubectl: scale -n shop deployment/worker --replicas=6
   - shell: kubectl apply -f /shop/

@@ -10,6 +10,7 @@ files:
 goals:
 - goal: The test runs every ten minutes. It succeeds while the gallery works, and not while it is down.
   feedback: Start a Job from your CronJob, and read `kubectl get jobs` and the logs of its Pod.
+  test: Run the smoke test
   do:
   - start_visitors: http://web.shop
   - show: The gallery works, and the **smoke test** is due.
@@ -30,6 +31,7 @@ goals:
 - goal: You can read the logs of a test for at least two minutes. After ten, its Job and its Pod are gone.
   after: [1]
   feedback: Start a Job from your CronJob, and look at `kubectl get jobs` after `sleep 120` and after `sleep 600`.
+  test: Wait ten minutes after a test
   do:
   - *trial
   - run: 2m

@@ -8,6 +8,7 @@ files:
 goals:
 - goal: "`deployer` can release a version, follow the rollout, and roll it back."
   feedback: Try the three commands as `deployer`. Each error names the permission that is missing.
+  test: Release and roll back
   do:
   - start_visitors: http://web.shop
   - shell: |

@@ -4,6 +4,7 @@ task: The photo printer is connected to the node `gpu-1`, which is reserved for 
 goals:
 - goal: "`worker` can run on `gpu-1`, and prints orders there."
   feedback: "`kubectl describe node gpu-1` shows its labels and taints."
+  test: Order a print
   do:
   - kubectl: cordon n1 n2 n3 control-plane
   - kubectl: delete pods -n shop -l app=worker
@@ -15,6 +16,7 @@ goals:
   hints: ["The Pod template needs a toleration for the node's taint."]
 - goal: If that node is unavailable, orders wait, and `worker` does not run elsewhere.
   after: [1]
+  test: Close gpu-1
   do:
   - kubectl: cordon gpu-1
   - kubectl: delete pods -n shop -l app=worker

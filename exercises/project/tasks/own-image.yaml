@@ -9,6 +9,7 @@ files:
 goals:
 - goal: "`web`, `albums` and `worker` run your image. Visitors see the gallery, and get their prints."
   feedback: If a container exits, read its logs and `kubectl describe pod`.
+  test: Order a print
   do:
   - start_visitors: http://web.shop
   - show: The shop runs from your files.

@@ -7,6 +7,7 @@ files:
 goals:
 - goal: A new Pod in `shop` accepts no connections.
   feedback: "`kubectl get networkpolicies` shows which Pods each policy selects. Would one select a Pod without labels?"
+  test: Start a new Pod
   do: [{kubectl: "run newcomer -n shop --image=nginx:1.27"}, {run: 10s}]
   expect:
   - connect: {from: default/visitor, to: shop/newcomer, port: 80, allowed: false}
@@ -14,6 +15,7 @@ goals:
   hints: ["Begin with a policy that selects all Pods and allows nothing. The live view then shows what you have to allow again."]
 - goal: The gallery works, and only `web` and the namespace `studio` can connect to `albums`.
   feedback: Each item under `from` admits its own clients, and selectors within one item must all match. **Connections** shows who can reach each Pod.
+  test: Send the intruder
   do:
   - &lookalike {kubectl: "run lookalike -n default --image=nginx:1.27 --labels=app=web"}
   - &newcomer {kubectl: "run newcomer -n shop --image=nginx:1.27"}
@@ -33,6 +35,7 @@ goals:
   hints: ["A policy names the port of the Pod, 8080, and not that of the Service. A rule without `from` allows every source.", "Every namespace has the label `kubernetes.io/metadata.name`, which a `namespaceSelector` can use."]
 - goal: Orders are printed, and Pods that do not need Redis cannot connect to it.
   feedback: An order needs two connections to Redis, because `web` stores it there, and `worker` fetches it.
+  test: Order a print
   do:
   - *lookalike
   - *newcomer

@@ -49,6 +49,7 @@ goals:
 - goal: The Deployment `worker`, whose Pods have the label `app=worker`, prints it within a minute.
   after: [1]
   feedback: Read `kubectl logs deployment/worker`.
+  test: Order a print
   do:
   - {kubectl: {command: "exec -n default visitor -- curl -sS -m 3 -d picture=alps http://web.shop/orders", may_fail: true}}
   - run: 1m

@@ -13,6 +13,7 @@ goals:
   feedback: >-
     A restore needs a backup that has succeeded, and a restored directory counts only if etcd uses it. Rehearse with `sh recovery/backup.sh`,
     the accident and `sh recovery/restore.sh`.
+  test: Cause the accident
   do:
   - start_visitors: http://web.shop
   - shell: &backup cd /; sh recovery/backup.sh || true
@@ -28,6 +29,7 @@ goals:
 - goal: The staff can log in afterward with their latest password, which they changed between two nightly backups.
   after: [1]
   feedback: The password is in the Secret `passwords`, and in none of your files. Each backup must replace the previous one.
+  test: Change the password before the accident
   do:
   - shell: *backup
   - shell: kubectl patch secret passwords -n shop -p '{"stringData":{"staff":"changed-on-monday"}}'
@@ -40,6 +42,7 @@ goals:
 - goal: The same scripts also recover from a second accident.
   after: [1]
   feedback: Rehearse twice. A restore needs a data directory that is new or empty.
+  test: Cause two accidents
   do:
   - shell: *backup
   - shell: *accident

@@ -8,6 +8,7 @@ task: |
   Version 2.0 starts slowly, and 2.1 is broken. Prepare `shop/web.yaml` for both, but keep version 1.0 in the file. The shop reports whether it is ready at `/readyz` on port 8080.
 goals:
 - goal: No request fails during an update to the broken `photo-shop:2.1`.
+  test: Release the broken version
   do:
   - start_visitors: http://web.shop
   - kubectl: set image -n shop deployment/web *=photo-shop:2.1
@@ -16,6 +17,7 @@ goals:
   hints: ["A rollout continues as soon as a new Pod is ready. What decides that?", "Add a `readinessProbe` with `httpGet` to the container."]
 - goal: No request fails during an update to `photo-shop:2.0`.
   feedback: Requests can fail at a Pod that is starting, and at one that is stopping.
+  test: Release version 2.0
   do:
   - start_visitors: http://web.shop
   - kubectl: set image -n shop deployment/web *=photo-shop:2.0

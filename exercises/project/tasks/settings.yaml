@@ -6,6 +6,7 @@ files:
 goals:
 - goal: The heading is a name of your choice, from the key `title` of a ConfigMap `settings`.
   feedback: "Compare `kubectl describe configmap settings` with `Environment` in `kubectl describe deployment web`."
+  test: Change the title
   do:
   - patch: {kind: ConfigMap, namespace: shop, name: settings, patch: {data: {title: Another title}}}
   - kubectl: delete pods -n shop -l app=web
@@ -19,6 +20,7 @@ goals:
   - when:
     - field: {kind: Deployment, namespace: shop, name: web, path: "spec.template.spec.containers[0].env", includes: {name: STAFF_PASSWORD, value: sesame}}
     text: The test has changed the password in the Secret, but `web` still uses the one that is written in your file.
+  test: Change the password
   do:
   - patch: {kind: Secret, namespace: shop, name: passwords, patch: {stringData: {staff: changed}}}
   - kubectl: delete pods -n shop -l app=web

@@ -10,6 +10,7 @@ goals:
   causes:
   - when: [{traffic: {url: "http://shop.example/", status: 403}}]
     text: Strangers are turned away from the gallery too.
+  test: Send a stranger
   do:
   - start_visitors: http://shop.example/staff
   - run: 5s

@@ -85,6 +85,7 @@ rules:
 goals:
 - goal: The pipeline can release version 2.0, and visitors see it.
   feedback: Read the error. Then follow the chain from the Pod to its account, to the binding, and to the rule.
+  test: Run the pipeline
   do:
   - shell: kubectl set image deployment/web photo-shop=photo-shop:1.0; sleep 40
   - show: Visitors see version 1.0.

@@ -18,6 +18,7 @@ goals:
   feedback: >-
     One command sends several requests, and each needs a rule with its API group, resource and verb. Try `kubectl rollout undo deployment/web
     --as=$(user)`.
+  test: Ship a bad release
   do:
   - shell: |
       kubectl set image deployment/web photo-shop=photo-shop:1.0; sleep 20

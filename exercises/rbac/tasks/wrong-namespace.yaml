@@ -27,6 +27,7 @@ goals:
   causes:
   - when: [{can_i: {user: kim, groups: [$(group)], verb: patch, api_group: apps, resource: deployments, namespace: default, allowed: true}}]
     text: Kim may still change the Deployments in `default`, so the same command has closed the shop again.
+  test: Repeat the mistake
   do:
   - kubectl: {command: "scale deployment web --replicas=0 --as=kim --as-group=$(group)", may_fail: true}
   - run: 15s

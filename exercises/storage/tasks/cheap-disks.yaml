@@ -21,6 +21,7 @@ rules:
 goals:
 - goal: The photographer can upload pictures, and visitors see them.
   feedback: A claim names its class exactly, and the class names its driver. Read `kubectl events --for pvc/pictures`.
+  test: Upload the pictures
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl exec photographer -- curl -s -m 3 -X POST http://albums/samples || true

@@ -45,6 +45,7 @@ goals:
   feedback: >-
     A new claim gets a new, empty disk, unless a volume is free for it. Follow the way from `/data` in the container to a disk, with `kubectl
     describe pod -l app=albums` and `kubectl get pv`.
+  test: Replace the Pod of albums
   do:
   - show: Visitors ask for the gallery.
   - shell: kubectl delete pods -l app=albums; sleep 30

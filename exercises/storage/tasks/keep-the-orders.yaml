@@ -33,6 +33,7 @@ goals:
   - when:
     - field: {kind: Deployment, name: redis, path: "spec.template.spec.volumes", equals: [{name: data, emptyDir: {}}]}
     text: The orders were lost with the Pod. In the cluster, its volume `data` is an `emptyDir`, which lasts only as long as the Pod.
+  test: Replace the Pod of Redis
   do:
   - shell: kubectl scale deployment worker --replicas=0; sleep 5
   - order_prints: $(count)

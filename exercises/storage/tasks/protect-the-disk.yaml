@@ -21,6 +21,7 @@ goals:
     text: >-
       The disk was deleted with its claim. Your new policy in the class `standard` applies only to future volumes. This one has kept the
       policy that it copied when it was created.
+  test: Delete Redis and its claim
   do:
   - show: The shop has printed **$(count) orders**.
   - shell: kubectl delete deployment redis --ignore-not-found; kubectl delete pvc orders --ignore-not-found --wait=false; sleep 40

@@ -41,6 +41,7 @@ goals:
 - goal: The next update finishes by itself, even if its Pod starts on the other node.
   after: [1]
   feedback: Moving the disk by hand helps only once. The Deployment itself must stop the old Pod first.
+  test: Update Redis again
   do:
   - show: Redis runs on one node, which has its disk.
   - shell: |

@@ -18,6 +18,7 @@ rules:
 goals:
 - goal: Redis runs on `$(node)`, and would never be placed on another node.
   feedback: A toleration allows a node, but does not keep the Pod off the others. A node selector matches the labels of nodes, and not their taints.
+  test: Close the node of Redis
   do:
   - check: [{count: {kind: Pod, selector: app=redis, where: {spec.nodeName: $(node), status.phase: Running}, equals: 1}}]
   - shell: kubectl cordon $(node); kubectl delete pods -l app=redis; sleep 20
@@ -29,6 +30,7 @@ goals:
   feedback: >-
     A `NoSchedule` taint keeps new Pods away, but leaves those that already run there. `PreferNoSchedule` gives way when the other nodes are
     full.
+  test: Start the sale
   do:
   - shell: kubectl scale deployment web --replicas=12; sleep 30
   - show: The **sale** begins, and `web` is scaled to twelve replicas.

@@ -38,6 +38,7 @@ goals:
   feedback: >-
     Each taint needs a toleration with the same key, value and effect. Compare `Taints` in `kubectl describe node gpu-2` with the tolerations in
     `worker.yaml`.
+  test: Order two prints
   do:
   - order_prints: 2
   - show: Customers order **two more prints**.
@@ -50,6 +51,7 @@ goals:
 - goal: "`worker` tolerates only the taints that it has to, so that it would stay off a node that is reserved for something else."
   after: [1]
   feedback: "`operator: Exists` matches every value, and without a key it matches every taint. Name each key and its value."
+  test: Reserve the node for another team
   do:
   - shell: kubectl taint nodes gpu-2 team=search:NoSchedule; kubectl delete pods -l app=worker; sleep 40
   - show: The node is **reserved for another team**, and the Pod of `worker` is replaced. It should stay away.

@@ -3,6 +3,7 @@ import { addCellButtons } from "./cell-buttons.js";
 import { h, redraw } from "./elements.js";
 import { QUIET } from "./kernel.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
+import { foldRecap } from "./recap.js";
 import { cardLine, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
 
 /** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
@@ -63,9 +64,16 @@ export class Presenter {
       if (target) card.append(taskButton(target, "Start"));
     }
     if (instructions.length || storedCards.length) this.#showTaskStates();
+    else this.#foldRecap();
+  }
+
+  #foldRecap() {
+    const tasks = this.#course.stepAt(this.#page.path)?.tasks ?? [];
+    foldRecap(this.#page.panel.node, tasks.every(this.#course.isSolved));
   }
 
   #showTaskStates() {
+    this.#foldRecap();
     for (const cell of this.#page.cells) {
       const task = { id: taskOf(sourceOf(cell)) };
       if (!task.id) continue;

@@ -18,6 +18,7 @@ export function holdOutputWhilePlaying() {
   };
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     release();
+    document.querySelector(PICTURE)?.dispatchEvent(new Event("k8scourse:ran"));
     if (!sourceOf(cell).startsWith("%%shell") || !document.querySelector(PICTURE)) return;
     held = cell;
     cell.addClass("k8s-watching");

@@ -1,16 +1,22 @@
 import { select } from "d3-selection";
 import { Channel } from "../channel.js";
 import { element, replaceHtml } from "../dom.js";
+import { Playback } from "./playback.js";
 import { Stage } from "./stage.js";
 import { Visitors } from "./visitors.js";
 
-/** A story is played in about this time, unless its captions would become too brief to read. */
-const STORY_MS = 7000;
-const MIN_STEP_MS = 700;
-const MAX_STEP_MS = 1300;
-const EVENTS = ["change:story", "change:present"];
+const EVENTS = ["change:story", "change:present", "change:test"];
+const BANNERS = {
+  past: "<b>Earlier</b> · this has already happened",
+  forward: "<b>Fast-forward</b> · only waiting is left",
+  preview: "<b>Preview</b> · what Apply would do",
+};
+const MODIFIERS = ["Alt", "Control", "Meta", "Shift"];
 const OUTDATED = "This is the last version that could be applied.";
 const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** The latest test of each model, which a view that is opened again must not play again. */
+const playedTests = new WeakMap();
 
 function iconButton(symbol, label, onclick) {
   const properties = { type: "button", className: "k8s-lp-icon", title: label, "aria-label": label, onclick };
@@ -23,13 +29,9 @@ function itemHtml({ caption, delay }) {
 
 /** Plays the steps that the kernel sends, and then shows the present state. */
 export class Picture {
-  #story;
-  /** The number of the step that is shown. */
-  #number;
   #listed = "";
-  #timer = 0;
-  /** Whether the learner has gone back. New steps then wait, until the next command. */
-  #isHeld = false;
+  /** The number of the story's last step at the last update. */
+  #latest;
   #selected = "";
   /** Whether the learner has asked for the steps that a finished story leaves out. */
   #showsAll = false;
@@ -42,7 +44,12 @@ export class Picture {
     this.channel = new Channel(model);
     this.visitors = new Visitors();
     this.stage = new Stage(this.visitors.browser);
+    this.playback = new Playback(model.get("story"), playedTests.get(model) ?? {}, () => this.#draw());
+    this.#latest = model.get("story").at(-1)?.number ?? 0;
     this.heading = element("div");
+    this.bannerText = element("span");
+    this.bannerButton = element("button", { type: "button", onclick: () => this.#leaveBanner() });
+    this.banner = element("div", { className: "k8s-lp-banner", hidden: true }, this.bannerText, this.bannerButton);
     this.caption = element("div", { className: "k8s-lp-caption", role: "status" });
     this.list = element("ol", { className: "k8s-lp-list", tabIndex: 0, "aria-label": "What happened" });
     this.list.onscroll = () => this.#drawListTitle();
@@ -50,8 +57,6 @@ export class Picture {
     this.listObserver = new ResizeObserver(() => this.#fitList());
     this.listObserver.observe(root);
     this.more = element("button", { type: "button", className: "k8s-lp-more", onclick: () => this.#showAll() });
-    this.previewToggle = element("button", { type: "button", className: "k8s-lp-toggle" });
-    this.previewToggle.onclick = () => this.#togglePreview(!this.#hidesPreview);
     this.position = element("span");
     this.back = iconButton("‹", "Previous step", () => this.#go(-1));
     this.forward = iconButton("›", "Next step", () => this.#go(1));
@@ -60,21 +65,13 @@ export class Picture {
     this.detailsText = element("div", { "aria-live": "polite" });
     const close = iconButton("×", "Close the details", () => this.#closeDetails());
     this.details = element("div", { className: "k8s-lp-details", hidden: true }, close, this.detailsText);
-    const bar = element(
-      "div",
-      { className: "k8s-lp-bar" },
-      this.caption,
-      this.listTitle,
-      this.more,
-      this.previewToggle,
-      this.steps,
-      this.list,
-    );
-    root.prepend(this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
+    const parts = [this.caption, this.listTitle, this.more, this.steps, this.list];
+    const bar = element("div", { className: "k8s-lp-bar" }, ...parts);
+    root.prepend(this.banner, this.heading, this.stage.dom, this.details, this.visitors.strip, bar);
 
     this.stage.dom.onclick = ({ target }) => {
-      // The objects of a recording are not in the cluster, so they have no details.
-      if (this.#runCommandOf(target) || model.get("present").is_recording) return;
+      // The objects of a recording or a test are not in the cluster, so they have no details.
+      if (this.#runCommandOf(target) || model.get("present").is_recording || this.playback.isInTest) return;
       const key = /** @type {Element} */ (target).closest("button")?.dataset.key ?? "";
       void this.#select(key === this.#selected ? "" : key);
     };
@@ -89,16 +86,21 @@ export class Picture {
     for (const name of EVENTS) model.on(name, this.update);
     this.showPreview = () => this.#togglePreview(false);
     model.on("change:preview", this.showPreview);
-    this.#story = model.get("story");
-    this.#number = this.#story.at(-1)?.number ?? 0;
+    root.addEventListener("k8scourse:ran", () => this.playback.resume());
+    // These only listen, so that the key or the click still does what the learner meant.
+    this.skip = (event) => {
+      if (!MODIFIERS.includes(event.key) && !root.contains(event.target.closest?.("button"))) this.playback.skip();
+    };
+    for (const type of ["keydown", "pointerdown"]) document.addEventListener(type, this.skip, true);
     if (model.get("present").starts_playing) this.#playFrom(0);
-    else this.#draw();
+    else this.#update(); // The kernel may have opened this picture in order to play a test.
   }
 
   dispose() {
     for (const name of EVENTS) this.model.off(name, this.update);
     this.model.off("change:preview", this.showPreview);
-    clearTimeout(this.#timer);
+    for (const type of ["keydown", "pointerdown"]) document.removeEventListener(type, this.skip, true);
+    this.playback.dispose();
     this.visitors.stop();
     this.stage.observer.disconnect();
     this.listObserver.disconnect();
@@ -114,108 +116,106 @@ export class Picture {
     return true;
   }
 
-  get #index() {
-    const index = this.#story.findIndex((step) => step.number === this.#number);
-    return Math.max(index, 0);
-  }
-
   #update() {
-    const known = this.#story.at(-1)?.number ?? 0;
-    this.#story = this.model.get("story");
-    if (this.#selected && this.#story.at(-1)?.number > known) void this.#select(this.#selected);
-    // A story without any known step comes from a new command, which skips what is still playing.
-    const isNewStory = this.#story[0]?.number > known;
-    this.#hidesPreview ||= isNewStory;
-    if (isNewStory) this.#playFrom(0);
-    else if (this.#story.length && (this.#isHeld || this.#timer)) this.#draw();
-    else this.#play(this.#index + 1);
+    const story = this.model.get("story");
+    const test = this.model.get("test");
+    const known = this.#latest;
+    this.#latest = story.at(-1)?.number ?? 0;
+    if (this.#selected && this.#latest > known) void this.#select(this.#selected);
+    if (story[0]?.number > known || test.number !== playedTests.get(this.model)?.number) {
+      this.#hidesPreview = true;
+      this.#showsAll = false;
+    }
+    playedTests.set(this.model, test);
+    this.playback.update(story, test);
   }
 
   #togglePreview(isHidden) {
     this.#hidesPreview = isHidden;
+    if (!isHidden && this.model.get("preview").scene) this.playback.resume();
     this.#draw();
     if (this.#selected) void this.#select(this.#selected);
   }
 
-  #playFrom(index) {
-    this.#showsAll = false;
-    this.#isHeld = false;
-    this.#play(index);
+  #leaveBanner() {
+    this.#togglePreview(true);
+    if (this.playback.detour === "forward") this.playback.skip();
+    else this.playback.showPresent();
   }
 
-  #play(index) {
-    clearTimeout(this.#timer);
-    this.#timer = 0;
-    if (index < this.#story.length) {
-      this.#number = this.#story[index].number;
-      const duration = Math.max(MIN_STEP_MS, Math.min(MAX_STEP_MS, STORY_MS / this.#story.length));
-      this.#timer = setTimeout(() => this.#play(this.#index + 1), this.#story[index].duration ?? duration);
-    }
-    this.#draw();
+  #playFrom(index) {
+    this.#showsAll = false;
+    this.playback.playFrom(index);
   }
 
   #go(distance) {
-    const step = this.#story[this.#index + distance];
-    if (!step) return;
-    clearTimeout(this.#timer);
-    this.#timer = 0;
-    this.#number = step.number;
     this.#showsAll = true;
-    this.#isHeld = step !== this.#story.at(-1);
-    this.#draw();
+    this.playback.goTo(this.playback.index + distance);
   }
 
   #draw() {
-    const index = this.#index;
-    const step = this.#story[index];
+    const { step, steps, index, isPlaying } = this.playback;
     const present = this.model.get("present");
     if (!present.scene) return; // The kernel sends the first scene after the model.
     const preview = this.model.get("preview");
     const isPreview = Boolean(preview.scene) && !this.#hidesPreview;
-    const isPast = !isPreview && Boolean(step && (this.#timer || this.#isHeld));
-    const { scene, traffic, flows } = isPreview ? preview : isPast ? step : present;
-    const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
+    const frame = isPreview ? { ...present, ...preview, flows: [] } : (step ?? present);
+    this.#drawScene(frame, isPreview);
+    const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
+    replaceHtml(this.caption, isPreview ? previewCaption : (steps[index]?.caption ?? present.invitation));
+    replaceHtml(this.heading, frame.heading ?? present.heading);
+    // A recording says in its own heading what it shows.
+    this.#drawBanner(isPreview ? "preview" : present.is_recording ? "" : this.playback.detour, frame);
+    this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
+    this.root.classList.toggle("k8s-lp-previewing", isPreview);
+    this.root.dataset.playing = String(isPlaying);
+    this.steps.hidden = isPreview || steps.length < 2;
+    this.#drawList();
+    this.position.textContent = `${index + 1} of ${steps.length}`;
+    // A disabled button would lose the keyboard focus.
+    this.back.ariaDisabled = String(index === 0);
+    this.forward.ariaDisabled = String(index === steps.length - 1);
+    const detail = { ...frame, isPresent: isPreview || !step };
+    this.root.dispatchEvent(new CustomEvent("k8scourse:frame", { detail, bubbles: true }));
+  }
 
+  #drawScene({ scene, traffic, flows, keys = [] }, isPreview) {
+    const requests = (traffic?.requests ?? []).map((request) => ({ ...request, path: ["visitors", ...request.path] }));
     this.visitors.show(traffic);
     this.stage.entrances = traffic?.entrances ?? [];
     this.stage.show(scene);
     this.visitors.send(isPreview ? [] : [...requests, ...flows], this.stage);
     const failing = requests.filter((request) => !request.answered).map((request) => request.path.at(-1));
     for (const node of this.stage.objects) {
-      node.classList.toggle("k8s-lp-active", isPast && step.keys.includes(node.dataset.key));
+      node.classList.toggle("k8s-lp-active", keys.includes(node.dataset.key));
       node.toggleAttribute("data-fails", failing.includes(node.dataset.key));
     }
     this.#markSelection();
+  }
 
-    const previewCaption = preview.is_outdated ? OUTDATED : preview.caption;
-    replaceHtml(this.caption, isPreview ? previewCaption : (step?.caption ?? present.invitation));
-    this.previewToggle.hidden = !preview.scene;
-    this.previewToggle.textContent = isPreview ? "Show the present" : "Show the preview";
-    this.root.classList.toggle("k8s-lp-outdated", isPreview && preview.is_outdated);
-    replaceHtml(this.heading, (isPast && step.heading) || present.heading);
-    this.root.classList.toggle("k8s-lp-previewing", isPreview);
-    this.root.dataset.playing = String(Boolean(this.#timer));
-    this.root.dataset.testing = String(Boolean(this.#timer) && this.#story.slice(index).some((later) => later.is_test));
-    this.steps.hidden = isPreview || this.#story.length < 2;
-    this.#drawList(index);
-    this.position.textContent = `${index + 1} of ${this.#story.length}`;
-    // A disabled button would lose the keyboard focus.
-    this.back.ariaDisabled = String(index === 0);
-    this.forward.ariaDisabled = String(index === this.#story.length - 1);
+  /** Every moment other than the present has the same kind of banner, and the same way back. */
+  #drawBanner(kind, frame) {
+    if (!kind && document.activeElement === this.bannerButton) this.stage.objects[0]?.focus({ preventScroll: true });
+    this.banner.hidden = !kind;
+    this.banner.dataset.kind = kind;
+    this.banner.dataset.verdict = frame.verdict ?? "";
+    replaceHtml(this.bannerText, frame.banner ?? BANNERS[kind] ?? "");
+    this.bannerButton.textContent = kind === "forward" ? "Skip" : "Back to the present";
   }
 
   /** A story plays faster than it can be read, so a picture with enough room lists all its captions. */
-  #drawList(index) {
+  #drawList() {
+    const { steps, index, isPlaying } = this.playback;
     this.list.hidden = this.steps.hidden || Boolean(this.model.get("present").is_recording);
     select(this.list)
       .selectAll("li")
-      .data(this.list.hidden ? [] : this.#story, (step) => step.number)
+      .data(this.list.hidden ? [] : steps, (step) => step.number)
       .join((enter) => enter.append("li").html(itemHtml))
       .attr("data-position", (_, position) => position + 1)
       .attr("aria-current", (_, position) => (position === index ? "step" : null))
-      .on("click", (_, step) => this.#go(this.#story.indexOf(step) - this.#index));
+      .on("click", (_, step) => this.#go(this.playback.steps.indexOf(step) - this.playback.index));
     // A redraw of the same step must not take the list away from someone who has scrolled it.
-    const listed = `${this.#number} ${Boolean(this.#timer)} ${this.#showsAll}`;
+    const listed = `${steps[index]?.number} ${isPlaying} ${this.#showsAll}`;
     if (this.#listed === listed) return;
     this.#listed = listed;
     this.#fitList();
@@ -231,8 +231,9 @@ export class Picture {
   #fitList() {
     const items = [...this.list.querySelectorAll("li")];
     for (const item of items) item.hidden = false;
-    const isSummary = !this.#timer && !this.#showsAll && this.#story.some((step) => step.cause);
-    const routine = isSummary ? items.slice(0, -1).filter((_, position) => !this.#story[position].is_main) : [];
+    const { steps, isPlaying } = this.playback;
+    const isSummary = !isPlaying && !this.#showsAll && steps.some((step) => step.cause);
+    const routine = isSummary ? items.slice(0, -1).filter((_, position) => !steps[position].is_main) : [];
     for (const item of routine) item.hidden = this.list.scrollHeight > this.list.clientHeight;
     this.more.hidden = !routine.some((item) => item.hidden);
     this.more.textContent = `Show all ${items.length} steps`;
@@ -245,7 +246,7 @@ export class Picture {
   #drawListTitle() {
     const actions = [];
     for (const [position, item] of this.list.querySelectorAll("li").entries()) {
-      const action = this.#story[position]?.action;
+      const action = this.playback.steps[position]?.action;
       if (action && item.offsetTop + item.offsetHeight / 4 < this.list.scrollTop) actions.push(`<div>${action}</div>`);
     }
     replaceHtml(this.listTitle, actions.slice(-2).join("") || "<b>What happened</b>");

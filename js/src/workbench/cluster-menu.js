@@ -50,9 +50,12 @@ export class ClusterMenu {
     this.list.addEventListener("beforetoggle", () => (item.hidden = pane.hidden));
   }
 
-  update({ clock, paused, undo }) {
+  showTime(text) {
+    if (this.clock.textContent !== text) this.clock.textContent = text;
+  }
+
+  update({ paused, undo }) {
     this.#isPaused = paused;
-    this.clock.textContent = clock.replace(/^00:/, "");
     this.clock.classList.toggle("k8s-wb-paused", paused);
     this.pause.textContent = paused ? "Run the clock" : "Pause the clock";
     if (!undo && document.activeElement === this.undo) this.opener.focus();

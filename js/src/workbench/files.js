@@ -4,6 +4,7 @@ import { EditorView, keymap, placeholder } from "@codemirror/view";
 import { Vim, vim } from "@replit/codemirror-vim";
 import { button, element } from "../dom.js";
 import { assistance } from "../editor/assistance.js";
+import { folding, openAtSpec } from "../editor/generated-fields.js";
 import { LANGUAGES, languageOf } from "../editor/languages.js";
 import { DEBOUNCE_MS, withCode } from "../editor/lint.js";
 import { editorSetup, KEYBOARD_HINT } from "../editor/setup.js";
@@ -69,8 +70,10 @@ export class FileEditor {
     this.status = element("div", { className: "k8s-wb-status", role: "status" });
     this.dom = element("div", { className: "k8s-wb-editor", hidden: true });
     this.dom.addEventListener("focusout", () => this.flush());
-    const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary, this.primary);
-    this.dom.append(bar, this.body, this.status);
+    const bar = element("div", { className: "k8s-wb-bar" }, this.picker, this.tabBar, this.secondary);
+    this.command = element("code");
+    const footer = element("div", { className: "k8s-wb-bar k8s-wb-footer" }, this.command, this.primary);
+    this.dom.append(bar, this.body, this.status, footer);
   }
 
   /** Whether the next preview is about to be requested, which other work should not delay. */
@@ -135,6 +138,7 @@ export class FileEditor {
     if (draft?.text === text) this.replace(draft.edited, tab);
     this.#select(tab);
     this.reveal();
+    if (tab.is_object) openAtSpec(tab.view);
     tab.view.focus();
     const result = await new Promise((resolve) => (tab.finish = resolve));
     this.storage.set("edit", null);
@@ -203,6 +207,7 @@ export class FileEditor {
         file.is_vi ? vim({ status: true }) : [],
         editorSetup(`File ${file.path}`, onChange, () => this.#submit()),
         LANGUAGES[language],
+        file.is_object ? folding : [],
         assistance((kind, request) => this.#ask(tab, kind, request), language),
         placeholder("This file is empty."),
         keymap.of([{ key: "Mod-s", run: save }]),
@@ -234,8 +239,10 @@ export class FileEditor {
     this.secondary.textContent = isModal ? "Cancel" : "Revert";
     this.secondary.title = isModal ? "Discard the changes" : "Restore the original text";
     this.dom.classList.toggle("k8s-wb-modal", isModal);
+    this.dom.classList.toggle("k8s-wb-previews", Boolean(tab.has_preview));
     this.primary.textContent = isModal ? "Save and continue" : tab.action;
-    this.primary.title = isModal ? "Ctrl+S" : `${tab.command} (Ctrl+Enter)`;
+    this.primary.title = isModal ? "Ctrl+S" : "Ctrl+Enter";
+    this.command.textContent = tab.command ?? "";
     this.primary.hidden = !isModal && !tab.command;
     this.#showStatus();
   }

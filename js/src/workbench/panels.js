@@ -5,14 +5,29 @@ import { markSelected, tabButton } from "./layout.js";
 export class PanelPane {
   #id = "";
   #cleanup;
+  /** Whether the kernel has named a panel that is not on the screen yet. */
+  isChanging = false;
+  /** The frame that the picture shows, or null if the panel has none. */
+  frame = null;
 
-  constructor({ model, send }) {
+  /** @param {Record<string, any>} options `onFrame()` is called when `frame` or `isChanging` has a new value. */
+  constructor({ model, send, onFrame }) {
+    this.onFrame = onFrame;
     this.model = model;
     this.send = send;
     this.tabs = element("div", { className: "k8s-wb-tabs" });
     this.body = element("div", { className: "k8s-wb-body", tabIndex: 0, role: "group" });
     this.dom = element("div", { className: "k8s-wb-panels", hidden: true });
     this.dom.append(this.body);
+    this.dom.addEventListener("k8scourse:frame", (/** @type {CustomEvent} */ event) => {
+      this.frame = event.detail;
+      onFrame();
+    });
+  }
+
+  /** Brings the picture back to the present, because the learner has run something. */
+  resume() {
+    this.body.querySelector(".k8s-live")?.dispatchEvent(new Event("k8scourse:ran"));
   }
 
   /** @param {{titles: string[], selected: string, id: string}} panels */
@@ -25,18 +40,22 @@ export class PanelPane {
     this.body.setAttribute("aria-label", selected);
     if (id === this.#id) return;
     this.#id = id;
+    this.isChanging = true;
     const renderers = await globalThis.k8scourseBundles[this.model.get("_bundle")];
     const child = await this.model.widget_manager.get_model(id).catch(() => null);
     if (id !== this.#id) return; // A newer panel has replaced this one.
+    this.isChanging = false;
     if (!child) {
       // ipywidgets waits only two seconds for a model, which a busy computer can exceed. The next state asks again.
       this.#id = "";
       return;
     }
     this.dispose();
+    this.frame = null;
     const el = element("div");
     this.body.replaceChildren(el);
     this.#cleanup = renderers[child.get("_renderer")]({ model: child, el });
+    this.onFrame();
   }
 
   dispose() {

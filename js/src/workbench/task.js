@@ -6,6 +6,7 @@ const VERDICTS = {
   passed: ["✓", "done"],
   failed: ["✕", "not met"],
   open: ["", "to do"],
+  testing: ["", "being tested"],
   waiting: ["", "not checked yet: it depends on a goal above"],
   hidden: ["?", "checked by your instructor"],
 };
@@ -21,8 +22,9 @@ export class TaskPane {
   #scrollTarget = "";
 
   /** @param {Record<string, any>} options `emit(name, detail)` tells the page, and returns whether it took over. */
-  constructor({ send, emit, showLine, storage, libraries, id, isDocked, isInCard }) {
+  constructor({ send, run, emit, showLine, storage, libraries, id, isDocked, isInCard }) {
     this.send = send;
+    this.run = run;
     this.emit = emit;
     this.showLine = showLine;
     this.id = id;
@@ -45,21 +47,11 @@ export class TaskPane {
     this.dom.append(this.announcer);
   }
 
-  /** Whether `task` is solved, and the learner has neither seen that nor asked for the result. */
-  isSurprise(task) {
-    return task.solved && this.#task?.solved === false && !this.#isChecking;
-  }
-
-  /** Says that a result is coming. Check shows it at once. */
-  showTesting() {
-    this.update({ ...this.#task, summary: "Testing…" });
-  }
-
   update(task) {
     const text = JSON.stringify(task);
     if (text === this.#shown) return;
-    if (task.warnings?.length > (this.#task?.warnings?.length ?? 0) || task.solved > this.#task?.solved)
-      this.#scrollTarget = ":scope > *";
+    if (task.warnings?.length > (this.#task?.warnings?.length ?? 0)) this.#scrollTarget = ":scope > *";
+    if (task.solved > this.#task?.solved) this.#scrollTarget = ".k8s-wb-success";
     if (hasDiagnosis(task) && !hasDiagnosis(this.#task)) this.#scrollTarget ||= ".k8s-wb-failed";
     this.#shown = text;
     this.#task = task;
@@ -130,12 +122,13 @@ export class TaskPane {
     const text = this.#prose(task.text);
     if (!task.goals) return [text];
     const parts = [];
-    if (task.solved) parts.push(element("p", { className: "k8s-wb-success" }, this.#inline(task.success)));
     if (!this.isDocked) parts.push(text);
     parts.push(...task.problems.map((problem) => this.#problem(problem)));
     const goals = task.goals.map((goal) => this.#goal(goal));
     parts.push(element("ul", { className: "k8s-wb-goals", "aria-label": "Goals" }, ...goals));
-    if (task.subject) parts.push(element("p", { className: "k8s-hint" }, this.#inline(task.subject)));
+    if (task.solved) parts.push(element("p", { className: "k8s-wb-success" }, this.#inline(task.success)));
+    else if (task.unapplied) parts.push(this.#applyOffer(task.unapplied));
+    else if (task.subject) parts.push(element("p", { className: "k8s-hint" }, this.#inline(task.subject)));
     if (this.#showsSolution) parts.push(this.walkthrough.render(task.solution));
     // The notebook beside a docked workbench shows the rest of the text.
     if (this.isDocked && task.rules && !task.solved)
@@ -147,6 +140,7 @@ export class TaskPane {
     const [symbol, label] = VERDICTS[goal.verdict];
     const mark = element("span", { className: "k8s-wb-mark", role: "img", "aria-label": label, title: label }, symbol);
     const content = element("div", {}, goal.options ? this.#question(goal) : this.#inline(goal.text));
+    if (goal.test) content.append(this.#testButton(goal));
     if (goal.feedback.length) {
       const lines = goal.feedback.map((line) => element("p", {}, this.#inline(line)));
       content.append(element("div", { className: "k8s-wb-feedback" }, ...lines));
@@ -161,6 +155,23 @@ export class TaskPane {
       content.append(element("aside", { className, role: "note" }, this.#inline(`**${title}.** ${text}`)));
     }
     return element("li", { className: `k8s-wb-goal k8s-wb-${goal.verdict}` }, mark, content);
+  }
+
+  #testButton({ id, test, verdict }) {
+    const control = button(test, () => this.send("test", { goal: id }));
+    control.classList.add("k8s-wb-test");
+    control.dataset.key = `test-${id}`;
+    control.title = `${verdict === "passed" ? "Watch it again" : "See what would happen"}. Your cluster does not change.`;
+    return control;
+  }
+
+  #applyOffer({ paths, commands, action }) {
+    const names = new Intl.ListFormat("en").format(paths.map((path) => `\`${path}\``));
+    const text = this.#inline(`Your changes to ${names} are not in the cluster yet.`);
+    const apply = button(`${action} now`, () => commands.forEach(this.run));
+    apply.title = commands.join("\n");
+    apply.dataset.key = "apply";
+    return element("div", { className: "k8s-wb-warning", role: "status" }, text, apply);
   }
 
   #diagnosis({ cause, place, file, line, quoted, remedy, advice }) {

@@ -5,14 +5,13 @@ import { Background } from "./background.js";
 import { ClusterMenu } from "./cluster-menu.js";
 import { Connection } from "./connection.js";
 import { FileEditor } from "./files.js";
-import { duringPlay } from "./finale.js";
 import { splitter } from "./layout.js";
+import { clockOf, taskInFrame } from "./moment.js";
 import { PanelPane } from "./panels.js";
+import { PreviewSwitch } from "./preview-switch.js";
 import { browserStorage } from "./storage.js";
 import { TaskPane } from "./task.js";
 import { ShellTerminal } from "./terminal.js";
-
-const MAX_SUSPENSE_MS = 8000;
 
 /**
  * Renders the task, editor, picture and terminal. Parts without content are omitted.
@@ -55,9 +54,6 @@ class Workbench {
   #state;
   #progress;
   #saveError = "";
-  #reportedPlay;
-  #solvedAt = 0;
-  #taskTimer = 0;
 
   constructor(model, root, libraries) {
     const initial = model.get("initial");
@@ -84,7 +80,9 @@ class Workbench {
       run: (command) => this.terminal.run(command),
       reveal: () => this.editor.dom.scrollIntoView({ block: "nearest" }),
     });
-    this.panels = new PanelPane({ model, send });
+    this.previewSwitch = new PreviewSwitch(send);
+    this.editor.primary.before(this.previewSwitch.dom);
+    this.panels = new PanelPane({ model, send, onFrame: () => this.#showMoment() });
     this.terminalPane = element("div", { className: "k8s-wb-terminal" });
     this.terminal = new ShellTerminal(this.terminalPane, {
       libraries,
@@ -92,7 +90,10 @@ class Workbench {
       editor: this.editor,
       storage,
       onOpen: () => this.#announceReady(initial),
-      onCommand: (line) => this.#emit("command", line),
+      onCommand: (line) => {
+        this.panels.resume();
+        this.#emit("command", line);
+      },
       onInput: () => this.panels.dom.classList.remove("k8s-wb-reading"),
     });
     // Cells show their own output, so a lesson's terminal gives its room to the picture until someone types.
@@ -103,7 +104,8 @@ class Workbench {
     const isInCard = isDocked && Boolean(initial.task) && initial.has_terminal;
     const showLine = (path, line) => this.editor.showLine(path, line);
     const id = this.connection.channel.view;
-    this.task = new TaskPane({ send, emit, showLine, storage, libraries, isDocked, isInCard, id });
+    const run = (command) => this.terminal.run(command);
+    this.task = new TaskPane({ send, run, emit, showLine, storage, libraries, isDocked, isInCard, id });
     // The page puts these into the task's card.
     this.goals = isInCard ? frame(element("div"), "card-goals", initial.task.title) : null;
     this.goals?.append(this.task.dom);
@@ -133,7 +135,6 @@ class Workbench {
 
   dispose() {
     this.unwatch();
-    clearTimeout(this.#taskTimer);
     this.editorObserver.disconnect();
     this.background.dispose();
     this.connection.close();
@@ -192,53 +193,29 @@ class Workbench {
     this.menu.update(state);
     if (state.files) this.editor.update(state.files);
     if (state.screen) this.terminal.reset(state);
-    if (state.task) this.#showTask();
     if (state.answer) this.#writeAnswer(state.answer);
     if (String(state.notices) !== String(before?.notices)) this.#showNotices(state.notices);
     this.#showSaveError(state.save_error || this.editor.saveError);
     if (before?.save_error && !state.save_error) this.editor.flush();
     void this.panels.update(state.panels);
+    this.previewSwitch.update(state.preview);
+    if (!before || !this.panels.isChanging) this.#showMoment();
     if (state.stale) this.background.schedule();
   }
 
-  /** "Solved" waits for the picture, which is still showing how it came about. The result is already saved. */
-  #showTask() {
-    const { task, progress } = this.#state;
-    clearTimeout(this.#taskTimer);
-    this.#solvedAt = this.task.isSurprise(task) ? this.#solvedAt || Date.now() : 0;
-    const awaitsPicture = this.#solvedAt > 0 && this.#awaitsPicture();
-    if (awaitsPicture) this.task.showTesting();
-    const awaitsReport = this.#awaitsReport();
-    if (awaitsReport) this.task.update(duringPlay(task, this.#playedIncidents()));
-    if (awaitsReport || awaitsPicture) {
-      this.#taskTimer = setTimeout(() => this.#showTask(), 200);
-      return;
-    }
+  /** The clock and the card show the same moment as the picture. Results are saved before they are shown. */
+  #showMoment() {
+    const state = this.#state;
+    const { frame } = this.panels;
+    // The picture of the present is drawn again only if something in it changes.
+    const isCurrent = !frame || (frame.isPresent && !state.panels.is_stale) || frame.seconds === undefined;
+    this.menu.showTime(clockOf(isCurrent ? state : frame, state.started));
+    if (!state.task) return;
+    const task = taskInFrame(state.task, frame);
     this.task.update(task);
-    if (progress !== this.#progress) this.#emit("progress");
-    this.#progress = progress;
-  }
-
-  /** A goal's test plays to its end. Other steps get limited time, because a running clock may keep adding more. */
-  #awaitsPicture() {
-    const picture = /** @type {HTMLElement | null} */ (this.panels.dom.querySelector("[data-playing]"));
-    if (!picture) return false;
-    const hasMore = picture.dataset.playing === "true" || this.#state.task.is_test_due;
-    return picture.dataset.testing === "true" || (hasMore && Date.now() - this.#solvedAt < MAX_SUSPENSE_MS);
-  }
-
-  /** Whether the finale has not reached its report yet. Until then, the goals must not give away its end. */
-  #awaitsReport() {
-    const { task, panels } = this.#state;
-    const isOver = panels.selected !== "Incidents" || this.panels.dom.querySelector(`[data-play="${task.play}"]`);
-    if (isOver || this.#reportedPlay === undefined) this.#reportedPlay = task.play;
-    return this.#reportedPlay !== task.play;
-  }
-
-  /** Returns the result of each incident that the finale has shown so far, by its title. */
-  #playedIncidents() {
-    const buttons = /** @type {HTMLElement[]} */ ([...this.panels.dom.querySelectorAll("[data-result]")]);
-    return new Map(buttons.map(({ textContent, dataset }) => [textContent, dataset.result]));
+    if (task.solved !== state.task.solved || state.progress === this.#progress) return;
+    this.#progress = state.progress;
+    this.#emit("progress");
   }
 
   #showSaveError(error) {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Generator, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import NamedTuple, TypeVar
@@ -26,6 +27,7 @@ from k8scourse.course.checking.task_session import Checkpoint, TaskSession
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.model import LocatedValue
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError
@@ -62,6 +64,14 @@ def works_of(session: TaskSession) -> list[Work]:
         if part.kind == "dockerfile":
             dockerfile = session.files.texts().get(part.file_name, "")
     return [Work(checkpoint, dockerfile, tuple(session.choices.items())) for checkpoint in session.checkpoints()]
+
+
+class RecordedTest(NamedTuple):
+    """The moments of a goal's test, the virtual time in nanoseconds at which it began, and its result if it failed."""
+
+    moments: Sequence[Moment]
+    started: int
+    failure: GoalResult | None
 
 
 class UncheckableError(K8sCourseError):
@@ -122,12 +132,31 @@ class GoalRunner:
                 break
         return GoalResult(goal.id, "passed", goal.points, goal.explanation)
 
-    def record(self, goal: Goal) -> list[Moment]:
-        """Run a goal's test again, and return the moments that it shows. A step that fails ends the test."""
-        backend = self.final_state.fork()
-        backend.moments = []
-        self._run_goal_actions(backend, goal.do, goal.expect)
-        return backend.moments
+    def record(self, goal: Goal) -> RecordedTest | None:
+        """Run a goal's test for the picture, with a timing that makes it fail if there is one.
+
+        Returns:
+            The moments up to its end or its first failure, or None if the test reaches no verdict.
+        """
+        recorded = None
+        with suppress(UncheckableError, NotSimulatedError, StepLimitError):
+            for start in self._final_states():
+                recorded = self._record_from(start, goal)
+                if recorded.failure or goal.id not in self.timing_dependent:
+                    break
+        return recorded
+
+    def _record_from(self, start: AnswerBackend, goal: Goal) -> RecordedTest:
+        backend = start.fork()
+        moments = backend.moments = []
+        if (visitors := backend.cluster.view.config.visitors) and not backend.cluster.view.visitors:
+            backend.cluster.control.set_visitors(visitors)
+        failures = self._run_goal_actions(backend, goal.do, goal.expect)
+        end = backend.cluster
+        if not moments or moments[-1].cluster.now < end.now:
+            moments.append(Moment("", end))
+        failure = failed_goal(self.instance, goal, failures[0], backend) if failures else None
+        return RecordedTest(moments, start.cluster.now, failure)
 
     def _with_repairs(self, goal: Goal, failed: GoalResult) -> GoalResult:
         """Give a goal that is not met an equal share of its points for each fault that is repaired."""

@@ -193,9 +193,7 @@ def run_steps(
 ) -> list[Failure]:
     """Run the given scenario steps on *backend* until one fails, and return that failure, if any."""
     scenario = Scenario(task.id, instance.config, task.file, given=tuple(given), do=tuple(do), expect=tuple(expect))
-    failures = _run(scenario, backend).failures()
-    # A recorded test is played to its end.
-    return list(islice(failures, 1 if backend.moments is None else None))
+    return list(islice(_run(scenario, backend).failures(), 1))
 
 
 def _run(scenario: Scenario, backend: AnswerBackend) -> ScenarioRun:

@@ -26,7 +26,7 @@ from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.shell.kernel import FailureNote
 from k8scourse.kube.shell.machine import ProgramResult
 from k8scourse.session.actions import Action
-from k8scourse.session.session import MAX_ACTION_STEPS, Session, Step, note
+from k8scourse.session.session import MAX_ACTION_STEPS, FileUse, Session, Step, note
 
 if TYPE_CHECKING:
     from k8scourse.kube.terminal.session import TerminalSession
@@ -195,7 +195,7 @@ class TaskSession(Session):
         if task.project and is_watched:
             cluster.control.set_visitors(cluster.view.config.visitors)
         self._texts = self.files.texts()
-        self._activity_at_last_change = self._activity()
+        self._activity_at_last_change = self.activity()
         self._state_at_last_change = super()._state()
         # Only carried files can earn points before the first change, so a replay seldom needs this fork.
         if is_watched or task.project:
@@ -217,6 +217,27 @@ class TaskSession(Session):
         clone.keeps_last_change = False
         return clone
 
+    def fork_backend(self) -> AnswerBackend:
+        """Return a copy of the present cluster, on which a goal's steps can run."""
+        backend = self._backend.fork()
+        backend.learners_keys = frozenset(edit.key for edit in self.edits() if edit.is_created)
+        return backend
+
+    def unapplied_files(self) -> list[str]:
+        """Return the task's manifests and Dockerfiles that have changed since a command last used them."""
+        own = {*self.instance.files, *(part.file_name for part in self.task.parts)}
+        folders = tuple(f"{folder}/" for folder in self.task.project.folders) if self.task.project else ()
+        used: dict[str, str] = {}
+        for command in self.commands:
+            used |= command.used_files
+        paths = []
+        for path, text in self.files.texts().items():
+            is_changed = text.strip() and text != used.get(path, self.files.original(path))
+            is_judged = path in own or path.startswith(folders)
+            if is_changed and is_judged and self.file_command(path)[0] in (FileUse.APPLY, FileUse.BUILD):
+                paths.append(path)
+        return paths
+
     @property
     def violations(self) -> list[Violation]:
         """The rules that were broken when the last command ended."""
@@ -226,8 +247,8 @@ class TaskSession(Session):
     def signature(self) -> object:
         """A value that changes when the goals may have a different result, other than by time alone."""
         if self.task.project:
-            return self, self._activity(), self.files.version
-        return self.cluster.revision, self._activity(), self.files.version, self._last_change
+            return self, self.activity(), self.files.version
+        return self.cluster.revision, self.activity(), self.files.version, self._last_change
 
     def checkpoints(self) -> list[Checkpoint]:
         """Return the present state, preceded by the state after the last change if only time has passed since then.
@@ -238,7 +259,7 @@ class TaskSession(Session):
             self._remember_change()
         if self.task.project or not self._stages:
             return [self._last_change]
-        if self._activity() != self._activity_at_last_change or (self._command is not None and self._is_on_node):
+        if self.activity() != self._activity_at_last_change or (self._command is not None and self._is_on_node):
             return [self._checkpoint()]
         if super()._state() == self._state_at_last_change or self.task.is_checked_on_new_cluster:
             return [self._last_change]
@@ -338,7 +359,7 @@ class TaskSession(Session):
         if self.needs_replace and "PersistentVolumeClaim" in result.stderr:
             messages.append(_CLAIM_NOTE)
         # On a node, editing a file can change the cluster without any request.
-        has_changed = self._activity() != self._activity_at_last_change or self._is_on_node
+        has_changed = self.activity() != self._activity_at_last_change or self._is_on_node
         if self._stages and has_changed and (self.keeps_last_change or len(self._stages) > 1):
             known = {violation.text for violation in self.violations} if self._is_watched else ()
             self._remember_change()
@@ -368,7 +389,7 @@ class TaskSession(Session):
 
     # Checkpoints
 
-    def _activity(self) -> object:
+    def activity(self) -> object:
         """Return a value that differs after the learner has written to the cluster or built an image."""
         return self._guard.activity, self.cluster.view.images_revision
 
@@ -378,7 +399,7 @@ class TaskSession(Session):
 
     def _remember_change(self) -> None:
         self._last_change = self._checkpoint()
-        self._activity_at_last_change = self._activity()
+        self._activity_at_last_change = self.activity()
         self._state_at_last_change = super()._state()
 
     def _checkpoint(self) -> Checkpoint:

@@ -12,14 +12,13 @@ from datetime import UTC, datetime
 from functools import partial
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from k8scourse import __version__
-from k8scourse.course.checking.answer_cluster import Moment
 from k8scourse.course.checking.answer_log import actions_for, parse_answer
 from k8scourse.course.checking.checker import CheckedWork, Steps, best_work, check_session, finish, log_of, observations
-from k8scourse.course.checking.goal_runner import Work
-from k8scourse.course.checking.result import GoalResult, TaskResult
+from k8scourse.course.checking.goal_runner import GoalRunner, Work
+from k8scourse.course.checking.result import TaskResult
 from k8scourse.course.checking.task_session import TaskSession
 from k8scourse.course.learner.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.learner.course_command import run_course_command
@@ -40,8 +39,7 @@ from k8scourse.course.learner.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.loader import find_task
 from k8scourse.course.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.course.tasks.handout import Handout
-from k8scourse.course.tasks.model import Goal, Task
-from k8scourse.course.tasks.project import EARLIER
+from k8scourse.course.tasks.model import Task
 from k8scourse.course.tasks.receipt import Check
 from k8scourse.course.tasks.solution import has_files
 from k8scourse.course.tasks.variants import SELF_STUDY, Variant, substitute_variables
@@ -54,14 +52,6 @@ from k8scourse.session.recording import Recording
 
 if TYPE_CHECKING:
     from k8scourse.session.session import Session
-
-
-class RecordedTest(NamedTuple):
-    """The test of a goal, as the picture plays it."""
-
-    moments: Sequence[Moment]
-    goal: Goal
-    result: GoalResult
 
 
 class Attempt(Recording):
@@ -306,22 +296,10 @@ class Attempt(Recording):
             return {}
         return observations(self.session, best_work(self._evaluations.values()))
 
-    def record_test(self) -> RecordedTest | None:
-        """Run the test of one goal again for the picture: the first that failed at the latest check, or else passed.
-
-        Returns:
-            Its moments and its result, or None if no such goal has a test that can be shown.
-        """
-        if self.result is None or not self._evaluations:
-            return None
-        shown = []
-        for goal, result in zip(self.instance.goals, self.result.goals, strict=True):
-            if goal.is_shown and result.verdict in ("failed", "passed") and not goal.id.startswith(EARLIER):
-                shown.append((goal, result))
-        if not shown:
-            return None
-        goal, result = min(shown, key=lambda pair: pair[1].verdict == "passed")
-        return RecordedTest(best_work(self._evaluations.values()).runner.record(goal), goal, result)
+    @property
+    def runner(self) -> GoalRunner | None:
+        """What ran the goals of the latest check, if they are about a cluster. It can run their tests again."""
+        return best_work(self._evaluations.values()).runner if self._evaluations else None
 
     @property
     def signature(self) -> object:

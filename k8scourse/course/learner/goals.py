@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Literal, NamedTuple
 
@@ -74,11 +74,11 @@ def _join_earlier(goals: list[GoalView]) -> list[GoalView]:
     ]
 
 
-def summary_of(instance: TaskInstance, result: TaskResult, among: Container[str] | None = None) -> str:
-    """Return the state of a task in a few words, counting all goals or those whose IDs are *among* the given ones."""
+def summary_of(instance: TaskInstance, result: TaskResult) -> str:
+    """Return the state of a task in a few words."""
     if result.complete:
         return "Solved"
-    goals = [goal for goal in goals_of(instance, result, has_feedback=False) if among is None or goal.id in among]
+    goals = goals_of(instance, result, has_feedback=False)
     verdicts = [goal.verdict for goal in goals if goal.verdict != "hidden"]
     summary = f"{verdicts.count('passed')} of {pluralize(len(verdicts), 'goal')}"
     return f"{summary}, but a rule is broken" if result.has_violation else summary

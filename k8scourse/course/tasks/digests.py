@@ -17,8 +17,9 @@ _PRESENTATION_KEYS = (
     "clock",
     "panels",
     "image_tag",
+    "preparation",
 )
-_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "causes", "explanation", "field", "hints")
+_GOAL_WORDING_KEYS = ("title", "goal", "feedback", "causes", "explanation", "field", "hints", "test")
 _START_KEYS = ("cluster", "addons", "given", "setup", "files", "opening", "starter")
 
 

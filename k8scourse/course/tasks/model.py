@@ -135,22 +135,21 @@ class Goal:
     hints: tuple[str, ...] = ()
     """From where to look to what to change."""
     causes: tuple[Cause, ...] = ()
+    test: str = ""
+    """The name of the event that `do` causes, such as "Cut the power". The learner can play it with a button."""
 
     @property
-    def is_shown(self) -> bool:
-        """Whether the picture can play the test."""
-        return any("show" in action.value for action in self.do)
-
-    @property
-    def only_looks(self) -> bool:
-        """Whether the test changes nothing, so that the present state already shows its result."""
-        return all("show" in action.value for action in self.do)
+    def page_expectations(self) -> list[LocatedValue]:
+        """The expectations that visitors get a working page."""
+        pages = [item for item in self.expect if item.value.keys() & {"gallery", "page"}]
+        return [item for item in pages if "status" not in item.value.get("page", ())]
 
     @property
     def tested_event(self) -> str:
         """The caption of what the test has done last, or "" if it only looks or can fail before that."""
         caption, has_checked = "", False
-        for action in () if self.only_looks else self.do:
+        only_looks = all("show" in action.value for action in self.do)
+        for action in () if only_looks else self.do:
             has_checked |= "check" in action.value
             if "show" in action.value:
                 caption = "" if has_checked else action.value["show"]
@@ -471,6 +470,7 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         is_hidden=item.get("hidden", False),
         title=item.get("title", ""),
         hints=tuple(item.get("hints", ())),
+        test=item.get("test", ""),
     )
 
 

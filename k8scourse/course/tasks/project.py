@@ -27,6 +27,11 @@ _DEPLOY_GOAL = {
 }
 
 
+def is_added_goal(goal_id: str) -> bool:
+    """Return whether a goal is one that every milestone gets, and not one of its own."""
+    return goal_id.startswith(EARLIER) or goal_id == _DEPLOY_GOAL["id"]
+
+
 def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the complete content of the last of *milestones*, which are tasks by ID in their order.
 
@@ -61,6 +66,7 @@ def milestone_content(project: Mapping[str, Any], milestones: Mapping[str, Mappi
     to_edit = sorted(task["solution"]["files"], key=lambda path: path not in starters)
     content["files"] = with_starters(files, starters, [*to_edit, *starters])
     content["opening"] = opening
+    content["preparation"] = list(settings.get("prepare", ()))
     content["parts"] = [{"type": "shell", "then": [{"shell": _deploy_script(settings)}]}]
     content["goals"] = _all_goals(task["goals"], list(chain.from_iterable(kept_goals.values())))
     content["max_steps_factor"] = _MAX_STEPS_FACTOR

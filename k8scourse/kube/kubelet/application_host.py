@@ -26,6 +26,8 @@ from k8scourse.simulation.journal import Reason
 if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
 
+LIST_SUFFIX = ".list"
+
 
 class ContainerHost:
     """Implements `images.application.Host` for one request, or one turn of a worker. Methods raise OSError.
@@ -128,6 +130,11 @@ class ContainerHost:
         self.effects.append(Effect(key_of(pod), runtime.uid, container["name"], text, path, appends))
 
 
+def list_path(name: str) -> str:
+    """Return the file in which a Redis container keeps a list."""
+    return f"/data/{name}{LIST_SUFFIX}"
+
+
 class RedisLists:
     """The lists of a Redis container. Each is a file in /data, so it outlives the container only on a volume."""
 
@@ -155,10 +162,10 @@ class RedisLists:
         return self._read(name).splitlines()
 
     def _read(self, name: str) -> str:
-        return self._server.machine.files.get(f"/data/{name}.list", "")
+        return self._server.machine.files.get(list_path(name), "")
 
     def _write(self, name: str, text: str, *, appends: bool) -> None:
-        path = f"/data/{name}.list"
+        path = list_path(name)
         machine = self._server.machine
         # Without a mount, the runtime provides a writable directory because the image declares a VOLUME.
         if machine.disk_of(path).path != "/" and machine.write_error(path):

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from http import HTTPStatus
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.component_helpers.http_messages import Effect, HttpRequest, HttpResponse
 from k8scourse.kube.component_helpers.project_images import container_with_image
 from k8scourse.kube.component_helpers.redis_servers import RedisServers
 from k8scourse.kube.images.application import Exit, Job, Launch
-from k8scourse.kube.kubelet.application_host import ContainerHost, RedisLists
+from k8scourse.kube.kubelet.application_host import LIST_SUFFIX, ContainerHost, RedisLists, list_path
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, Target, find_container
 from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
 from k8scourse.kube.machinery.reasons import Code, reason_for
@@ -23,6 +23,17 @@ if TYPE_CHECKING:
 
 _MAX_DEPTH = 4
 """How many applications may wait for each other. A wrong setting can make one call itself."""
+_MAX_LIST_CHANGES = 1000
+
+
+class ListChange(NamedTuple):
+    """A change in the length of a Redis list, in the Pod with the given UID."""
+
+    time: int
+    uid: str
+    path: str
+    before: int
+    after: int
 
 
 class Applications:
@@ -38,6 +49,8 @@ class Applications:
         self._depth = 0
         self.idle_workers: tuple[tuple[ObjectKey, str, str, int], ...] = ()
         """The timer arguments of the workers that have nothing to do. They do not poll, so idle time costs nothing."""
+        self.list_changes: tuple[ListChange, ...] = ()
+        """The latest changes, oldest first. Files have no history, and a picture shows the queue as it was."""
 
     def begin(self, target: Target) -> None:
         """Start the application of a new container, if its command line and its files are those of one."""
@@ -104,6 +117,10 @@ class Applications:
                 before = machine.files.copy()
                 machine.files.write(effect.path, effect.text, append=effect.appends)
                 self._processes.persist(*target, before, machine)
+                if effect.path.endswith(LIST_SUFFIX):
+                    lengths = (files.get(effect.path, "").count("\n") for files in (before, machine.files))
+                    change = ListChange(self._engine.now, effect.uid, effect.path, *lengths)
+                    self.list_changes = (*self.list_changes[-_MAX_LIST_CHANGES:], change)
                 # The file may be a Redis list, and autoscalers do not poll while their metrics are constant.
                 for follower in self._measurements.followers:
                     self._engine.call_soon(follower, "metrics_changed")
@@ -128,6 +145,16 @@ class Applications:
         container = container_with_image(pod, "redis")
         target = self._processes.running(pod, container) if container else None
         return RedisLists(ContainerHost(self._processes, target, [])) if target else None
+
+    def list_length_at(self, pod: Object, name: str, time: int) -> int:
+        """Return the length that a list in a Redis Pod had at the end of a moment, given in nanoseconds."""
+        key = pod["metadata"]["uid"], list_path(name)
+        changes = [change for change in self.list_changes if (change.uid, change.path) == key]
+        if later := next((change for change in changes if change.time > time), None):
+            return later.before
+        if lists := self.lists_of(pod):
+            return lists.length(name)
+        return changes[-1].after if changes else 0
 
     def work(self, target: Target) -> None:
         """Let a worker finish its item and take the next one."""

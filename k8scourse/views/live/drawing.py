@@ -13,7 +13,6 @@ from k8scourse.kube.machinery.status import not_found
 from k8scourse.views.drawing.markup import Child, Html, element, prose, style_sheet, view
 from k8scourse.views.drawing.picture import Picture
 from k8scourse.views.live.scene import MAX_CARDS, Card, Scene, Stage
-from k8scourse.views.live.story import queues_at
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -165,7 +164,7 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
         ApiError: 404 if the Pod does not exist.
     """
     objects = Stage().objects_of(cluster)
-    scene = Stage().scene(objects, queues_at(cluster, objects, cluster.now))
+    scene = Stage().scene_at(cluster, objects, cluster.now)
     if pod:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:
             raise not_found("pods", pod.partition("/")[2])

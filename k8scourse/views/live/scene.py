@@ -226,6 +226,25 @@ def key_beside(obj: Object, kind: str, name: str) -> str:
     return f"{kind}/{obj['metadata'].get('namespace', '')}/{name}"
 
 
+def _queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, float]:
+    """Return what each KEDA object had last read from its first trigger. Reading a queue itself would advance it."""
+    queues = {}
+    for key, obj in objects.items():
+        if obj["kind"] not in ("ScaledObject", "ScaledJob"):
+            continue
+        for decision in cluster.view.journal.about(
+            (obj["kind"], obj["metadata"]["namespace"], obj["metadata"]["name"])
+        ):
+            if decision.time > time:
+                break
+            poll = decision.reason.facts.get("poll")
+            if demand := getattr(poll, "demand", None):
+                queues[key] = demand.queue
+            elif (readings := getattr(poll, "metrics", ())) and readings[0].value is not None:
+                queues[key] = readings[0].value
+    return queues
+
+
 @dataclass
 class Stage:
     """Builds consecutive scenes, in which Pods keep their places and colors.
@@ -293,6 +312,10 @@ class Stage:
             if self.needs(resource.kind):
                 objects |= {key_of(obj): obj for obj in cluster.view.informers.list(resource.group_resource)}
         return objects
+
+    def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        """Return the scene for the *objects* that a cluster had at a time, in nanoseconds."""
+        return self.scene(objects, _queues_at(cluster, objects, time))
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         """Return the scene for *objects*, given the latest value that each KEDA object has read."""

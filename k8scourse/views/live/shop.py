@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.kube.component_helpers.project_images import running_pods
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.machinery.objects import Object
 from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
 from k8scourse.views.live.scene import Badge, Card, News, Objects, Scene, Stage
 
@@ -31,13 +32,17 @@ class Orders(NamedTuple):
 
 def count_orders(cluster: BaseCluster) -> Orders:
     """Return the orders in the shop's running Redis servers."""
+    return orders_at(cluster, cluster.view.informers.list("pods"), cluster.now)
+
+
+def orders_at(cluster: BaseCluster, pods: Iterable[Object], time: int) -> Orders:
+    """Return the orders that the Redis servers among some Pods had at a time, in nanoseconds."""
     applications = cluster.view.component(Kubelet).tools.processes.applications
     waiting = 0
     printed = 0
-    for pod in running_pods(cluster.view.informers.list("pods"), "redis"):
-        if lists := applications.lists_of(pod):
-            waiting += lists.length(WAITING)
-            printed += lists.length(PRINTED)
+    for pod in running_pods(pods, "redis"):
+        waiting += applications.list_length_at(pod, WAITING, time)
+        printed += applications.list_length_at(pod, PRINTED, time)
     return Orders(waiting, printed)
 
 
@@ -50,9 +55,12 @@ class ShopStage(Stage):
 
     def observe(self, cluster: BaseCluster) -> Iterator[News]:
         self._is_shop = cluster.view.config.program is None
-        self._orders = count_orders(cluster)
         self._powered_off = cluster.view.component(Kubelet).heartbeats.powered_off
         return iter(())
+
+    def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:
+        self._orders = orders_at(cluster, [obj for obj in objects.values() if obj["kind"] == "Pod"], time)
+        return super().scene_at(cluster, objects, time)
 
     def scene(self, objects: Objects, queues: Mapping[str, float]) -> Scene:
         scene = super().scene({key: obj for key, obj in objects.items() if key not in _CLIENTS}, queues)

@@ -326,22 +326,3 @@ def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], Hashable
 def _merged(groups: list[_Group], caption: str) -> _Group:
     writes = [write for group in groups for write in group.writes]
     return _Group(groups[-1].time, [Event(caption, "", "", MAIN_RANK)], False, writes)
-
-
-def queues_at(cluster: BaseCluster, objects: Objects, time: int) -> dict[str, float]:
-    """Return what each KEDA object had last read from its first trigger. Reading a queue itself would advance it."""
-    queues = {}
-    for key, obj in objects.items():
-        if obj["kind"] not in ("ScaledObject", "ScaledJob"):
-            continue
-        for decision in cluster.view.journal.about(
-            (obj["kind"], obj["metadata"]["namespace"], obj["metadata"]["name"])
-        ):
-            if decision.time > time:
-                break
-            poll = decision.reason.facts.get("poll")
-            if demand := getattr(poll, "demand", None):
-                queues[key] = demand.queue
-            elif (readings := getattr(poll, "metrics", ())) and readings[0].value is not None:
-                queues[key] = readings[0].value
-    return queues

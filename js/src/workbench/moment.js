@@ -1,0 +1,42 @@
+// The clock and the task's card, as they are in the frame that the picture shows.
+
+/** The mark of the task as a whole; see widgets/frames.py. */
+const SOLVED = "solved task";
+
+/**
+ * Returns a task with only those results that a frame supports.
+ * @param {Record<string, any>} task The results of the checker, which runs ahead of the picture.
+ * @param {{met?: string[], awaited?: string[]} | null} frame The goals that hold, and those whose test is still playing.
+ */
+export function taskInFrame(task, frame) {
+  if (task.exam || !task.goals) return task;
+  const met = frame?.met ?? task.met;
+  const awaited = frame?.awaited ?? [];
+  const goals = task.goals.map((goal) => {
+    if (awaited.includes(goal.id)) return { ...goal, verdict: "testing", feedback: [], diagnosis: null };
+    return goal.verdict === "passed" && !met.includes(goal.id) ? { ...goal, verdict: "open" } : goal;
+  });
+  const solved = task.solved && met.includes(SOLVED) && goals.every((goal) => goal.verdict === "passed");
+  const problems = awaited.length ? [] : task.problems;
+  return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };
+}
+
+function score({ is_checked, has_violation }, goals) {
+  if (!is_checked) return "";
+  const counted = goals.filter((goal) => goal.verdict !== "hidden");
+  const passed = counted.filter((goal) => goal.verdict === "passed").length;
+  const text = `${passed} of ${counted.length} ${counted.length === 1 ? "goal" : "goals"}`;
+  return has_violation ? `${text}, but a rule is broken` : text;
+}
+
+/**
+ * Returns the time of a frame since the work began, or since its test began.
+ * @param {{seconds: number, since?: number}} frame
+ * @param {number} started
+ */
+export function clockOf({ seconds, since }, started) {
+  const elapsed = Math.max(0, seconds - (since ?? started));
+  const days = Math.floor(elapsed / 86400);
+  const time = new Date(elapsed * 1000).toISOString().slice(11, 19);
+  return `${since === undefined ? "" : "+"}${days ? `${days}d ${time}` : time.replace(/^00:/, "")}`;
+}

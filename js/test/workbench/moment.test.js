@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { clockOf, taskInFrame } from "../../src/workbench/moment.js";
+
+const goal = (id, verdict) => ({ id, verdict, feedback: ["why"] });
+const SOLVED = { goals: [goal("a", "passed"), goal("b", "passed")], solved: true, is_checked: true, problems: [] };
+const verdicts = (task) => task.goals.map(({ verdict }) => verdict);
+
+test("a task that the checker has passed is solved only in the frame that says so", () => {
+  const early = taskInFrame(SOLVED, { met: ["a"] });
+  assert.deepEqual([verdicts(early), early.solved, early.summary], [["passed", "open"], false, "1 of 2 goals"]);
+  assert.equal(taskInFrame(SOLVED, { met: ["a", "b"] }).solved, false);
+  assert.equal(taskInFrame(SOLVED, { met: ["a", "b", "solved task"] }).solved, true);
+});
+
+test("a failure waits for the end of its test", () => {
+  const task = { ...SOLVED, goals: [goal("a", "failed")], solved: false, met: [] };
+  assert.deepEqual(taskInFrame(task, { met: [], awaited: ["a"] }).goals[0].feedback, []);
+  assert.deepEqual(verdicts(taskInFrame(task, null)), ["failed"]);
+});
+
+test("the clock counts from the start of the work, or of a test", () => {
+  assert.equal(clockOf({ seconds: 1065 }, 1000), "01:05");
+  assert.equal(clockOf({ seconds: 1000 + 90061 }, 1000), "1d 01:01:01");
+  assert.equal(clockOf({ seconds: 1065, since: 1060 }, 1000), "+00:05");
+});

@@ -1,0 +1,164 @@
+"""Keeps a task's card and its picture on the same moment.
+
+the learner acts --> frames play --> fast-forward --> a goal is ticked in its frame --> tests play --> Solved
+"""
+
+from __future__ import annotations
+
+from k8scourse.analysis.reasons.words import as_sentence
+from k8scourse.course.learner.attempt import Attempt
+from k8scourse.course.learner.present_goals import (
+    holding_goals,
+    observable_goals,
+    seconds_in,
+    shows_expected_page,
+    waits_for,
+)
+from k8scourse.course.tasks.model import Goal
+from k8scourse.course.tasks.project import EARLIER, is_added_goal
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.machinery.duration import SECOND
+from k8scourse.session.actions import Action
+from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
+from k8scourse.widgets.panels import PanelTabs
+
+
+class TaskStory:
+    """Decides when the checker's results may be shown, and plays what leads to them.
+
+    A goal is ticked while it can be seen to hold in the learner's cluster, or once its test has been played.
+
+    Attributes:
+        marks: The marks of the present, as of the last call of `look`.
+    """
+
+    def __init__(self, attempt: Attempt) -> None:
+        self._attempt = attempt
+        goals = attempt.instance.goals
+        self._observable = observable_goals(attempt.task, attempt.instance)
+        self._tests = [goal for goal in goals if goal.test and not is_added_goal(goal.id)]
+        shown_ids = {goal.id for goal in (*self._observable, *self._tests)}
+        self._invisible = frozenset((EARLIER, *(goal.id for goal in goals))) - shown_ids
+        self._need_page = frozenset(goal.id for goal in goals if goal.page_expectations and goal.id in shown_ids)
+        self._played: set[str] = set()
+        self._holding: set[str] = set()
+        self._looked_at: object = None
+        self.marks = Marks(self._invisible, self._need_page)
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the learner has been shown that the task is solved."""
+        return SOLVED in self._played
+
+    def look(self) -> Marks:
+        """Bring `marks` up to date with the learner's cluster, and return them."""
+        session = self._attempt.session
+        cluster = session.cluster
+        kubelet = cluster.view.find_component(Kubelet)
+        state = cluster, cluster.revision, cluster.view.side_state, session.files.version
+        state = state, kubelet and kubelet.serving_revision
+        if self._observable and state != self._looked_at:
+            self._looked_at = state
+            self._holding = holding_goals(session, self._observable)
+        self.marks = Marks(self._invisible | self._holding | self._played, self._need_page)
+        return self.marks
+
+    def forget_failed(self) -> None:
+        """Take back the ticks that the latest result does not support, so that their tests are played again."""
+        result = self._attempt.result
+        if result is None or not result.complete:
+            self._played &= {goal.id for goal in result.goals if goal.verdict == "passed"} if result else set()
+
+    def resume_solved(self) -> None:
+        """Show a task that was solved earlier as solved, without playing anything."""
+        self.look()
+        self._only_on_copy(self._unseen())
+        self._played = {SOLVED, *(goal.id for goal in self._unseen())}
+        self.look()
+
+    def play_test(self, panels: PanelTabs, goal_id: str) -> None:
+        """Play one goal's test, and stay on its last frame."""
+        goal = next((goal for goal in self._tests if goal.id == goal_id), None)
+        if goal is not None and (test := self._record(goal)):
+            self._play(panels, [test], stays=True, adds=set() if test.failure else {goal.id})
+
+    def play_failure(self, panels: PanelTabs) -> None:
+        """Play the first goal that has failed the latest check, unless the present shows its failure."""
+        self.look()
+        result = self._attempt.result
+        outcomes = list(zip(self._attempt.instance.goals, result.goals, strict=True)) if result else []
+        passed = {goal.id for goal, outcome in outcomes if goal.test and outcome.verdict == "passed"}
+        failed = next((goal for goal, outcome in outcomes if outcome.verdict == "failed"), None)
+        self._played |= passed
+        is_unseen = failed is not None and (failed.test or failed.id in self._holding)
+        test = self._record(failed) if failed and is_unseen else None
+        self._play(panels, [test] if test and test.failure else [], stays=True, adds=set())
+
+    def play_success(self, panels: PanelTabs) -> None:
+        """Fast-forward the learner's cluster until the goals hold in it, and play the tests of the others."""
+        panels.show_live(self._attempt.cluster)
+        self._fast_forward(panels)
+        self._run_preparation()
+        self.look()
+        unseen = self._unseen()
+        on_copy = self._only_on_copy(unseen)
+        ordered = [*(goal for goal in unseen if goal not in on_copy), *on_copy]
+        tests = list(filter(None, map(self._record, ordered)))
+        self._play(panels, tests, stays=bool(on_copy), adds={SOLVED, *(goal.id for goal in unseen)})
+
+    def _only_on_copy(self, goals: list[Goal]) -> list[Goal]:
+        """Return the goals whose promise the learner's cluster does not show. Its visitors no longer decide them."""
+        shows_page = any(goal.id in self._holding for goal in self._observable if goal.page_expectations)
+        on_copy = []
+        for goal in goals:
+            if not (goal.test and (shows_page or shows_expected_page(self._attempt.session, goal))):
+                on_copy.append(goal)
+        self._need_page -= {goal.id for goal in on_copy}
+        return on_copy
+
+    def _unseen(self) -> list[Goal]:
+        return [goal for goal in self._attempt.instance.goals if goal.id not in self.marks.met]
+
+    def _fast_forward(self, panels: PanelTabs) -> None:
+        attempt = self._attempt
+        runner = attempt.runner
+        # In a task that starts paused, time is part of the problem, and only the learner lets it pass.
+        if runner is None or attempt.task.starts_paused or not (self._observable or self._tests):
+            return
+        if attempt.task.project:
+            judged_at = seconds_in(attempt.instance.do[-1:])
+        else:
+            judged_at = max(0, (runner.final_state.cluster.now - attempt.cluster.now) // SECOND)
+        for seconds in waits_for(attempt.session, self._observable, judged_at):
+            attempt.do(Action("wait", seconds=seconds))
+            panels.update(attempt.cluster)
+
+    def _run_preparation(self) -> None:
+        """Do in a milestone's terminal what its goals do after deploying, if that changes what visitors see."""
+        attempt = self._attempt
+        for command in attempt.task.raw.get("preparation", ()) if attempt.session.terminal.idle else ():
+            fork = attempt.cluster.fork()
+            pages = {visit.page for visit in fork.view.visits(fork.now)}
+            fork.shell(command)
+            if pages.isdisjoint(visit.page for visit in fork.view.visits(attempt.cluster.now)):
+                attempt.run(command)
+
+    def _record(self, goal: Goal) -> PlayedTest | None:
+        runner = self._attempt.runner
+        recorded = runner and runner.record(goal)
+        if not recorded:
+            return None
+        failure = as_sentence(recorded.failure.found) if recorded.failure else ""
+        return PlayedTest(goal, recorded.moments, recorded.started, failure)
+
+    def _play(self, panels: PanelTabs, tests: list[PlayedTest], *, stays: bool, adds: set[str]) -> None:
+        cluster = self._attempt.cluster
+        if tests:
+            panels.show_live(cluster)
+        panels.update(cluster)
+        before = self.look()
+        self._played |= adds
+        after = self.look()
+        if picture := panels.live:
+            picture.show_marks(before)
+            picture.play(tests, after, stays=stays, is_on_new_cluster=bool(self._attempt.task.project))

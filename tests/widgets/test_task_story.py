@@ -1,0 +1,234 @@
+"""In every frame that a task shows, the goal marks and the captions agree with the cluster that is drawn."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from k8scourse.course.checking.answer_log import TypedManifest, actions_for, parse_answer
+from k8scourse.course.checking.answers import AnswerParseError
+from k8scourse.course.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.course.outline import course_outline
+from k8scourse.course.tasks.answer_cells import as_answers
+from k8scourse.course.tasks.project import is_added_goal
+from k8scourse.widgets.frames import SOLVED
+from tests.widgets.test_workbench import View, open_task
+
+pytestmark = pytest.mark.slow
+
+Frame = dict[str, Any]
+MAX_SUCCESS_MS = 8000
+SUCCESS_STEP_MS = 800
+
+
+def core_tasks() -> list[str]:
+    outline = course_outline()
+    pages = [outline.start, *(page for chapter in outline.chapters for page in chapter.pages)]
+    return [name for page in pages if page and page.core for name in page.tasks]
+
+
+def enter(view: View, answer: Any) -> None:
+    """Type an answer, with the editor's buttons where it has them, while the picture follows."""
+    attempt = view.workbench.attempt
+    answers = as_answers(attempt.task, answer, attempt.variant)
+    for entry in parse_answer(attempt.task, attempt.instance, answers).entries:
+        for action in actions_for(entry, attempt.session):
+            view.send("state")
+            buttons = {file["path"]: file["command"] for file in view.state["files"]}
+            path = action.text.removeprefix("kubectl apply -f ") if action.kind == "line" else action.text
+            if path != action.text and (path in buttons or isinstance(entry, TypedManifest)):
+                view.run(buttons[path])
+            else:
+                attempt.do(action)
+            if action.kind != "poll":
+                view.workbench.panels.update(attempt.cluster)
+
+
+def picture_of(view: View) -> Any:
+    return view.workbench.panels.live
+
+
+def frames_of(view: View) -> list[Frame]:
+    picture = picture_of(view)
+    return [*picture.story, *picture.test.get("steps", ()), picture.present] if picture else []
+
+
+def resting_frame(view: View) -> Frame:
+    picture = picture_of(view)
+    return picture.test["steps"][-1] if picture.test.get("stays") and picture.test["steps"] else picture.present
+
+
+def ticked(view: View, frame: Frame) -> set[str]:
+    """Return the goals that the card ticks beside a frame."""
+    task = view.state["task"]
+    passed = {goal["id"] for goal in task["goals"] if goal["verdict"] == "passed"}
+    return passed & set(frame.get("met", task["met"])) - set(frame.get("awaited", ()))
+
+
+def assert_page_agrees(view: View, frame: Frame) -> None:
+    """Compare the ticked goals with what the frame's visitors get, without the code that ticks them."""
+    traffic = frame["traffic"]
+    for goal in view.workbench.attempt.instance.goals:
+        if not traffic or goal.id not in ticked(view, frame) or is_added_goal(goal.id):
+            continue
+        for expectation in (item.value for item in goal.expect):
+            page = expectation.get("page", {})
+            is_about_page = "gallery" in expectation or (page and "status" not in page)
+            if is_about_page and frame is not picture_of(view).present:
+                assert not traffic["error"], (goal.text, frame.get("caption"))
+            if is_about_page and frame is resting_frame(view) and not goal.test:
+                assert traffic["page"].count("<img alt=") >= expectation.get("gallery", 0), goal.text
+                assert page.get("contains", "") in traffic["page"], goal.text
+
+
+def assert_one_story(view: View) -> None:
+    for frame in frames_of(view):
+        assert_page_agrees(view, frame)
+    picture = picture_of(view)
+    if picture is None or view.workbench.attempt.task.is_finale:
+        return
+    times = [frame["seconds"] for frame in (*picture.story, picture.present)]
+    assert times == sorted(times)
+    assert times[-1] <= view.state["seconds"]
+    # Only a copy has a banner and a verdict.
+    assert not any("banner" in frame or "verdict" in frame for frame in (*picture.story, picture.present))
+    assert all(frame["banner"] for frame in picture.test.get("steps", ()))
+
+
+@pytest.mark.parametrize("name", [*exercise_ids(), *task_ids()])
+def test_a_solution_ends_with_solved_beside_the_recovered_shop(name: str, tmp_path: Path) -> None:
+    view = open_task(name, tmp_path)
+    attempt = view.workbench.attempt
+    enter(view, load_solution(attempt.task).solution)
+    if attempt.task.is_timed:
+        assert attempt.check().complete
+        return
+    for command in (view.send("check")["task"]["unapplied"] or {}).get("commands", ()):
+        view.run(command)
+    task = view.wait_until_current()
+    assert task["solved"], task
+    assert SOLVED in task["met"]
+    assert_one_story(view)
+    if picture_of(view) and not attempt.task.is_finale:
+        rest, test = resting_frame(view), picture_of(view).test
+        assert SOLVED in rest["met"]
+        assert ticked(view, rest) == {goal["id"] for goal in task["goals"]}
+        played = [frame for frame in picture_of(view).story if frame["number"] in test["lead"]] + test["steps"]
+        assert not any(SOLVED in frame["met"] for frame in played if frame is not rest)
+        assert sum(frame.get("duration", SUCCESS_STEP_MS) for frame in played) <= MAX_SUCCESS_MS
+    assert attempt.check().complete, "Fast-forwarding must not cost points"
+    for title in view.state["panels"]["titles"]:
+        assert "output" not in view.send("panel", title=title)
+    view.workbench.close()
+
+
+@pytest.mark.parametrize("name", [name for name in core_tasks() if not name.startswith(("project/", "capstone/"))])
+def test_the_first_wrong_answer_shows_no_more_than_it_achieves(name: str, tmp_path: Path) -> None:
+    for wrong in load_solution(find_task(name)).wrong[:1]:
+        check_wrong_answer(name, wrong.answer, tmp_path)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", core_tasks())
+def test_no_wrong_answer_shows_more_than_it_achieves(name: str, tmp_path: Path) -> None:
+    for number, wrong in enumerate(load_solution(find_task(name)).wrong):
+        check_wrong_answer(name, wrong.answer, tmp_path / str(number))
+
+
+def check_wrong_answer(name: str, answer: Any, folder: Path) -> None:
+    view = open_task(name, folder)
+    try:
+        enter(view, answer)
+    except AnswerParseError:
+        return  # Nothing reaches the cluster.
+    task = view.send("check")["task"]
+    assert SOLVED not in task["met"]
+    assert_one_story(view)
+    if picture_of(view) and picture_of(view).test.get("steps"):
+        assert resting_frame(view)["verdict"] == "failed"
+    view.workbench.close()
+
+
+def test_nothing_plays_until_the_learner_asks_for_a_test_which_leaves_the_cluster_alone(tmp_path: Path) -> None:
+    view = open_task("storage/keep-the-orders", tmp_path)
+    goal = view.wait_until_current()["goals"][0]
+    assert not picture_of(view).test
+    assert not picture_of(view).story
+
+    cluster = view.workbench.cluster
+    state = cluster.revision, cluster.now
+    view.send("test", goal=goal["id"])
+    ordered, replaced, printed = picture_of(view).test["steps"]
+    assert "5 waiting orders" in ordered["scene"]
+    assert "order" not in replaced["scene"] + printed["scene"]
+    assert goal["test"] in printed["banner"]
+    assert resting_frame(view) == printed
+    assert (cluster.revision, cluster.now) == state
+
+
+def test_a_goal_is_ticked_in_the_frame_in_which_the_page_returns_and_undo_passes_over_the_wait(tmp_path: Path) -> None:
+    view = open_task("concepts/pod-from-nothing", tmp_path)
+    view.wait_until_current()
+    view.run("kubectl run night --image=photo-shop:2.0 --labels=app=web --env='SHOP_TITLE=Night Prints'")
+    assert view.wait_until_current()["solved"]
+    story = picture_of(view).story
+    assert not ticked(view, story[0])
+    assert [bool(ticked(view, frame)) for frame in story] == [not frame["traffic"]["error"] for frame in story]
+    view.send("undo")
+    assert view.state["seconds"] == view.state["started"]
+    assert not view.wait_until_current()["solved"]
+
+
+def test_a_tick_goes_with_the_frame_that_breaks_its_goal(tmp_path: Path) -> None:
+    view = open_task("concepts/pod-from-nothing", tmp_path)
+    view.workbench.attempt.apply_solution()
+    view.send("check")
+    view.run("kubectl delete pod night")
+    view.send("update")
+    assert view.state["task"]["solved"], "The checker has not run again yet"
+    assert not ticked(view, picture_of(view).present)
+
+
+def test_a_milestone_is_solved_on_the_screen_only_after_apply_and_with_its_pictures(tmp_path: Path) -> None:
+    view = open_task("project/volumes", tmp_path)
+    attempt = view.workbench.attempt
+    for path, text in load_solution(attempt.task).as_written["files"].items():
+        attempt.write(path, text)
+    task = view.send("check")["task"]
+    assert task["solved"]
+    assert SOLVED not in task["met"]
+    for command in task["unapplied"]["commands"]:
+        view.run(command)
+    assert SOLVED in view.wait_until_current()["met"]
+    assert picture_of(view).present["traffic"]["page"].count("<img alt=") == 6
+
+
+def test_apply_takes_every_edited_file_of_a_task_and_no_scratch_file(tmp_path: Path) -> None:
+    view = open_task("storage/keep-the-orders", tmp_path)
+    view.run("kubectl get deployment web -o yaml > scratch.yaml")
+    view.send("act", action=["write", "orders.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"])
+    command = next(file["command"] for file in view.state["files"] if file["path"] == "redis.yaml")
+    assert command == "kubectl apply -f orders.yaml -f redis.yaml"
+    assert view.send("check")["task"]["unapplied"]["paths"] == ["orders.yaml"]
+    assert not view.run(command)["task"]["unapplied"]
+
+
+def test_a_task_previews_only_on_request_but_always_marks_mistakes(tmp_path: Path) -> None:
+    view = open_task("storage/keep-the-orders", tmp_path)
+    assert view.send("draft", path="orders.yaml", text="kind: [")["diagnostics"]
+    view.send("draft", path="orders.yaml", text="{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}")
+    view.wait_until_current()
+    assert not picture_of(view).preview
+    view.send("preview", is_on=True)
+    view.wait_until_current()
+    assert picture_of(view).preview
+
+
+def test_the_test_of_a_diagnosis_does_not_show_where_the_pictures_are(tmp_path: Path) -> None:
+    view = open_task("storage/empty-gallery", tmp_path)
+    view.send("check")
+    scenes = [frame["scene"] for frame in picture_of(view).test["steps"]]
+    assert scenes
+    assert "7 pictures" not in "".join(scenes)
