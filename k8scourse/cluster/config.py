@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.kube.addons.addon import Addon, find
 from k8scourse.kube.controllers import node_ttl
 from k8scourse.kube.images.application import Application
-from k8scourse.kube.images.behavior import declared_image
+from k8scourse.kube.images.behavior import declared_image, reserve_repository
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity
@@ -39,6 +39,7 @@ ATTACH_DETACH = "volumes.kubernetes.io/controller-managed-attach-detach"
 """The annotation with which a kubelet delegates volume attachment to the controller."""
 _CONFIG_KEYS = (
     "addons",
+    "builds",
     "clock",
     "components",
     "etcd",
@@ -170,7 +171,7 @@ def parse_cluster_config(config: Mapping[str, Any]) -> ClusterConfig:
         addons=addons,
         metrics=tuple(dict(entry) for entry in config.get("metrics") or ()),
         feature_gates=dict(config.get("feature_gates") or {}),
-        images=_images(config.get("images") or {}),
+        images=_images(config.get("images") or {}, config.get("builds") or ()),
         program=Package(config["program"]) if "program" in config else None,
         files=dict(config.get("files") or {}),
         run_effects=list(config["run_effects"]) if "run_effects" in config else None,
@@ -194,12 +195,16 @@ def _raft(entry: Any) -> CheckedGroup:
     return build_group(entry)
 
 
-def _images(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any] | Image]:
-    """Return the configured images, and those of the photo shop that they do not replace."""
+def _images(declared: Mapping[str, Mapping[str, Any]], builds: Any) -> dict[str, Mapping[str, Any] | Image]:
+    """Return the configured images, those of the photo shop that they do not replace, and those to be built."""
+    if not isinstance(builds, list | tuple) or not all(isinstance(name, str) for name in builds):
+        raise ValueError(f"builds must be a list of image names, got {builds!r}")
     images: dict[str, Mapping[str, Any] | Image] = {name: dict(image) for name, image in declared.items()}
     for name, image in shop_images().items():
         if declared_image(name, declared) is None:
             images[name] = image
+    for name in builds:
+        reserve_repository(name, images)
     return images
 
 

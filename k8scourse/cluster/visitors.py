@@ -44,18 +44,27 @@ class Visit(NamedTuple):
     page: str = ""
     why: Reason | None = None
     """Why the request failed."""
+    is_assumed: bool = False
+    """Whether it reached a program whose response is not simulated."""
 
     @property
     def is_answered(self) -> bool:
-        """Whether the visitor got a page or a redirect."""
-        return self.code is not None and self.code < 400
+        """Whether the visitor got a page or a redirect, or at least is not known to have failed."""
+        return self.is_assumed or (self.code is not None and self.code < 400)
+
+
+class _Totals(NamedTuple):
+    """The numbers of requests that did not get a page."""
+
+    failed: int = 0
+    assumed: int = 0
 
 
 class _Period(NamedTuple):
     """Consecutive requests during which nothing changed. `visits` has their results by place in the cycle."""
 
     first: int
-    failed_before: int
+    before: _Totals
     visits: Mapping[int, Visit]
 
 
@@ -93,7 +102,7 @@ class Visitors:
                 return
             self._first = numbers.start
         if not self._is_current:
-            period = _Period(numbers.start, self._failed_before(numbers.start), {})
+            period = _Period(numbers.start, self._totals_before(numbers.start), {})
             self._periods = (*self._periods[-MAX_PERIODS:], period)
             self._is_current = True
         self._end = numbers.stop
@@ -106,9 +115,16 @@ class Visitors:
 
     def counts(self, time: int) -> tuple[int, int]:
         """Return the numbers of answered and of failed requests before *time*, in nanoseconds."""
-        number = max(self._first, min(self._number_at(time), self._end))
-        failed = self._failed_before(number)
-        return number - self._first - failed, failed
+        number = self._sent_before(time)
+        failed, assumed = self._totals_before(number)
+        return number - self._first - failed - assumed, failed
+
+    def assumed_count(self, time: int) -> int:
+        """Return the number of requests before *time* whose response is not simulated. `counts` leaves them out."""
+        return self._totals_before(self._sent_before(time)).assumed
+
+    def _sent_before(self, time: int) -> int:
+        return max(self._first, min(self._number_at(time), self._end))
 
     def main_reason(self, time: int) -> Reason | None:
         """Return why most failed requests from *time* onward have failed, as far as the periods are still known."""
@@ -145,16 +161,18 @@ class Visitors:
         index = bisect_right(self._periods, number, key=lambda period: period.first)
         return self._periods[index - 1] if index else None
 
-    def _failed_before(self, number: int) -> int:
+    def _totals_before(self, number: int) -> _Totals:
         period = self._period_of(number)
         if period is None:
-            return self._periods[0].failed_before if self._periods else 0
-        failed = period.failed_before
+            return self._periods[0].before if self._periods else _Totals()
+        failed, assumed = period.before
         for place, visit in period.visits.items():
-            if not visit.is_answered:
-                first = period.first + (place - period.first) % self._cycle
+            first = period.first + (place - period.first) % self._cycle
+            if visit.is_assumed:
+                assumed += len(range(first, number, self._cycle))
+            elif not visit.is_answered:
                 failed += len(range(first, number, self._cycle))
-        return failed
+        return _Totals(failed, assumed)
 
     def _detect_changes(self, cluster: ControlPlane) -> None:
         store = cluster.store
@@ -184,6 +202,5 @@ class Visitors:
                 path.append(f"{hop.kind}/{name}")
             elif hop.kind == request_trace.ENDPOINT and (endpoint := cluster.network.at(name)).namespace:
                 path.append(f"Pod/{endpoint.namespace}/{endpoint.name}")
-        return Visit(
-            trace.outcome, trace.code, tuple(dict.fromkeys(path)), reply_of(trace, cluster.servers).page, trace.why
-        )
+        page = reply_of(trace, cluster.servers).page
+        return Visit(trace.outcome, trace.code, tuple(dict.fromkeys(path)), page, trace.why, trace.is_assumed)

@@ -98,7 +98,10 @@ DIFFERENCES: Mapping[str, str] = {
         "an image listens on the ports given in the cluster configuration or the catalog; other images listen on "
         "every port, and containerPort is only informational"
     ),
-    "tags": "of official images are validated by format and latest version; any other image is assumed to exist",
+    "tags": (
+        "of official images are validated by format and latest version; an image that is built here has no other tags, "
+        "and a misspelling of a known image does not exist; any other image is assumed to exist"
+    ),
     "heartbeats": "lease renewals are computed when the Lease is read, so idle time creates no revisions",
 }
 """Deliberate differences from the real kubelet."""

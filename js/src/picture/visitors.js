@@ -38,8 +38,9 @@ export class Visitors {
     this.error.textContent = traffic.error;
     this.error.classList.toggle("k8s-lp-redirect", traffic.is_answered);
     if (!traffic.error) this.#showPage(traffic.page);
-    const { answered, failed } = traffic;
-    this.counts.textContent = answered + failed ? `Requests: ${answered} answered, ${failed} failed` : "";
+    const { answered, failed, assumed } = traffic;
+    const counts = `Requests: ${answered} answered, ${failed} failed${assumed ? `, ${assumed} not simulated` : ""}`;
+    this.counts.textContent = answered || failed || assumed ? counts : "";
     this.bars.title = `Each bar stands for ${traffic.bar_seconds} s. In a tall one, requests failed.`;
     select(this.bars)
       .selectAll("i")

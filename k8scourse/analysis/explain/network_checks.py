@@ -66,8 +66,13 @@ def network_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
                 yield statement("headless_maps_no_port", target=target, port=port["port"])
     if obj["kind"] == "Service":
         for pod, target, declared in _assumed_ports(cluster, obj):
-            if declared and isinstance(target, int) and target not in declared:
-                yield statement("target_port_undeclared", target=target, pod=pod)
+            if not isinstance(target, int):
+                continue
+            mismatches = [cluster.view.servers.exposure_mismatch(one, target) for one in pod["spec"]["containers"]]
+            if any(mismatches):
+                yield statement("target_port_not_exposed", mismatch=max(mismatches))
+            elif declared and target not in declared:
+                yield statement("target_port_undeclared", target=target, pod=pod["metadata"]["name"])
         return
     paths = {path for path, _ in _backends(obj["spec"])}
     for other in cluster.view.informers.list(INGRESSES):
@@ -96,11 +101,11 @@ def network_assumptions(cluster: BaseCluster, obj: Object) -> Iterator[str]:
             yield f"{record.name} is outside the cluster; it is assumed to exist"
     elif obj["kind"] == "Service":
         for pod, target, _ in _assumed_ports(cluster, obj):
-            yield f"pod {pod} is assumed to listen on 0.0.0.0:{target}"
+            yield f"pod {pod['metadata']['name']} is assumed to listen on 0.0.0.0:{target}"
 
 
-def _assumed_ports(cluster: BaseCluster, service: Object) -> Iterator[tuple[str, int | str, Collection[int]]]:
-    """Yield the target ports of which it is unknown whether a Pod opens them, with its name and declared ports."""
+def _assumed_ports(cluster: BaseCluster, service: Object) -> Iterator[tuple[Object, int | str, Collection[int]]]:
+    """Yield the target ports of which it is unknown whether a Pod opens them, with the Pod and its declared ports."""
     for pod in selected_pods(cluster, service)[:1]:
         containers = pod["spec"]["containers"]
         listening = [listening_ports(container, cluster.view.config.images) for container in containers]
@@ -111,7 +116,7 @@ def _assumed_ports(cluster: BaseCluster, service: Object) -> Iterator[tuple[str,
         for port in service["spec"].get("ports") or ():
             target = by_name.get(port["targetPort"], port["targetPort"])
             if not any(target in known for known in listening if known):
-                yield pod["metadata"]["name"], target, [one["containerPort"] for one in declared]
+                yield pod, target, [one["containerPort"] for one in declared]
 
 
 def check_ingress(cluster: BaseCluster, obj: Object) -> Iterator[Reason]:

@@ -161,11 +161,15 @@ image_pulling:
   flags: [quiet]
 image_unknown: &not_pulled
   symptom: The **kubelet** cannot pull the image of {subject}.
-  cause: The registry has no repository for `{image}`, or requires a login.
+  cause:
+    - The registry has no repository for `{image}`, or requires a login.
+    - &similar_images Did you mean {similar:alternatives}?
   severity: error
 image_tag_unknown:
   <<: *not_pulled
-  cause: The image `{image}` was not found in the registry, which has no such tag.
+  cause:
+    - The image `{image}` was not found in the registry, which has no such tag.
+    - *similar_images
 image_private:
   <<: *not_pulled
   cause:
@@ -908,6 +912,7 @@ user_named_like_account: {cause: "its subject {account} has the kind {kind}, whi
 headless_maps_no_port: {cause: "a headless Service does not map ports: clients must connect to {target}, not {port}"}
 path_defined_twice: {cause: "Ingress {other} also defines {path}; ingress-nginx rejects the newer one or ignores it"}
 target_port_undeclared: {cause: "targetPort is {target}, but pod {pod} declares only other ports"}
+target_port_not_exposed: {cause: "its targetPort is probably wrong, because {mismatch}"}
 probe_port_undeclared: {cause: "the {probe} of container {container} uses port {port}, which the pod does not declare"}
 owner_missing: {cause: "its owner {owner[kind]} {owner[name]} does not exist, so it is waiting for the garbage collector"}
 owners_form_cycle: {cause: "its owner references form a cycle"}

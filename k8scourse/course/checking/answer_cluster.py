@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, NamedTuple, Self
+from typing import TYPE_CHECKING, Any, NamedTuple, Self, TypeVar
 
 from k8scourse.analysis.explain.checks import CHECKED_RESOURCES
 from k8scourse.api import Cluster
+from k8scourse.cluster.visitors import Visit
 from k8scourse.course.checking.object_health import describe_object, describe_pod
 from k8scourse.course.checking.objects import as_manifest
 from k8scourse.course.checking.phases import PollingPhase, apply_phase
@@ -19,6 +20,7 @@ from k8scourse.kube.images.builder.run_step import OPAQUE
 from k8scourse.kube.machinery.fieldpath import get_path, set_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
 from k8scourse.scenario.response import ActionResponse
@@ -27,6 +29,9 @@ if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
     from k8scourse.kube.terminal.guard import EtcdCommand
     from k8scourse.scenario.context import ScenarioContext
+
+UNKNOWN_RESPONSE = "the response of a server whose program or configuration the simulator does not know"
+_Result = TypeVar("_Result", Visit, RequestTrace)
 
 
 class Moment(NamedTuple):
@@ -155,6 +160,13 @@ class _HelperGuard:
 
     def etcdctl(self, command: EtcdCommand, run: Callable[[], Output]) -> Output:
         return run()
+
+
+def simulated(results: Sequence[_Result]) -> Sequence[_Result]:
+    """Return the results of requests for a goal to judge. Raises NotSimulatedError if a response is not known."""
+    if any(result.is_assumed for result in results):
+        raise NotSimulatedError(UNKNOWN_RESPONSE)
+    return results
 
 
 def request_key(request: Request, name: str) -> str:

@@ -14,9 +14,9 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import TypeVar
 
+from k8scourse.api import Cluster
 from k8scourse.course.checking.answer_log import ParsedAnswer, parse_answer
 from k8scourse.course.checking.answers import AnswerParseError
-from k8scourse.course.checking.assumed_programs import own_assumptions, unsimulated_static_pods, without_images
 from k8scourse.course.checking.diagnosis.observation import observation
 from k8scourse.course.checking.diagnosis.search import diagnose
 from k8scourse.course.checking.diagnosis.snapshot import Case, Snapshot
@@ -36,12 +36,13 @@ from k8scourse.course.checking.result import (
 )
 from k8scourse.course.checking.rules.evidence import Violation
 from k8scourse.course.checking.rules.exemptions import outcome_violations, without_excused
-from k8scourse.course.checking.starting_state import BrokenTaskError
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
+from k8scourse.course.checking.undecided import undecided_problem
 from k8scourse.course.tasks.answer_cells import as_answers
 from k8scourse.course.tasks.handout import TOLERATED, Handout
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
 from k8scourse.course.tasks.variants import Variant
+from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.actions import Action
@@ -165,7 +166,6 @@ def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
 def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWork]) -> Steps[Evaluation]:
     """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
     # The learner may go on while this pauses, so everything is read from the session first.
-    log = list(session.actions)
     works = works_of(session)
     for outdated in known.keys() - works:
         del known[outdated]
@@ -174,7 +174,6 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
     for work in works:
         if work not in known:
             runner, evaluation = yield from _best_goals(session.task, work, effort)
-            evaluation = _hold_assumed_goals(session.variant, log, runner, evaluation)
             notes = map(violation_note, _violations(session.variant, runner, evaluation))
             known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
         checked.append(known[work])
@@ -188,7 +187,10 @@ def _evaluate(session: TaskSession, effort: Effort, known: dict[Work, CheckedWor
 
 def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
     """Return the checkpoint that counts: the one with the most points, or the latest of equal ones."""
-    return max(reversed(list(checked)), key=lambda work: work.evaluation.earned)
+    works = list(checked)
+    best = max(reversed(works), key=lambda work: work.evaluation.earned)
+    # The latest work may be worth more than it is known to be.
+    return works[-1] if works[-1].runner.undecided and not best.evaluation.is_solved else best
 
 
 def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
@@ -231,7 +233,7 @@ def _best_goals(task: Task, work: Work, effort: Effort) -> Steps[tuple[GoalRunne
         runs.append((runner, evaluation))
         if evaluation.is_solved or task.project:
             break
-    return max(runs, key=lambda run: run[1].earned)
+    return max(runs, key=lambda run: (run[1].earned + run[0].assumed_points, run[1].earned))
 
 
 def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
@@ -251,7 +253,7 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
     try:
         if not runner.task.has_only_questions:
             # This also reports a Dockerfile that does not build if all goals are hidden.
-            runner.unsimulated += unsimulated_static_pods(
+            runner.unsimulated += _unsimulated_static_pods(
                 runner.work.checkpoint.evidence.before, runner.final_state.cluster
             )
         for goal in runner.instance.goals:
@@ -273,7 +275,8 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
         limit = runner.effort.max_steps * runner.task.max_steps_factor
         problem = AnswerProblem("too long", f"the answer exceeds the limit of {limit} simulation steps")
         return _unchecked(runner.instance, problem)
-    return Evaluation(tuple(results), tuple(AnswerProblem("not simulated", text) for text in runner.unsimulated))
+    notes = tuple(AnswerProblem("not simulated", text) for text in runner.unsimulated)
+    return Evaluation(tuple(results), notes, next(map(undecided_problem, runner.undecided.values()), None))
 
 
 def _unchecked(instance: TaskInstance, problem: AnswerProblem | None, verdict: GoalStatus = "pending") -> Evaluation:
@@ -281,28 +284,16 @@ def _unchecked(instance: TaskInstance, problem: AnswerProblem | None, verdict: G
     return Evaluation(tuple(goals), problem=problem)
 
 
-def _hold_assumed_goals(variant: Variant, log: list[Action], runner: GoalRunner, evaluation: Evaluation) -> Evaluation:
-    """Make the goals pending that pass only if the learner's own images and programs are assumed to work."""
-    if not evaluation.earned or runner.task.has_only_questions:
-        return evaluation
-    assumptions = own_assumptions(runner.task, variant.seed, log, runner.final_state.cluster)
-    if not assumptions:
-        return evaluation
-    stricter = without_images(runner.task, variant.seed, tuple(assumption.image for assumption in assumptions))
-    certain: set[str] = set()
-    with suppress(BrokenTaskError):
-        replay = Replay(stricter, variant, log, runner.effort, runner.instance.files)
-        if not replay.is_too_long:
-            for work in works_of(replay.session):
-                _, result = finish(_best_goals(stricter, work, runner.effort))
-                certain.update(goal.id for goal in result.goals if goal.verdict == "passed")
-    doubtful = [goal for goal in evaluation.goals if goal.verdict == "passed" and goal.id not in certain]
-    if not doubtful:
-        return evaluation
-    goals = (replace(goal, verdict="pending") if goal in doubtful else goal for goal in evaluation.goals)
-    text = f"{assumptions[0].subject} is only assumed to work, and a goal depends on it"
-    problem = AnswerProblem("not simulated", text, remedy="use the task's image, or a common one such as busybox")
-    return replace(evaluation, goals=tuple(goals), problem=problem)
+def _unsimulated_static_pods(before: Cluster, after: Cluster) -> list[str]:
+    """Return the new errors of static Pods that stop only because their configuration is not simulated.
+
+    The command that edits such a manifest succeeds, so only the cluster shows this.
+    """
+    old = before.view.find_component(KubeadmNodes)
+    new = after.view.find_component(KubeadmNodes)
+    if old is None or new is None:
+        return []
+    return [error for error in new.unsimulated_errors() if error not in old.unsimulated_errors()]
 
 
 # 3. Apply the rules. Any violation that is not harmless costs the task's `penalty`, once.

@@ -24,11 +24,13 @@ from k8scourse.course.checking.starting_state import (
     starting_state,
 )
 from k8scourse.course.checking.task_session import Checkpoint, TaskSession
+from k8scourse.course.checking.undecided import OwnAssumptions, is_about_settings
 from k8scourse.course.tasks.model import DEFAULT_MAX_STEPS, AnswerPart, Goal, Task, TaskInstance
 from k8scourse.errors import K8sCourseError
+from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
-from k8scourse.scenario.model import LocatedValue
+from k8scourse.scenario.model import LocatedValue, show_path
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError
 
@@ -93,6 +95,8 @@ class GoalRunner:
         unsimulated: The steps of the Dockerfile that are not simulated.
         failures: The first failure of each goal that is not met, by its ID.
         timing_dependent: The IDs of the goals that fail only with some timings of the autoscalers.
+        undecided: What the verdict on a goal would rest on, by the goal's ID.
+        assumed_points: The points of the undecided goals that would pass.
         ends: The cluster in which the test of each goal ended, by its ID. Do not change it.
     """
 
@@ -103,6 +107,8 @@ class GoalRunner:
     unsimulated: list[str] = field(default_factory=list)
     failures: dict[str, Failure] = field(default_factory=dict)
     timing_dependent: set[str] = field(default_factory=set)
+    undecided: dict[str, AssumedPart] = field(default_factory=dict)
+    assumed_points: int = 0
     ends: dict[str, Cluster] = field(default_factory=dict)
     _by_phase: dict[PollingPhase, AnswerBackend] = field(default_factory=dict)
     _after_wait: dict[object, AnswerBackend] = field(default_factory=dict)
@@ -118,9 +124,40 @@ class GoalRunner:
         return next(self._final_states())
 
     def check(self, goal: Goal) -> GoalResult:
-        """Return whether a goal is met, and if it is not, what was found."""
+        """Return whether a goal is met, and if it is not, what was found. It is pending if it is `undecided`."""
         if goal.question:
             return self._check_question(goal)
+        result = self._check_cluster(goal)
+        part = self._assumption_behind(goal, result)
+        if part is None:
+            return result
+        self.undecided[goal.id] = part
+        self.assumed_points += result.earned
+        return GoalResult(goal.id, "pending", goal.points, goal.feedback)
+
+    def _assumption_behind(self, goal: Goal, result: GoalResult) -> AssumedPart | None:
+        """Return the learner's assumed image or program on which a result rests, or None."""
+        settings = list(filter(is_about_settings, goal.expect))
+        if len(settings) == len(goal.expect) and not goal.do:
+            return None
+        end = self.ends.get(goal.id, self.final_state.cluster)
+        part = self._assumed_at_start or (self._assumptions.first_in(end) if goal.do else None)
+        if part is None or result.verdict == "passed":
+            return part
+        # A wrong setting stays wrong, whatever the container does.
+        failure = self.failures.get(goal.id)
+        is_wrong = failure is not None and any(failure.place == show_path(located.path) for located in settings)
+        return None if is_wrong else part
+
+    @cached_property
+    def _assumptions(self) -> OwnAssumptions:
+        return OwnAssumptions(self.task, self.work.checkpoint, self.work.dockerfile)
+
+    @cached_property
+    def _assumed_at_start(self) -> AssumedPart | None:
+        return self._assumptions.first_in(self.final_state.cluster)
+
+    def _check_cluster(self, goal: Goal) -> GoalResult:
         has_load = first_load((*self.instance.do, *goal.do)) is not None
         for backend in self._final_states():
             if (result := self._first_failure(backend, goal)) is not None:
@@ -271,6 +308,9 @@ class GoalRunner:
         self.ends[goal.id] = backend.cluster
         if not failures:
             return None
+        if failures[0].kind == "not simulated" and self._assumptions.first_in(backend.cluster):
+            # The caller leaves this goal undecided, and names what is assumed.
+            return GoalResult(goal.id, "failed", goal.points, goal.feedback)
         if failures[0].kind in ("not simulated", "defect"):
             raise UncheckableError(AnswerProblem(failures[0].kind, str(failures[0].found)))
         self.failures[goal.id] = failures[0]

@@ -90,6 +90,7 @@ class Checkpoint:
         stages: The stages that have begun. There are none if the task has only questions or a Dockerfile.
         finished: The checkpoint at the end of each earlier stage.
         files: The files of a milestone, whose goals look at nothing else.
+        actions: The log so far.
     """
 
     backend: AnswerBackend
@@ -97,6 +98,7 @@ class Checkpoint:
     stages: Sequence[Stage] = ()
     finished: Sequence[Checkpoint] = ()
     files: Mapping[str, str] = field(default_factory=dict)
+    actions: Sequence[Action] = ()
 
     @cached_property
     def rules(self) -> Restrictions:
@@ -423,4 +425,4 @@ class TaskSession(Session):
         )
         finished = tuple(self._finished_stages)
         files = self.files.texts() if self.task.project else {}
-        return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished, files)
+        return Checkpoint(backend, evidence, self._stages[: len(finished) + 1], finished, files, tuple(self.actions))

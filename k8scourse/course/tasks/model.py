@@ -160,6 +160,8 @@ class Goal:
 class TaskInstance:
     """A task with one variant's values substituted."""
 
+    seed: str
+    """The seed of the variant."""
     text: str
     """The task in Markdown, followed by its rules."""
     config: Mapping[str, Any]
@@ -402,10 +404,14 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         rules = {**raw.get("rules", {}), **part.get("rules", {})}
         restrictions[part.get("name", "")] = Restrictions.from_rules(rules)
     starter = raw.get("starter", "")
+    config = {"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])}
+    if "image_tag" in raw:
+        config["builds"] = [*config.get("builds", ()), raw["image_tag"]]
     return TaskInstance(
+        seed=seed,
         text=_full_text(task, raw["task"], goals, restrictions),
         restrictions=restrictions,
-        config={"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])},
+        config=config,
         given=with_paths(raw.get("given", ()), ("given",)),
         do=tuple(_actions(raw)),
         goals=goals,

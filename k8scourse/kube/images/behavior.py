@@ -1,7 +1,8 @@
 """Determines how long a container runs, how it exits, and whether it becomes ready.
 
-A cluster configuration can define images (see docs/scenarios.md), and the catalog covers well-known ones. Any other
-image can be pulled, keeps running, is ready immediately, and stops immediately on SIGTERM.
+A cluster configuration can define images (see docs/scenarios.md), and the catalog covers well-known ones. Another tag
+of an image that is built here cannot be pulled, and neither can a misspelling of a known image. Any other image is
+assumed to exist: it keeps running, is ready immediately, and stops immediately on SIGTERM.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from k8scourse.kube.images.builder.config import Config
 from k8scourse.kube.images.builder.known_images import known_image
 from k8scourse.kube.images.catalog import CATALOG, WITHOUT_UTILITIES, for_version, missing_programs
 from k8scourse.kube.images.image import Image, Ports
-from k8scourse.kube.images.published import is_missing_tag, is_newer_than_known, suggest_image_name
+from k8scourse.kube.images.published import is_missing_tag, is_misspelling, is_newer_than_known, suggest_image_name
 from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.images.starting import installed_programs
 from k8scourse.kube.machinery.duration import parse_duration
@@ -32,6 +33,8 @@ Images = Mapping[str, Mapping[str, Any] | Image]
 """The images defined in the cluster configuration or built in the cluster."""
 
 REGISTRY = "registry.internal"
+EXAMPLE_REGISTRY = "registry.example/"
+"""The beginning of the names that lessons and tasks make up for programs that do not exist."""
 _IMAGE_KEYS = (
     "ready",
     "exits",
@@ -49,6 +52,8 @@ _IMAGE_KEYS = (
 )
 # Shared by all images without a definition.
 _UNKNOWN = Image()
+_DOCKER_HUB_IMAGES = tuple(name for name in CATALOG if "/" in name and "." not in name.partition("/")[0])
+"""The catalog's images that belong to an account on Docker Hub. `suggest_image_name` covers the official ones."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +101,37 @@ def image_of(name: str, images: Images) -> Image:
         return declared
     if declared is None and is_in_registry(name):
         return Image(pulls=False)
-    return read_image(declared) if declared is not None else _from_catalog(name)
+    if declared is not None:
+        return read_image(declared)
+    image = _from_catalog(name)
+    return _unless_misspelled(name, tuple(images)) if image is _UNKNOWN else image
+
+
+@lru_cache(maxsize=1024)
+def _unless_misspelled(name: str, cluster_images: tuple[str, ...]) -> Image:
+    """Return the unknown image, or a missing one if *name* is a typo for one of the catalog or of the cluster."""
+    written = repository(short_name(name))
+    # An account on a public registry may have similar images that are neither built here nor in the catalog.
+    local = [repository(known) for known in cluster_images if "/" not in known or known.startswith(EXAMPLE_REGISTRY)]
+    meant = [known for known in dict.fromkeys((*local, *_DOCKER_HUB_IMAGES)) if is_misspelling(written, known)]
+    return Image(pulls=False, exists=False, similar=tuple(meant)) if meant else _UNKNOWN
+
+
+def reserve_repository(name: str, images: dict[str, Mapping[str, Any] | Image], *, is_built: bool = False) -> None:
+    """Record that the repository of *name* has only the tags that are built here, unless it is a well-known one.
+
+    Args:
+        name: An image name, with or without a tag.
+        images: The cluster's images, which are changed.
+        is_built: Whether the image now exists under this name, so that a failed pull can point to it.
+    """
+    own = repository(short_name(name))
+    entry = declared_image(own, {key: image for key, image in images.items() if key in (own, "*")})
+    if entry is None and _from_catalog(own) is _UNKNOWN:
+        entry = Image(pulls=False, exists=is_in_registry(own))
+    if isinstance(entry, Image):
+        built = (*entry.similar, name) if is_built and name not in entry.similar else entry.similar
+        images[own] = replace(entry, similar=built)
 
 
 def behavior_of(container: Container, images: Images, machine: Machine | None = None) -> ContainerBehavior:
@@ -184,7 +219,8 @@ def _from_catalog(name: str) -> Image:
     base = known_image(str(reference))
     if base is not None:
         found = with_base(found, base)
-    return replace(found, programs=installed_programs(short))
+    found = replace(found, programs=installed_programs(short))
+    return _UNKNOWN if found == _UNKNOWN else found
 
 
 def repository(image: str) -> str:

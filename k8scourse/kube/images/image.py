@@ -49,6 +49,8 @@ class Image:
     """Whether its registry requires credentials."""
     exists: bool = True
     """Whether the registry has an image with this name."""
+    similar: tuple[str, ...] = ()
+    """For an image that does not exist, the names that were probably meant."""
     has_unknown_tag: bool = False
     """Whether the tag is only assumed to exist, because its version is above all known ones."""
     size: int = DEFAULT_SIZE
@@ -61,6 +63,8 @@ class Image:
     """Whether the configured exit or readiness behavior applies regardless of the container's command."""
     listens: Ports | None = None
     """The listening ports, or None if unknown."""
+    exposed: Ports = frozenset()
+    """The TCP ports in the EXPOSE instructions of a built image. They do not open anything."""
     port_variable: str = ""
     """The environment variable that changes the port."""
     http: bool = True
@@ -113,6 +117,8 @@ class Image:
     knows_libraries: bool = False
     """Whether a dynamic loader that is not in `tree` is known to be missing."""
     platform: str = "linux/amd64"
+    unknown_base: str = ""
+    """The base of a built image, if nothing is known about it."""
     inherits_user: bool = False
     """Whether the image has the USER of a base image that is not known."""
     converts_scripts: bool = False
@@ -131,6 +137,16 @@ class Image:
     def is_described(self) -> bool:
         """Whether the cluster configuration or the catalog describes the image."""
         return self.listed or self.listens is not None
+
+    @property
+    def is_unknown(self) -> bool:
+        """Whether nothing is known about the image, so that it is only assumed to exist and to run."""
+        return self.pulls and not (self.is_described or self.tree is not None or self.lacks or self.reads_commands)
+
+    @property
+    def is_declared(self) -> bool:
+        """Whether the cluster configuration says what the image does."""
+        return self.listed and not self.is_built
 
     @property
     def command(self) -> tuple[str, ...] | None:

@@ -14,7 +14,7 @@ from urllib.parse import unquote
 
 from k8scourse.kube.component_helpers.http_messages import HttpRequest, HttpResponse
 from k8scourse.kube.images.application import Launch
-from k8scourse.kube.images.behavior import Images, image_of, process_of
+from k8scourse.kube.images.behavior import EXAMPLE_REGISTRY, Images, image_of, process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.shell.filesystem import FileSystem, StoredFile
 from k8scourse.kube.shell.paths import is_within
@@ -32,7 +32,6 @@ _LOOPBACK_OPTION = re.compile(
     r"(?<!\S)--?(?:bind|bind_ip|bind-address|listen)[= ](?:127\.0\.0\.1|localhost)(?::(\d+))?(?= -|$)"
 )
 _PORT_FROM_VARIABLE = re.compile(r"(?:port|listen)[= ]\S{0,256}?\$")
-_EXAMPLE_REGISTRY = "registry.example/"
 _NGINX_WORKER = Identity(101, 101, (101,), frozenset())
 """The user to which nginx switches if it starts as root."""
 API_BACKED_VOLUMES = ("configMap", "secret", "downwardAPI", "projected")
@@ -49,7 +48,7 @@ def listening_ports(container: Container, images: Images) -> frozenset[int] | No
         if isinstance(launch, Launch):
             return frozenset({launch.port})
     # The cluster configuration takes precedence over the command.
-    if image.listed and image.listens is not None:
+    if image.is_declared and image.listens is not None:
         return image.listens
     if argv and not image.fixed and not may_listen(tuple(argv)):
         return frozenset()
@@ -250,7 +249,22 @@ class ContainerServers:
         image = image_of(container["image"], self._images)
         if image.application is not None:
             return False
-        return image.listed or container["image"].startswith(_EXAMPLE_REGISTRY)
+        return image.is_declared or (image.is_unknown and container["image"].startswith(EXAMPLE_REGISTRY))
+
+    def is_assumed(self, container: Container) -> bool:
+        """Return whether a container is only assumed to run, because its image, base or built program is unknown."""
+        image = image_of(container["image"], self._images)
+        if not image.is_built:
+            return image.is_unknown and not self.is_declared(container)
+        runs_unknown_program = image.application is None and self.ports(container) is None
+        return bool(image.unknown_base) or runs_unknown_program
+
+    def exposure_mismatch(self, container: Container, port: int) -> str:
+        """Return a clause if *port* is only assumed to be open, and the image's EXPOSE names other ports, or ""."""
+        exposed = image_of(container["image"], self._images).exposed
+        if not exposed or port in exposed or self.ports(container) is not None:
+            return ""
+        return f"the image {container['image']} has EXPOSE {' '.join(map(str, sorted(exposed)))}, not {port}"
 
     def has_access_log(self, container: Container) -> bool:
         """Return whether the container's server logs its requests."""
@@ -292,13 +306,17 @@ class ContainerServers:
     def is_simulated(self, pod: Container, container: Container, path: str) -> bool:
         """Return whether a successful response follows from known files, and not from an assumption about them."""
         image = image_of(container["image"], self._images)
+        if self.is_declared(container):
+            return True
         if _is_reconfigured(container, image):
             return False
-        return (
-            not image.root
-            or self._running is None
-            or _document(image.root, path) in self._running.served_files(pod, container)
-        )
+        if not image.root or self._running is None:
+            return bool(self.page(pod, container, path, ""))
+        document = _document(image.root, path)
+        # The file list of a built image lacks the page that it inherits.
+        is_inherited = image.is_built and path.partition("?")[0] in (image.pages or ())
+        is_inherited = is_inherited and not volume_at(pod, container, document)
+        return is_inherited or document in self._running.served_files(pod, container)
 
     def page(self, pod: Container, container: Container, path: str, host_name: str) -> str:
         """Return the response body for *path*."""

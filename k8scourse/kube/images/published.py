@@ -109,6 +109,7 @@ _MAX_VERSION_FACTOR = 2
 _MINOR_VERSION_MARGIN = 10
 """How many further minor versions are plausible, however few there have been."""
 _MIN_SIMILARITY = 0.8
+_MIN_OWNER_SIMILARITY = 0.875
 
 
 _TUTORIAL_TAGS = {"gcr.io/google-samples/kubernetes-bootcamp": ("v1",)}
@@ -166,10 +167,25 @@ def suggest_image_name(image: ImageReference) -> str:
     # Short names produce too many false matches.
     if len(name) < 4 or name in _NEWEST:
         return ""
-    similarity = {known: SequenceMatcher(None, name, known).ratio() for known in _NEWEST}
+    similarity = {known: _similarity(name, known) for known in _NEWEST}
     best = max(similarity, key=lambda known: (similarity[known], known))
     # Typos rarely affect the first letter.
     return best if similarity[best] >= _MIN_SIMILARITY and name[0] == best[0] else ""
+
+
+def is_misspelling(written: str, known: str) -> bool:
+    """Return whether one repository is probably a typo for another. Both are short names, such as `photo-shop`."""
+    owner, _, name = written.rpartition("/")
+    known_owner, _, known_name = known.rpartition("/")
+    if owner == known_owner:
+        # Short names produce too many false matches.
+        return name != known_name and len(name) >= 4 and _similarity(name, known_name) >= _MIN_SIMILARITY
+    # Many owners publish an image of the same name.
+    return name == known_name and _similarity(owner, known_owner) >= _MIN_OWNER_SIMILARITY
+
+
+def _similarity(first: str, second: str) -> float:
+    return SequenceMatcher(None, first, second).ratio()
 
 
 def _official_name(image: ImageReference) -> str:

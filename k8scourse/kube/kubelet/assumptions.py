@@ -10,6 +10,7 @@ from posixpath import basename
 from k8scourse.kube.apiserver.admission.pod_security_checks import SAFE_SYSCTLS
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.component_helpers.pod_references import claim_name
+from k8scourse.kube.component_helpers.project_images import NGINX_CONTROLLER, has_image
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.images.listening import API_BACKED_VOLUMES, is_api_backed, may_configure
@@ -17,7 +18,7 @@ from k8scourse.kube.images.loading import binary_of
 from k8scourse.kube.kubelet.mounted_programs import comes_from_volume
 from k8scourse.kube.kubelet.node_files import is_unlisted
 from k8scourse.kube.kubelet.pod_network import MAX_BACKENDS
-from k8scourse.kube.kubelet.probe_actions import FAILURE
+from k8scourse.kube.kubelet.probe_actions import FAILURE, resolve_port
 from k8scourse.kube.kubelet.probing import FIELDS
 from k8scourse.kube.kubelet.processes import Processes, path_of
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, Target
@@ -102,9 +103,34 @@ def unchecked(
             if "redis-cli" in " ".join(command) and "--requirepass" in " ".join(process_of(container, image)):
                 yield f"Redis passwords are not simulated; the {kind} of container {name} is assumed to authenticate"
         else:
-            is_unknown = bool(probe) and not image.listed and processes.servers.ports(container) is None
+            is_unknown = bool(probe) and not image.is_declared and _is_probe_assumed(processes, pod, container, probe)
         if is_unknown:
-            yield f"the result of the {kind} of container {name} is not simulated; it is assumed to succeed"
+            doubt = _although(probe_mismatch(processes, container, probe))
+            yield f"the result of the {kind} of container {name} is not simulated; it is assumed to succeed{doubt}"
+
+
+def _is_probe_assumed(processes: Processes, pod: Object, container: Object, probe: Object) -> bool:
+    """Return whether a probe over the network succeeds only because the port or the response is not known."""
+    if processes.application_ports(pod, container) is not None or has_image(container, NGINX_CONTROLLER):
+        return False
+    ports = processes.servers.ports(container)
+    if ports is None:
+        return True
+    # Without ports of its own, the container is probed through another one in its Pod.
+    if not ports or "httpGet" not in probe:
+        return False
+    return not processes.servers.is_simulated(pod, container, probe["httpGet"].get("path") or "/")
+
+
+def probe_mismatch(processes: Processes, container: Object, probe: Object) -> str:
+    """Return a clause if a probe uses a port that the image's EXPOSE does not name, or ""."""
+    action = probe.get("httpGet") or probe.get("tcpSocket") or probe.get("grpc") or {}
+    port = resolve_port(action.get("port"), container)
+    return processes.servers.exposure_mismatch(container, port) if port else ""
+
+
+def _although(clause: str) -> str:
+    return f", although {clause}" if clause else ""
 
 
 def _is_assumed(processes: Processes, target: Target, command: Sequence[str]) -> bool:
@@ -122,7 +148,9 @@ def _uses_network(hook: Object) -> bool:
 
 def _built_image_assumptions(pod: Object, container: Object, image: Image) -> Iterator[str]:
     """Yield the assumptions about the files, the user and the compiled program of a locally built image."""
-    if image.tree is not None and not image.knows_files:
+    if image.unknown_base:
+        yield f"the base image {image.unknown_base} is not known; it is assumed to exist and to run the program"
+    elif image.tree is not None and not image.knows_files:
         yield f"image {container['image']} is only partly simulated; its files and configuration are assumed to work"
     elif image.unknown_paths:
         paths = ", ".join(dict.fromkeys(image.unknown_paths))
@@ -170,7 +198,7 @@ def _unchecked_responses(
             server_pod, server = trace.server
             accepts_any_port = processes.servers.ports(server, server_pod) is None
             is_assumed = reply.is_placeholder or accepts_any_port
-            doubt = _undeclared_port(trace, server) if accepts_any_port else ""
+            doubt = (_although(trace.doubt) or _undeclared_port(trace, server)) if accepts_any_port else ""
         if is_assumed:
             yield f"the response from {target} is not simulated; the request is assumed to succeed{doubt}"
         elif url.startswith("https:"):

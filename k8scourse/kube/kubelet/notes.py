@@ -113,16 +113,15 @@ class ContainerNotes:
             text = "the flag --{} of {} is not simulated; changing it has no effect."
             return tuple(text.format(flag[:_MAX_LENGTH], container["name"]) for flag in flags)
         image, name = processes.image(container), container["image"]
-        if processes.servers.is_declared(container) and not image.is_built:
+        if processes.servers.is_declared(container):
             return ()
         sentences = self._queries.assumptions(pod, container["name"])
         if image.is_built and container.get("imagePullPolicy") == "Always":
             sentences.append(f"the image {name} is assumed to have been pushed, as its pull policy is Always")
-        is_known = image.is_described or image.tree is not None or image.lacks or image.reads_commands
-        if not is_known and sentences and sentences[0].startswith(f"{name} in container"):
+        if image.is_unknown and sentences and sentences[0].startswith(f"{name} in container"):
             behavior = sentences[0].rpartition(" assumed ")[2].replace("keep running", "keep running until SIGTERM")
             sentences[0] = f"the image {name} is not known; it is assumed to exist and {behavior}"
-        elif not is_known:
+        elif image.is_unknown:
             sentences.insert(0, f"the image {name} is not known; it is assumed to exist")
         return tuple(f"{sentence[:_MAX_LENGTH]}." for sentence in sentences)
 

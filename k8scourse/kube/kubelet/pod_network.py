@@ -227,11 +227,13 @@ def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
     # A proxy responds with an error status if its backend fails.
     outcome = OPEN if found.code is not None else _OUTCOMES[found.outcome]
     code, page, is_placeholder = found.code, "", False
-    if found.server is not None and code == _OK:
+    if found.is_assumed:
+        # A main process cannot stop for this, so it goes on as if the request had succeeded.
+        code, page, is_placeholder = _OK, f"({found.reason})\n", True
+    elif found.server is not None and code == _OK:
         page = servers.page(*found.server, found.path, host_name(found.server[0]))
-        is_placeholder = not (page and servers.is_simulated(*found.server, found.path))
-        is_placeholder = is_placeholder and not servers.is_declared(found.server[1])
-        page = page or f"{found.reason}\n"
+        if not page and servers.is_declared(found.server[1]):
+            page = f"{found.reason}\n"
     elif code in _HAS_ERROR_PAGE and code and (name := _nginx_name(found, servers)):
         page = _ERROR_PAGE.format(title=f"{code} {REASONS[code]}", server=name)
     elif outcome == OPEN and code is None and found.server is None:
@@ -241,11 +243,15 @@ def reply_of(found: RequestTrace, servers: ContainerServers) -> NetworkReply:
         is_html = code != _OK or found.path.partition("?")[0].endswith(("/", ".html"))
         headers += "Content-Type: text/html\r\n" * is_html + f"Content-Length: {len(encode(page))}\r\n"
     reply = NetworkReply(outcome, found.name, found.addresses, code, page, headers, is_placeholder, alias=found.alias)
+    if found.server is not None and not servers.is_declared(found.server[1]):
+        reply = reply._replace(
+            is_port_assumed=servers.ports(found.server[1], found.server[0]) is None, doubt=found.doubt
+        )
     if found.server is not None and code is not None and not servers.speaks_http(found.server[1]):
         return reply._replace(missing=f"an HTTP request to {found.server[1]['image']}, which uses another protocol")
     if found.server is not None and "--requirepass" in " ".join(process_of(found.server[1], Image())):
         return reply._replace(needs_password=True)
-    if found.server is not None and code is not None and servers.has_access_log(found.server[1]):
+    if found.server is not None and found.code is not None and servers.has_access_log(found.server[1]):
         return reply._replace(served_by=(found.server[0]["metadata"]["uid"], found.server[1]["name"], found.path))
     return reply
 

@@ -506,7 +506,7 @@ class Processes:
         machine.demands.clear()
         behavior = behavior_of(_with_argv(container, argv), self._images, machine)
         state.has_assumptions = machine.has_unknown_effects
-        has_declared_ports = image.listed and not image.is_built and image.listens is not None
+        has_declared_ports = image.is_declared and image.listens is not None
         is_shell_script = bool(argv) and (basename(argv[0]) in SHELLS or argv[0].endswith(".sh"))
         if is_shell_script and not has_declared_ports:
             behavior = replace(behavior, listens_after=min(machine.server_starts, default=FOREVER))

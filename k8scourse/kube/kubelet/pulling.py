@@ -83,7 +83,8 @@ class ImagePuller:
         # Always for :latest, IfNotPresent for every other tag.
         policy = container.get("imagePullPolicy") or default_pull_policy(name)
         # An image that another pod has pulled with its credentials does not count (KubeletEnsureSecretPulledImages).
-        present = self._store.has(node, reference) and self._is_authorized(pod, name, image)
+        # Neither does one that was only assumed to exist, before a build showed that it does not.
+        present = self._store.has(node, reference) and self._is_authorized(pod, name, image) and image.exists
         present = present or (policy == "Never" and image.is_built)
         if policy == "Never" and not present:
             message = messages.NOT_PRESENT.format(image=name)
@@ -118,7 +119,8 @@ class ImagePuller:
             self._store.put(node, reference, layers, state.pull.done)
             return self._poll_pull(pod, container, state, state.pull, image, now)
         error = (messages.PULL_ERROR if image.exists else messages.PULL_DENIED).format(reference=reference)
-        state.why = reason_for(pod, Code.IMAGE_TAG_UNKNOWN if image.exists else Code.IMAGE_UNKNOWN, image=name)
+        code = Code.IMAGE_TAG_UNKNOWN if image.exists else Code.IMAGE_UNKNOWN
+        state.why = reason_for(pod, code, image=name, similar=image.similar)
         if not is_authorized:
             error = self._unauthorized(name)
             missing = [secret for secret, found in pull_secrets(pod, self._tools.informers).items() if found is None]

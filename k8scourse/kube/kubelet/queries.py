@@ -4,21 +4,35 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from posixpath import basename
+from typing import Literal, NamedTuple
 
 from k8scourse.kube.apiserver.admission.service_account import MOUNT_PATH
 from k8scourse.kube.client.informers import Key
-from k8scourse.kube.kubelet.assumptions import unchecked
+from k8scourse.kube.kubelet.assumptions import probe_mismatch, unchecked
 from k8scourse.kube.kubelet.dependencies import Dependencies
 from k8scourse.kube.kubelet.logs import Logs
+from k8scourse.kube.kubelet.probing import FIELDS
 from k8scourse.kube.kubelet.processes import runs_to_completion
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, find_container
 from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.assumed import Kind
+from k8scourse.kube.shell.language_runtimes import INTERPRETERS
+from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 
 _DATA_FOLDER = re.compile(r"/\.\.\d{4}_[\d_.]+/")
 """The directory that the links in a ConfigMap or Secret volume point to."""
+_STANDARD_TOOLS = {*KNOWN_PROGRAMS} - {*INTERPRETERS}
+"""Programs of which the simulator knows enough, even if it skips an option. An interpreter can run anything."""
+
+
+class AssumedPart(NamedTuple):
+    """Something that a started container needs, and about which the simulator knows nothing."""
+
+    kind: Literal["image", "base image", "program"]
+    name: str
 
 
 class Queries:
@@ -67,6 +81,9 @@ class Queries:
                     f"{mount['mountPath']} in container {container} is an empty directory because its subPath, "
                     f"{mount['subPath']}, is not a key of volume {mount['name']}"
                 )
+        for field in FIELDS.values():
+            if mismatch := probe_mismatch(tools.processes, spec, spec.get(field) or {}):
+                yield f"the {field} of container {container} probably uses the wrong port: {mismatch}"
         variables = tools.processes.variables(pod, spec, runtime, state)
         for name in (one["name"] for one in spec.get("env") or () if "secretKeyRef" in one.get("valueFrom", ())):
             if re.fullmatch(r".+\n", variables.get(name, "")):
@@ -86,6 +103,27 @@ class Queries:
     def assumptions(self, pod: Object, container: str) -> list[str]:
         """Return a sentence for each program or setting of a container whose effect is assumed."""
         return [*self._assumed_programs(pod, container), *self.unchecked(pod, container)]
+
+    def assumed_parts(self, pod: Object, container: Object) -> list[AssumedPart]:
+        """Return the unknown image, base image or programs on which the state of a container rests."""
+        runtime = self._runtime(pod)
+        state = runtime.containers.get(container["name"]) if runtime is not None else None
+        if runtime is None or state is None:
+            return []
+        image = self._tools.processes.image(container)
+        if image.is_built:
+            return [AssumedPart("base image", image.unknown_base)] if image.unknown_base else []
+        if not state.serial:
+            return []
+        if image.is_unknown:
+            return [AssumedPart("image", container["image"])]
+        # The body of an endless loop is not interpreted when the container starts.
+        may_assume = state.has_assumptions or state.ending is None
+        if not may_assume or not (container.get("command") or container.get("args")):
+            return []
+        assumed = self._tools.processes.assumptions(pod, container, runtime, state)
+        programs = [entry.subject.partition(" ")[0] for entry in assumed if entry.kind is Kind.PROGRAM]
+        return [AssumedPart("program", name) for name in programs if basename(name) not in _STANDARD_TOOLS]
 
     def _assumed_programs(self, pod: Object, container: str) -> list[str]:
         runtime = self._runtime(pod)

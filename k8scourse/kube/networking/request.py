@@ -64,6 +64,7 @@ class _TraceResult(NamedTuple):
     reason: str
     code: int | None = None
     why: Reason | None = None
+    is_assumed: bool = False
 
 
 class Tracer:
@@ -100,6 +101,7 @@ class Tracer:
         self._is_proxied = False
         self._location = ""
         self._alias = ""
+        self._doubt = ""
         self._response: HttpResponse | None = None
         self.source = source or OUTSIDE
         self._client = self._find_client(attempt)
@@ -125,6 +127,8 @@ class Tracer:
             self._alias,
             self._response,
             end.why or self._general_reason(end),
+            end.is_assumed,
+            self._doubt,
         )
 
     def _general_reason(self, end: _TraceResult) -> Reason | None:
@@ -379,6 +383,8 @@ class Tracer:
         if end.code == 200:
             self._hop(outcomes.INGRESS, name, f"{settings.auth_url} allows the request")
             return None
+        if end.is_assumed:
+            return end._replace(reason=f"the auth-url request to {settings.auth_url} decides: {end.reason}")
         reason = f"the auth-url request to {settings.auth_url} failed: {end.reason}"
         return self._stop(outcomes.INGRESS, name, outcomes.REACHED, reason, 500)
 
@@ -700,7 +706,8 @@ class Tracer:
         return self._stop(outcomes.CONTAINER, name, outcomes.REFUSED, reason, why=why)
 
     def _respond(self, pod: Object, container: Object, port: int) -> _TraceResult:
-        self._hop(outcomes.CONTAINER, container["name"], f"listens on {port} (image {container['image']})")
+        listens = "is assumed to listen" if self._servers.is_assumed(container) else "listens"
+        self._hop(outcomes.CONTAINER, container["name"], f"{listens} on {port} (image {container['image']})")
         if self._url.is_http and port in (80, 443) and has_image(container, NGINX_CONTROLLER):
             controller = self._gate.network.find(key_of(pod)) or ingress_entry.controller_endpoint(self._objects)
             return self._proxy(self._url.host, controller, only=NGINX)
@@ -711,6 +718,7 @@ class Tracer:
             reason = f"no Gateway has a valid listener for port {port}"
             return self._stop(outcomes.CONTAINER, container["name"], outcomes.REFUSED, reason)
         self._server = (pod, container)
+        self._doubt = self._servers.exposure_mismatch(container, port)
         reason = f"container {container['name']} of pod {key_of(pod)} responds on port {port}"
         if not self._url.is_http:
             return _TraceResult(outcomes.REACHED, reason)
@@ -721,6 +729,11 @@ class Tracer:
             reason = reason if code == 200 else f"{reason} with status {code}"
             return _TraceResult(outcomes.REACHED, reason, code, self._response.why)
         code = self._servers.status(container, self._path, pod, self._url.method)
+        if code == HTTPStatus.OK and not self._servers.is_simulated(pod, container, self._path):
+            reason = f"the response of container {container['name']} is not simulated"
+            if self._doubt:
+                reason += f"; {self._doubt}"
+            return _TraceResult(outcomes.REACHED, reason, is_assumed=True)
         if code == HTTPStatus.MOVED_PERMANENTLY:
             # The server knows only its own port.
             host = self._url.host_header or self._url.host

@@ -74,6 +74,10 @@ class RequestTrace:
     """The response, if an application has computed it."""
     why: Reason | None = None
     """Why the request got no response, or an error. It is None for any other request."""
+    is_assumed: bool = False
+    """Whether the request reached a program whose response is not simulated. It then has no status code."""
+    doubt: str = ""
+    """Why the port that is assumed to be open probably is not."""
 
     @property
     def cause(self) -> str:

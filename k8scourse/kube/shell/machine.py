@@ -56,6 +56,10 @@ class NetworkReply(NamedTuple):
     """The known response headers, each ending in CRLF."""
     is_placeholder: bool = False
     """Whether `page` stands for a body that is not simulated."""
+    is_port_assumed: bool = False
+    """Whether the server is only assumed to listen on the port."""
+    doubt: str = ""
+    """Why that port is probably closed."""
     needs_password: bool = False
     """Whether the server is a Redis that requires a password, which is not checked."""
     has_cluster_certificate: bool = False

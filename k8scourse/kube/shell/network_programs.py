@@ -66,6 +66,7 @@ _UNTRUSTED = "SSL certificate problem: unable to get local issuer certificate"
 _ACCOUNT_FILES = "/var/run/secrets/kubernetes.io/serviceaccount"
 KUBECTL = "kubectl://"
 """The start of the internal URL with which a container asks its network to run a kubectl command."""
+_UNKNOWN_STATUS = "(not simulated)"
 _MIN_ERROR_STATUS = 400
 """The lowest HTTP error status."""
 _WGET_OPTIONS = (
@@ -176,11 +177,11 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
     reply = _send_request(machine, f"{target}#{fragment}", elapsed)
     code = reply.code or 0
     is_discarded = "spider" in options or "/dev/null" in (options.get("o"), options.get("O"))
-    if reply.is_placeholder and is_discarded and "w" not in options:
+    if reply.is_placeholder and is_discarded and "w" not in options and not reply.is_port_assumed:
         # The command only tests the connection, which is simulated.
         machine.record(Kind.RESPONSE, f"the response from {url.partition('#')[0]}")
     elif reply.is_placeholder:
-        _assume_response(url.partition("#")[0], machine)
+        _assume_response(url.partition("#")[0], machine, reply)
     if code and any(name in options for name in ("Iiv" if program == "curl" else "S")):
         machine.record(Kind.OMISSION, "some HTTP headers")
     if reply.has_cluster_certificate:
@@ -197,11 +198,18 @@ def _http_request(program: str, url: str, options: Options, machine: Machine, el
     return reply
 
 
-def _assume_response(server: str, machine: Machine) -> None:
-    machine.assume(f"the response from {server} (the request reached the host)", Kind.RESPONSE)
+def _assume_response(server: str, machine: Machine, reply: NetworkReply) -> None:
+    detail = _doubt(reply) or " (the request reached the host)"
+    machine.assume(f"the response from {server}{detail}", Kind.RESPONSE)
+
+
+def _doubt(reply: NetworkReply) -> str:
+    return f" ({reply.doubt})" if reply.doubt else ""
 
 
 def _status_line(reply: NetworkReply) -> str:
+    if reply.is_placeholder:
+        return f"HTTP/1.1 {_UNKNOWN_STATUS}"
     return f"HTTP/1.1 {reply.code} {REASONS.get(reply.code or 0, '')}".rstrip()
 
 
@@ -282,7 +290,8 @@ def curl(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
         page = f"{_status_line(reply)}\r\n{reply.headers}\r\n{page}"
     target = options.get("o", url.rpartition("/")[2] if "O" in options else "-")
     # Scripts rely on 000 when there is no response.
-    written = options.get("w").replace("%{http_code}", f"{reply.code or 0:03}").replace("\\n", "\n")
+    status = _UNKNOWN_STATUS if reply.is_placeholder else f"{reply.code or 0:03}"
+    written = options.get("w").replace("%{http_code}", status).replace("\\n", "\n")
     if "%{" in written:
         raise UnsupportedScriptError(f"curl -w {options.get('w')}")
     # -sS hides progress but still reports errors.
@@ -449,7 +458,9 @@ def netcat(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult
     place = f"{host} ({reply.addresses[0] if reply.addresses else host}:{port})"
     if reply.outcome == OPEN:
         if "z" not in options and (machine.read().strip() or machine.has_terminal):
-            _assume_response(f"{host}:{port}", machine)
+            _assume_response(f"{host}:{port}", machine, reply)
+        elif reply.is_port_assumed:
+            machine.record(Kind.RESPONSE, f"the connection to {host}:{port}{_doubt(reply)}")
         return ProgramResult(errors=f"{place} open\n" if "v" in options else "")
     why = _connect_error(reply, machine)
     # -z only checks the port and prints nothing without -v.
@@ -575,8 +586,8 @@ def _database_client(port: int, letter: str, code: int, success_output: str, fai
             # A client without a fixed output runs queries, which need credentials and data.
             if not success_output:
                 machine.assume(argv[0])
-            elif reply.needs_password:
-                _assume_response(f"{host}:{number}", machine)
+            elif reply.needs_password or reply.is_port_assumed:
+                _assume_response(f"{host}:{number}", machine, reply)
             is_quiet = argv[0] == "pg_isready" and {"-q", "--quiet"}.intersection(argv)
             return ProgramResult(output="" if is_quiet else success_output.format(**names))
         why, errno, symbol = _CLIENT_ERRORS.get(reply.outcome, _CLIENT_ERRORS[REFUSED])

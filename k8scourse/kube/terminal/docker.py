@@ -59,7 +59,7 @@ def _build(options: Options, machine: Machine, builder: ImageBuilder, workspace:
         except ImageReferenceError as error:
             return ProgramResult(1, errors=f'ERROR: invalid tag "{tag}": {error}\n')
     try:
-        dockerfile = printable(machine.read_file(options.get("f", f"{folder}/Dockerfile")))
+        dockerfile = printable(machine.read_file(options.get("f") or _default_dockerfile(folder, workspace)))
     except OSError as error:
         reason = f"open {options.get('f', 'Dockerfile')}: {str(error.strerror).lower()}"
         return ProgramResult(1, errors=f"ERROR: failed to solve: failed to read dockerfile: {reason}\n")
@@ -73,6 +73,12 @@ def _build(options: Options, machine: Machine, builder: ImageBuilder, workspace:
     if build.error is not None:
         return ProgramResult(1, errors=f"{progress}{format_error(build.error, dockerfile)}\n")
     return ProgramResult(output=f"sha256:{_image_id(build)}\n" if "q" in options else "", errors=progress)
+
+
+def _default_dockerfile(folder: str, workspace: Workspace) -> str:
+    """Return the file that BuildKit reads without -f, which falls back to a lowercase name."""
+    usual, lowercase = f"{folder}/Dockerfile", f"{folder}/dockerfile"
+    return lowercase if workspace.kind(usual) != "file" and workspace.kind(lowercase) == "file" else usual
 
 
 def _progress(build: Build) -> str:

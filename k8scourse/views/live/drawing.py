@@ -110,6 +110,7 @@ class Drawing:
             data_key=card.key,
             data_state=card.state,
             data_strained="true" if card.is_strained else None,
+            data_assumed="true" if card.is_assumed else None,
             data_links=json.dumps(card.links) if card.links and self.is_interactive else None,
             data_preview="true" if card.key in self.previewed else None,
         )
@@ -163,8 +164,8 @@ def cluster_picture(cluster: BaseCluster, pod: str = "") -> Picture:
     Raises:
         ApiError: 404 if the Pod does not exist.
     """
-    objects = Stage().objects_of(cluster)
-    scene = Stage().scene_at(cluster, objects, cluster.now)
+    stage = Stage()
+    scene = stage.scene_at(cluster, stage.objects_of(cluster), cluster.now)
     if pod:
         if (reasons := filter_reasons_by_node(cluster, pod)) is None:
             raise not_found("pods", pod.partition("/")[2])

@@ -18,9 +18,11 @@ from k8scourse.kube.component_helpers.queues import reads_queue
 from k8scourse.kube.component_helpers.taints import taint_text
 from k8scourse.kube.component_helpers.tolerations import matching_tolerations, min_toleration_seconds
 from k8scourse.kube.controllers.endpointslice_rules import HEADLESS_LABEL
+from k8scourse.kube.images.listening import ContainerServers
 from k8scourse.kube.kinds.core.node import node_status
 from k8scourse.kube.kinds.core.pod.columns import pod_status
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.kubelet.usage import UsageSample, limit_of
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
@@ -39,6 +41,7 @@ ROUTES = ("Gateway", "Ingress", "HTTPRoute")
 OWNERS = ("Deployment", "StatefulSet", "DaemonSet", "CronJob", "Job", "ReplicaSet")
 SCALERS = ("ScaledObject", "ScaledJob", "HorizontalPodAutoscaler")
 DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
+ASSUMED = "assumed"
 BUDGET = "PodDisruptionBudget"
 _KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
 ADDON_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
@@ -97,6 +100,8 @@ class Card:
     """The length of a bar, from 0 to 1."""
     is_strained: bool = False
     """Whether a Pod needs more CPU than it can count on."""
+    is_assumed: bool = False
+    """Whether a Pod is only assumed to run, because its image or program is not simulated."""
     details: Sequence[str] = ()
     command: str = ""
     """What a click shows, after `details`, if the card is not one Kubernetes object."""
@@ -264,6 +269,7 @@ class Stage:
     _busy: Mapping[str, int] = field(default_factory=dict)
     _strained: Mapping[str, _Strain] = field(default_factory=dict)
     _is_api_down: bool = False
+    _servers: ContainerServers | None = None
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -307,6 +313,7 @@ class Stage:
 
     def objects_of(self, cluster: BaseCluster) -> dict[str, Object]:
         """Return the present objects that a scene needs. This works while the API server is down."""
+        self._servers = ContainerServers(cluster.view.config.images)
         objects = {}
         for resource in cluster.view.registry:
             if self.needs(resource.kind):
@@ -364,6 +371,8 @@ class Stage:
         if not self.hides_causes:
             scene.owners.extend(map(_budget, by_kind[BUDGET]))
             scene = replace(scene, legend=_image_legend(by_kind["Pod"]))
+        if any(card and card.is_assumed for node in scene.nodes for card in node.members or ()):
+            scene = replace(scene, legend={**scene.legend, ASSUMED: "Assumed to run: its program is not simulated"})
         return scene
 
     def with_room(self, scene: Scene) -> Scene:
@@ -435,7 +444,16 @@ class Stage:
         if cpu is not None and cpu.as_float() >= 0.5 and not (notes or self.hides_causes or is_terminal(pod)):
             notes.append(f"requests {cpu.as_float():g} CPU")
         card = card_of(pod, state, status or pod_status(pod) or "Pending")
+        if self._is_assumed(pod):
+            card = replace(card, is_assumed=True)
+            notes = [ASSUMED]
         return replace(card, notes=notes, badges=badges, links=links, is_strained=key_of(pod) in self._strained)
+
+    def _is_assumed(self, pod: Object) -> bool:
+        """Return whether a Pod runs or has completed only by assumption. A failure is always simulated."""
+        if self._servers is None or pod_state(pod) not in ("ready", "done"):
+            return False
+        return any(map(self._servers.is_assumed, all_containers(pod)))
 
     def _node(self, node: Object, pods: list[Object], system: list[Object], waiting: list[Object]) -> Card:
         status = node_status(node)

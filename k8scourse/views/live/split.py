@@ -75,6 +75,8 @@ class SplitStage(Stage):
     def _result(self, trace: RequestTrace) -> _Result:
         if trace.server is not None and trace.code == 200:
             return _Result(destination(trace), is_workload=True, is_answered=True)
+        if trace.server is not None and trace.is_assumed:
+            return _Result(f"{destination(trace)} (not simulated)", is_workload=True, is_answered=True)
         name = f"status {trace.code}" if trace.code else "no answer"
         return _Result(name, False, bool(trace.location), "" if self.hides_causes else trace.reason)
 

@@ -56,6 +56,7 @@ def traffic_at(cluster: BaseCluster, objects: Objects, time: int, *, is_result: 
         "trouble": _trouble(visits, objects),
         "answered": answered,
         "failed": failed,
+        "assumed": visitors.assumed_count(time),
         "bars": _bars(visitors, time, bar_seconds * SECOND),
         "bar_seconds": bar_seconds,
     }

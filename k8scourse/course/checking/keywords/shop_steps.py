@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from http import HTTPStatus
 from typing import Any
 
-from k8scourse.course.checking.answer_cluster import Moment, answer_backend
+from k8scourse.course.checking.answer_cluster import Moment, answer_backend, simulated
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.text import pluralize
@@ -40,6 +40,7 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
         trace = cluster.view.trace_visit("/orders#method=POST&body=picture%3Dalps", attempt)
         if trace is None:
             raise UndefinedNameError("order_prints needs visitors, such as those of a stage")
+        simulated([trace])
         if trace.code != HTTPStatus.ACCEPTED:
             return ActionResponse(ok=False, stderr="the shop does not accept orders", exit_code=1, reason=trace.why)
         cluster.control.deliver(trace)
@@ -51,7 +52,7 @@ def order_prints(context: ScenarioContext, count: int) -> ActionResponse:
 def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     """Check that each of the next visitors sees the pictures, whichever Pods serve them."""
     cluster = answer_backend(context).cluster
-    visits = cluster.view.visits(cluster.now)
+    visits = simulated(cluster.view.visits(cluster.now))
     if not visits or not all(visit.is_answered for visit in visits):
         reason = next((visit.why for visit in visits if visit.why), None)
         return UnmetExpectation("visitors get an error instead of the gallery", reason=reason)
@@ -64,7 +65,7 @@ def page(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectat
     """Check the status or the text of the page that each of the next visitors gets."""
     cluster = answer_backend(context).cluster
     status, text = argument.get("status", HTTPStatus.OK), argument.get("contains", "")
-    visits = cluster.view.visits(cluster.now)
+    visits = simulated(cluster.view.visits(cluster.now))
     for code in [visit.code for visit in visits] or [None]:
         if code != status:
             reason = next((visit.why for visit in visits if visit.code == code), None)

@@ -9,7 +9,7 @@ from typing import Any
 
 from k8scourse.analysis.traffic import Probe, destination, send
 from k8scourse.api import Cluster
-from k8scourse.course.checking.answer_cluster import answer_backend
+from k8scourse.course.checking.answer_cluster import answer_backend, simulated
 from k8scourse.course.checking.behavior import linked_urls
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
@@ -23,7 +23,7 @@ def traffic(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpec
     """Check how many of 100 requests get the expected response."""
     probe = Probe(argument["url"], argument.get("headers", {}), argument.get("gateway", ""))
     cluster = answer_backend(context).cluster
-    traces = send(cluster, probe)
+    traces = simulated(send(cluster, probe))
     if not traces:
         return UnmetExpectation(f"there is no Gateway `{probe.gateway}` with an address")
     expected = [trace for trace in traces if _is_expected(trace, argument)]

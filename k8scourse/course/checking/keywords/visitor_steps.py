@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from k8scourse.course.checking.answer_cluster import answer_backend
+from k8scourse.course.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend
 from k8scourse.course.tasks.shop_stage import visitors_of
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
 
 
 @action("start_visitors")
@@ -43,6 +43,8 @@ def failed_requests(context: ScenarioContext, argument: Mapping[str, Any]) -> Un
     backend = answer_backend(context)
     visitors = backend.cluster.view.visitors
     answered, failed = visitors.counts(backend.cluster.now) if visitors else (0, 0)
+    if visitors is not None and visitors.assumed_count(backend.cluster.now) > visitors.assumed_count(backend.start.now):
+        raise NotSimulatedError(UNKNOWN_RESPONSE)
     if visitors is None or not answered:
         visits = backend.cluster.view.visits(backend.cluster.now)
         return UnmetExpectation("no request of a visitor is answered", reason=visits[0].why if visits else None)

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from k8scourse.kube.images.application import Application
-from k8scourse.kube.images.behavior import declared_image, from_config, image_of, is_in_registry, repository
+from k8scourse.kube.images.behavior import from_config, image_of, is_in_registry, repository, reserve_repository
 from k8scourse.kube.images.builder.bases import BaseImage
 from k8scourse.kube.images.builder.builder import Build, Builder, BuildRequest
 from k8scourse.kube.images.builder.context import BuildContext
@@ -16,7 +16,7 @@ from k8scourse.kube.images.builder.registry import ConfiguredRegistry
 from k8scourse.kube.images.builder.run_step import OPAQUE, Effects
 from k8scourse.kube.images.builder.steps import RunCommand
 from k8scourse.kube.images.image import Image, ImageLayer, file_contents
-from k8scourse.kube.images.reference import ImageReferenceError, parse_image
+from k8scourse.kube.images.reference import ImageReferenceError, parse_image, short_name
 from k8scourse.kube.shell.paths import is_within, parts_of
 from k8scourse.kube.shell.tree import Directory, File, get, put, walk
 
@@ -94,8 +94,8 @@ class ImageBuilder:
         if reference and build.error is None:
             build.tag = tag
             self.tag(build, tag)
-        elif reference and not self._is_known(tag):
-            self._images[_with_tag(tag)] = Image(pulls=False, exists=False)
+        elif reference:
+            reserve_repository(tag, self._images)
         return build
 
     def tag(self, build: Build, name: str) -> None:
@@ -118,6 +118,7 @@ class ImageBuilder:
 
     def _publish(self, build: Build, name: str) -> None:
         self._images[_with_tag(name)] = self._with_application(as_image(build))
+        reserve_repository(_with_tag(name), self._images, is_built=True)
         self.revision += 1
 
     def _with_application(self, image: Image) -> Image:
@@ -127,10 +128,6 @@ class ImageBuilder:
             if has_files or any(application.package in word for word in image.command or ()):
                 return replace(image, application=application)
         return image
-
-    def _is_known(self, name: str) -> bool:
-        """Return whether an earlier build, the cluster configuration or the catalog provides an image."""
-        return declared_image(name, self._images) is not None or image_of(name, {}) != Image()
 
     @property
     def names(self) -> list[str]:
@@ -172,6 +169,8 @@ def as_image(build: Build) -> Image:
         knows_libraries=_knows_libraries(build),
         platform=_platform(build),
         listed=True,
+        exposed=frozenset(int(port.removesuffix("/tcp")) for port in config.exposed if port.endswith("/tcp")),
+        unknown_base=short_name(build.base.origin or build.base.reference) if build.base.is_assumed else "",
         inherits_user=is_base_unknown and not config.user,
         converts_scripts=any(re.search(_CONVERTS_LINE_ENDINGS, command) for command in unknown_commands),
         tree=build.root,
@@ -216,12 +215,19 @@ def _customize_server(image: Image, build: Build) -> Image:
     """Return the behavior of a catalog server, keeping only what the build cannot have changed."""
     files = file_contents(build.root)
     has_run = any(isinstance(layer.step, RunCommand) for layer in build.layers)
-    if has_run or _copies_unknown(build, "/etc") or any(re.search("/etc/|conf", path) for path in files):
-        return replace(image, server=None, listens=None, pages=None)
+    settings = [path for path in files if re.search("/etc/|conf", path) and not _is_document(image, path)]
+    if settings or _copies_unknown(build, "/etc"):
+        return replace(image, server=None, listens=None, pages=None, root="", page="")
+    if has_run:
+        return replace(image, server=None, listens=None, pages=None, page="")
     if image.pages is None or _copies_unknown(build, image.root):
         return replace(image, pages=None, page="")
     added = {path.removeprefix(image.root) for path in files if is_within(path, image.root)}
     return replace(image, pages=image.pages | added | {path.removesuffix("index.html") for path in added})
+
+
+def _is_document(image: Image, path: str) -> bool:
+    return bool(image.root) and is_within(path, image.root)
 
 
 def _layers(build: Build) -> tuple[ImageLayer, ...]:
@@ -246,4 +252,5 @@ def as_base(build: Build, reference: str) -> BaseImage:
         packages=build.base.packages,
         unknown_paths=build.unknown_paths,
         origin=build.base.origin or build.base.reference,
+        is_assumed=build.base.is_assumed,
     )

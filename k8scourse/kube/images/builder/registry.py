@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.kube.images.behavior import image_of
+from k8scourse.kube.images.behavior import image_of, is_in_registry
 from k8scourse.kube.images.builder.bases import BaseImage
 from k8scourse.kube.images.builder.config import Config
 from k8scourse.kube.images.builder.errors import BuildError
 from k8scourse.kube.images.builder.known_images import is_missing, known_image
-from k8scourse.kube.images.published import is_missing_tag, suggest_image_name
 from k8scourse.kube.images.reference import parse_image
 from k8scourse.kube.shell.paths import DEFAULT_PATH
 from k8scourse.kube.shell.tree import EMPTY, Directory, parts_of, put, tree_of
@@ -36,7 +35,9 @@ class ConfiguredRegistry:
                 raise _not_found(reference)
             return _declared_base(reference, declared)
         parsed = parse_image(reference)
-        if is_missing(reference) or is_missing_tag(parsed) or suggest_image_name(parsed):
+        image = image_of(reference, {})
+        is_own = any(parse_image(built).repository == parsed.repository for built in self.built)
+        if is_missing(reference) or not (image.pulls or is_in_registry(reference)) or (is_own and image.is_unknown):
             raise _not_found(reference)
         return known or _unlisted_base(reference)
 

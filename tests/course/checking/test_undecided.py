@@ -43,6 +43,21 @@ def test_a_goal_that_needs_an_assumed_container_is_pending(task: Task, answer: s
 
 
 @pytest.mark.parametrize(
+    ("check", "image", "verdict"),
+    [
+        ("field: {kind: Deployment, name: web, path: status.unavailableReplicas, equals: 1}", "acme/shop:1", "pending"),
+        ("field: {kind: Deployment, name: web, path: spec.replicas, equals: 2}", "acme/shop:1", "failed"),
+        ("field: {kind: Deployment, name: web, path: spec.replicas, equals: 1}", "acme/shop:1", "passed"),
+        ("condition: {kind: Deployment, name: web, type: Available}", "photoshop:1.0", "failed"),
+    ],
+)
+def test_only_what_rests_on_the_image_is_pending(tmp_path: Path, check: str, image: str, verdict: str) -> None:
+    result = grade(make_exercise(tmp_path, "{}", check), f"{CREATE}{image}")
+    assert result.goals[0].verdict == verdict
+    assert (result.problem is not None and image in result.problem.text) == (verdict == "pending")
+
+
+@pytest.mark.parametrize(
     ("lines", "is_pending"),
     [
         (["/usr/bin/python3 make.py > web.yaml", "kubectl apply -f web.yaml"], True),
