@@ -50,7 +50,11 @@ _REQUESTS = {
     "httproutes.gateway.networking.k8s.io": requests.route_findings,
 }
 CHECKED_RESOURCES = frozenset((*_WITH_REASONS, *_SETTINGS, "configmaps", "secrets", "serviceaccounts"))
-"""The resources that are healthy if there is no finding."""
+"""The resources about which there can be findings."""
+WITH_HEALTH = frozenset(
+    (*_WITH_REASONS, *_REQUESTS, "nodes", "endpointslices.discovery.k8s.io", "volumesnapshots.snapshot.storage.k8s.io")
+)
+"""The resources that are healthy if there is no finding. The others only hold settings, whose purpose is not known."""
 
 
 def find_problems(cluster: BaseCluster, resource: str, obj: Object) -> list[Finding]:

@@ -7,19 +7,19 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.annotations.readers import annotation_notes, annotation_read_steps
-from k8scourse.analysis.explain.checks import CHECKED_RESOURCES, find_problems
-from k8scourse.analysis.explain.containers import assumptions, pod_warnings, restart_notes
+from k8scourse.analysis.explain.checks import CHECKED_RESOURCES, WITH_HEALTH, find_problems
+from k8scourse.analysis.explain.containers import assumed_images, assumptions, pod_warnings, restart_notes
 from k8scourse.analysis.explain.explanation import Explanation, ExplanationStep
-from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings, similar_labels
+from k8scourse.analysis.explain.network_checks import network_assumptions, network_warnings, pods_behind, similar_labels
 from k8scourse.analysis.explain.warnings import object_warnings
 from k8scourse.analysis.manifests.lineage import lineage, owned_pods, reference, title
-from k8scourse.analysis.reasons.links import Finding, commands, describe
-from k8scourse.analysis.reasons.words import Severity, has_flag, in_full
+from k8scourse.analysis.reasons.links import Finding, describe
+from k8scourse.analysis.reasons.words import Severity, command_for, enumeration, evidence_for, has_flag, in_full, table
 from k8scourse.analysis.tones import BAD, GOOD, PLAIN
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.simulation.journal import Decision
+from k8scourse.simulation.journal import Decision, Occasion
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -53,10 +53,10 @@ def explain_generic(
         mistakes += network_warnings(cluster, obj)
     findings += [Finding(Severity.WARNING, lead=f"{subject} may not work as intended: {text}.") for text in mistakes]
     leading, tone = _leading(findings)
-    if tone == GOOD and resource.group_resource not in CHECKED_RESOURCES:
-        headline, tone = f"{subject} exists. There are no health checks for this kind.", PLAIN
-    else:
-        headline = describe(leading) or f"{subject} is healthy."
+    headline = describe(leading) or f"{subject} is healthy."
+    if tone == GOOD and (limit := _limit_of_checks(cluster, resource.group_resource, obj, pods)):
+        headline, tone = f"{describe(leading)} {limit}".strip(), PLAIN
+    shown = _commands_that_show(cluster, findings) if tone != GOOD else ()
     warnings = tuple(finding.text for finding in findings if finding.severity is Severity.WARNING)
     restarts = [f"pod {pod['metadata']['name']}: {note}" for pod in pods[:_MAX_PODS] for note in restart_notes(pod)]
     notes = (
@@ -68,10 +68,39 @@ def explain_generic(
         # The volume controller writes many annotations for itself.
         *(() if resource.kind.startswith("PersistentVolume") else annotation_notes(cluster, obj)),
         *assumed,
-        *(f"`{command}` shows this on any cluster." for command in commands(findings)[:_MAX_COMMANDS] if tone != GOOD),
+        *(f"`{command}` shows this on any cluster." for command in shown),
     )
     steps = tuple(sorted((*steps, *annotation_read_steps(cluster, obj)), key=lambda step: step.time))
-    return Explanation(subject, headline, tone, origin, steps, None, notes, warnings, tuple(assumed), tuple(findings))
+    return Explanation(
+        subject, headline, tone, origin, steps, None, notes, warnings, tuple(assumed), tuple(findings), shown
+    )
+
+
+def _limit_of_checks(cluster: BaseCluster, resource: str, obj: Object, pods: Sequence[Object]) -> str:
+    """Return why an object without problems cannot be called healthy, or "" if it can."""
+    subject = title(reference(obj))
+    if resource not in CHECKED_RESOURCES:
+        return f"{subject} exists. There are no health checks for this kind."
+    if resource not in WITH_HEALTH:
+        return f"{subject} exists. It has none of the common mistakes, but only its users show whether it is right."
+    images = assumed_images(cluster, [*pods, *pods_behind(cluster, obj)])
+    if not images:
+        return ""
+    lead = "It" if resource == "pods" else subject
+    return f"{lead} is only assumed to work: the program in {enumeration(images)} is not simulated."
+
+
+def _commands_that_show(cluster: BaseCluster, findings: Sequence[Finding]) -> tuple[str, ...]:
+    """Run the commands for the reasons at which the findings end, and return those whose output has the cause."""
+    ends = [finding.chain[-1] for finding in findings if finding.chain]
+    wanted = list(dict.fromkeys((command_for(reason), evidence_for(reason)) for reason in ends))
+    wanted = [(command, evidence) for command, evidence in wanted if command and evidence][:_MAX_COMMANDS]
+    shown = {}
+    for command, evidence in wanted:
+        output = cluster.fork().kubectl(command.removeprefix("kubectl ")).stdout
+        if " ".join(evidence.split()) in " ".join(output.split()):
+            shown[command] = None
+    return tuple(shown)
 
 
 def _leading(findings: Sequence[Finding]) -> tuple[list[Finding], str]:
@@ -93,12 +122,31 @@ def deletion_cause(decisions: Sequence[Decision]) -> str:
 
 
 def decision_steps(cluster: BaseCluster, decisions: Sequence[Decision]) -> tuple[ExplanationStep, ...]:
-    """Return a step for each of the latest decisions. Equal ones in a row share a step."""
+    """Return a step for each of the latest decisions. Equal ones in a row share a step.
+
+    A wait that is over is left out, and a problem that is over says so.
+    """
+    decisions = [decision for decision in decisions if _is_problem(decision) or not _has_ended(cluster, decision)]
     steps = []
     for (component, code), run in groupby(decisions, key=lambda decision: (decision.component, decision.reason.code)):
         *_, last = run
         if text := in_full(last.reason):
+            text += " (This has ended.)" if _has_ended(cluster, last) else ""
             steps.append(
                 ExplanationStep(last.time - cluster.view.config.clock, component or "API server", text, rule=code)
             )
     return tuple(steps[-_MAX_STEPS:])
+
+
+def _is_problem(decision: Decision) -> bool:
+    return table()[decision.reason.code].severity > Severity.WAITING
+
+
+def _has_ended(cluster: BaseCluster, decision: Decision) -> bool:
+    """Return whether a decision opened a reason that is no longer open."""
+    if decision.occasion not in (Occasion.OPENED, Occasion.CHANGED):
+        return False
+    present = cluster.view.journal.open_reasons(decision.reason.subject, cluster.now)
+    if _is_problem(decision):
+        return all(reason.code != decision.reason.code for reason in present)
+    return decision.reason not in present

@@ -54,6 +54,12 @@ def _missing_metadata(pod: Object) -> Iterator[str]:
                 yield statement("metadata_missing", variable=variable["name"], **source.groupdict())
 
 
+def assumed_images(cluster: BaseCluster, pods: Sequence[Object]) -> list[str]:
+    """Return the images whose containers in *pods* are only assumed to run."""
+    containers = [one for pod in pods for one in all_containers(pod) if not is_component(pod, one)]
+    return list(dict.fromkeys(one["image"] for one in containers if cluster.view.servers.is_assumed(one)))
+
+
 def assumptions(cluster: BaseCluster, pod: Object) -> tuple[str, ...]:
     """Return a note for each program or setting in the pod whose effect is assumed rather than simulated."""
     kubelet = cluster.view.find_component(Kubelet)

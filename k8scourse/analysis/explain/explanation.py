@@ -80,6 +80,8 @@ class Explanation(Displayable):
     """The notes, or the headline, that describe something that is not simulated."""
     findings: tuple[Finding, ...] = ()
     """The errors and warnings as data."""
+    commands: tuple[str, ...] = ()
+    """The kubectl commands in whose output a cause was found."""
 
     @property
     def result(self) -> str:

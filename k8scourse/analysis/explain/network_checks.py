@@ -40,6 +40,21 @@ def selected_pods(cluster: BaseCluster, service: Object) -> list[Object]:
     return [pod for pod in pods if not is_terminal(pod) and selector <= (pod["metadata"].get("labels") or {}).items()]
 
 
+def pods_behind(cluster: BaseCluster, obj: Object) -> list[Object]:
+    """Return the Pods to which a Service or an Ingress leads. Other kinds have none."""
+    if obj["kind"] == "Service":
+        return selected_pods(cluster, obj)
+    services = _backend_services(cluster, obj) if obj["kind"] == "Ingress" else ()
+    return [pod for service in services for pod in selected_pods(cluster, service)]
+
+
+def _backend_services(cluster: BaseCluster, ingress: Object) -> Iterator[Object]:
+    for _, backend in _backends(ingress["spec"]):
+        name = (backend.get("service") or {}).get("name", "")
+        if service := cluster.view.informers.get("services", name, ingress["metadata"]["namespace"]):
+            yield service
+
+
 def similar_labels(cluster: BaseCluster, service: Object) -> Iterator[str]:
     """Yield a note if a Service selects no pod, and a pod has a label that is close to one in its selector."""
     if selected_pods(cluster, service):
@@ -90,10 +105,8 @@ def network_assumptions(cluster: BaseCluster, obj: Object) -> Iterator[str]:
         for key in obj["metadata"].get("annotations") or ():
             if key.startswith(PREFIX) and key.removeprefix(PREFIX) not in SIMULATED:
                 yield f"the annotation {key} is not simulated; requests are assumed to be unaffected"
-        for _, backend in _backends(obj["spec"]):
-            name = (backend.get("service") or {}).get("name", "")
-            if service := cluster.view.informers.get("services", name, obj["metadata"]["namespace"]):
-                yield from network_assumptions(cluster, service)
+        for service in _backend_services(cluster, obj):
+            yield from network_assumptions(cluster, service)
     elif obj["kind"] == "Service" and obj["spec"].get("type") == "ExternalName":
         resolver = dns.namespace_resolver(obj["metadata"]["namespace"])
         record = dns.resolve(cluster.view.informers, obj["metadata"]["name"], resolver).record

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import re
+from base64 import b64decode
 from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.access.unmatched_terms import UnmatchedTermFinder
 from k8scourse.analysis.manifests.lineage import TEMPLATES, find_owner, lineage, reference
 from k8scourse.analysis.reasons.words import statement
 from k8scourse.kube.controllers.garbage_collector import GarbageCollector
@@ -31,7 +32,9 @@ _MAX_VALUE_LENGTH = 300
 def object_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
     """Yield a sentence for each likely mistake in *obj* that the API server accepts."""
     if obj["kind"] in ("Role", "ClusterRole"):
-        yield from _versions_as_groups(obj)
+        yield from dict.fromkeys(_unmatched_terms(cluster, obj))
+    if obj["kind"] == "Secret":
+        yield from _values_with_newline(obj)
     if obj["kind"] in ("RoleBinding", "ClusterRoleBinding"):
         yield from _users_named_like_accounts(cluster, obj)
     yield from owner_warnings(cluster, obj)
@@ -60,10 +63,17 @@ def owner_warnings(cluster: BaseCluster, obj: Object) -> Iterator[str]:
         yield statement("owners_form_cycle")
 
 
-def _versions_as_groups(role: Object) -> Iterator[str]:
-    for group in dict.fromkeys(group for rule in role.get("rules") or () for group in rule.get("apiGroups") or ()):
-        if re.fullmatch(r"(.+/)?v\d+((alpha|beta)\d+)?", group):
-            yield statement("version_as_group", group=group, meant=json.dumps(group.rpartition("/")[0]))
+def _unmatched_terms(cluster: BaseCluster, role: Object) -> Iterator[str]:
+    finder = UnmatchedTermFinder(cluster.view.registry)
+    for rule in role.get("rules") or ():
+        yield from (term.text for term in finder.check_rule(rule))
+
+
+def _values_with_newline(secret: Object) -> Iterator[str]:
+    """Yield a sentence for each value of one line that ends with a line break, as `echo | base64` leaves it."""
+    for key, encoded in (secret.get("data") or {}).items():
+        if re.fullmatch(rb"[!-~]+\n", b64decode(encoded)):
+            yield statement("secret_ends_with_newline", key=key)
 
 
 def _users_named_like_accounts(cluster: BaseCluster, binding: Object) -> Iterator[str]:

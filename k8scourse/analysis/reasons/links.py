@@ -105,7 +105,7 @@ def roots(findings: Iterable[Finding]) -> list[Reason]:
 
 
 def commands(findings: Iterable[Finding]) -> list[str]:
-    """Return the kubectl commands that show the roots of the findings on any cluster."""
+    """Return the kubectl commands with which to look into the roots of the findings on any cluster."""
     return list(dict.fromkeys(filter(None, map(command_for, roots(findings)))))
 
 

@@ -41,6 +41,7 @@ class Words(NamedTuple):
     flags: Iterable[str] = ()
     lesson: str = ""
     command: str = ""
+    shows: str = ""
 
 
 class Wording(NamedTuple):
@@ -93,8 +94,14 @@ def word(reason: Reason, *, shows_causes: bool = True, subject: str = "") -> Wor
 
 
 def command_for(reason: Reason) -> str:
-    """Return the kubectl command that shows a reason on any cluster, or ""."""
+    """Return the kubectl command with which to look into a reason on any cluster, or ""."""
     return _fill(table()[reason.code].command, _fields(reason))
+
+
+def evidence_for(reason: Reason) -> str:
+    """Return the text by which the output of `command_for` would show the cause, or "" if no output does."""
+    default = "{error}" if "error" in reason.facts else ""
+    return _fill(table()[reason.code].shows or default, _fields(reason))
 
 
 def statement(name: str, /, **facts: Any) -> str:

@@ -5,7 +5,9 @@
 # remedy    What to do about it. Only `explain` shows it.
 # severity  Of an open reason: error, warning, waiting, or normal, which is the default.
 # lesson    Where the concept is taught: the notebook's path without its numbers.
-# command   What shows it on any cluster. A heading in capitals gives both for the entries below it.
+# command   Where to look on any cluster. A heading in capitals gives both for the entries below it.
+# shows     The text in the command's output that gives the cause. The default is the fact `error`, if there is one.
+#           `explain` runs the command, and says that it shows the cause only if it finds this text.
 # flags     quiet: it gets no caption of its own, because it is usual or another caption says the same.
 #           routine: the caption of its write does not give the cause.
 #           alone: its caption leaves out what led to it, which has had a caption of its own.
@@ -32,6 +34,7 @@ finalizers_remain:
     If the controller for {finalizers[0]} no longer runs, remove only that finalizer, which skips its cleanup:
     `kubectl patch {reference} --type=json -p '[{{"op":"remove","path":"/metadata/finalizers/{position}"}}]'`
   severity: error
+  shows: "{finalizers[0]}"
 
 REQUESTS OF CLIENTS: {lesson: core-concepts/pods-and-manifests}
 request_rejected: &rejected
@@ -99,18 +102,19 @@ unschedulable:
   severity: error
   flags: [instant]
 scheduler_summary: {cause: "{error:message}"}
-node_cordoned: {cause: "Not {nodes:either}: closed to new Pods (cordoned)."}
+node_cordoned: {cause: "Not {nodes:either}: closed to new Pods (cordoned).", shows: were unschedulable}
 node_tainted:
   cause: ["Not {nodes:either}: no toleration matches the taint `{taint}`.", "The closest one has {closest:values}."]
   lesson: taints-and-tolerations/adding-taints
-node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}.", lesson: core-concepts/requests-and-limits}
-node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`."}
-node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}."}
-host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}."}
-volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the Pod's volume does not allow it."}
+  shows: untolerated taint
+node_too_full: {cause: "Not {nodes:either}: too little {shortage:shortage}.", lesson: core-concepts/requests-and-limits, shows: "Insufficient {shortage[0]}"}
+node_lacks_label: {cause: "Not {nodes:either}: the node selector requires the label `{label}`.", shows: node affinity/selector}
+node_fails_affinity: {cause: "Not {nodes:either}: the node affinity is not met, with {expression:expression}.", shows: node affinity/selector}
+host_port_taken: {cause: "Not {nodes:either}: another Pod has the host port {port}.", shows: free ports}
+volume_elsewhere: {cause: "Not {nodes:either}: the node affinity of the volume **{volume}** requires {places:alternatives}.", shows: PersistentVolume's node affinity}
 node_filtered: {cause: "Not {nodes:either}: {error}."}
-claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage-classes/volumes-and-claims}
-claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}."}
+claim_missing: {cause: "There is no PersistentVolumeClaim **{claim}** in its namespace.", lesson: storage-classes/volumes-and-claims, shows: 'persistentvolumeclaim "{claim}" not found'}
+claim_taken: {cause: "Its claim is `ReadWriteOncePod`, and is in use by {pods:names}.", shows: ReadWriteOncePod}
 awaits_volumes:
   symptom: The **scheduler** picked **{node}** for {subject}, and waits for a volume there.
   severity: waiting
@@ -165,22 +169,26 @@ image_unknown: &not_pulled
     - The registry has no repository for `{image}`, or requires a login.
     - &similar_images Did you mean {similar:alternatives}?
   severity: error
+  shows: pull access denied
 image_tag_unknown:
   <<: *not_pulled
   cause:
     - The image `{image}` was not found in the registry, which has no such tag.
     - *similar_images
+  shows: not found
 image_private:
   <<: *not_pulled
   cause:
     - The image `{image}` is private, and none of the Pod's `imagePullSecrets` had credentials for its registry.
     - Its namespace had no Secret {missing:names}.
+  shows: "401"
 image_name_invalid:
   <<: *not_pulled
   cause: "`{image}` is not a valid image name: {error}."
 image_never_pulled:
   <<: *not_pulled
   cause: The `imagePullPolicy` is `Never`, and **{node}** does not have the image `{image}`.
+  shows: ErrImageNeverPull
 container_not_created:
   symptom: The **kubelet** could not create the container `{container}` of {subject}.
   cause: "{error:message}"
@@ -236,6 +244,7 @@ killed_by_probe:
   cause: Its `{probe}` reached the `failureThreshold` of {failures}.
   severity: error
   flags: [instant]
+  shows: will be restarted
 
 RUNNING CONTAINERS: {lesson: core-concepts/pod-lifecycle, command: *logs}
 request_fails:
@@ -247,6 +256,7 @@ settings_outdated:
   severity: warning
   flags: [reveals]
   lesson: core-concepts/configmaps-and-secrets
+  command: *describe
 container_outlives_task:
   symptom: The container `{done}` of {subject} has completed, but `{container}` is still running.
   cause: A Pod finishes only when all its containers have exited.
@@ -258,6 +268,7 @@ container_failed:
   cause: [&log 'It logged "{log:clause}".', &obstacle "That is because {obstacle}.", *hints]
   severity: error
   flags: [instant]
+  shows: "{log}"
 container_finished:
   symptom: The container `{container}` of {subject} exited with code 0.
   cause: [*obstacle, "Its program has finished, but the restart policy starts it again even after a success."]
@@ -275,6 +286,7 @@ out_of_memory:
   severity: error
   flags: [instant]
   lesson: core-concepts/requests-and-limits
+  shows: OOMKilled
 image_changed:
   symptom: The **kubelet** stops the container `{container}` of {subject}.
   cause: Its image was changed to `{image}`.
@@ -299,6 +311,7 @@ pod_deadline_exceeded:
   symptom: The **kubelet** ends {subject}.
   cause: "It has run for longer than `activeDeadlineSeconds: {seconds}`."
   severity: error
+  shows: DeadlineExceeded
 
 STOPPING: {lesson: core-concepts/graceful-shutdown, command: &events "kubectl get events -A --field-selector involvedObject.name={name}"}
 pod_stopping:
@@ -318,10 +331,12 @@ node_powered_off:
   symptom: The node **{name}** is powered off, so neither its kubelet nor its containers are running.
   severity: error
   flags: [reveals]
+  shows: Kubelet stopped posting node status
 kubelet_disconnected:
   symptom: The kubelet of the node **{name}** has stopped reporting to the API server.
   severity: error
   flags: [reveals]
+  shows: Kubelet stopped posting node status
 pod_unattended:
   symptom: No kubelet on **{node}** starts {subject} or updates its status.
   severity: error
@@ -375,6 +390,7 @@ scaled_to_zero:
   symptom: "{subject} is scaled to 0 replicas."
   severity: waiting
   flags: [quiet]
+  shows: 0 desired
 too_few_pods: &counted {cause: "It counted {active:count active Pod}, and wants {desired}.", flags: [routine]}
 too_many_pods: *counted
 pod_lost: {cause: "The desired number is still {desired}, so every lost Pod is replaced."}
@@ -407,10 +423,12 @@ rollout_paused:
   cause: While a Deployment is paused, a changed Pod template starts no rollout.
   remedy: Continue it with `kubectl rollout resume`.
   severity: error
+  shows: DeploymentPaused
 rollout_overdue:
   symptom: The **Deployment controller** reports that the rollout of {subject} is stuck.
   cause: "It made no progress within `progressDeadlineSeconds: {seconds}`. Kubernetes does not roll back by itself."
   severity: error
+  shows: ProgressDeadlineExceeded
 
 STATEFULSETS AND DAEMONSETS: {lesson: core-concepts/statefulsets-and-daemonsets, command: *describe}
 ordinal_missing: {cause: "It has no Pod named **{pod}**.", flags: [routine]}
@@ -570,10 +588,12 @@ claim_has_no_class:
     - '{is_refused:if}Its `storageClassName` is `""`, so none will be provisioned.'
     - "{lacks_default:if}It names no StorageClass, and there was no default, so none will be provisioned."
   severity: error
+  shows: no storage class is set
 class_missing:
   symptom: *no_volume
   cause: No volume matched, and there was no StorageClass **{storage_class}** to provision one.
   severity: error
+  shows: '"{storage_class}" not found'
 class_is_static:
   symptom: *no_volume
   cause: The StorageClass **{storage_class}** has no provisioner that creates volumes, and no existing volume matches.
@@ -586,6 +606,7 @@ awaits_provisioner:
   symptom: "{subject} waits for a volume."
   cause: The StorageClass **{storage_class}** leaves that to the provisioner `{driver}`, which has not created one.
   severity: error
+  shows: "{driver}"
 provisioning_failed:
   symptom: The **storage driver** could not create a volume for {subject}.
   cause: "At its last attempt, `{driver}` refused: {error:clause}."
@@ -616,6 +637,7 @@ attached_elsewhere:
     - "{is_unused:if}An unreachable node loses a volume six minutes after its last Pod there is deleted."
   severity: error
   lesson: storage-classes/access-modes
+  shows: Multi-Attach
 
 RECLAIMING VOLUMES: {lesson: storage-classes/reclaim-policy, command: *describe}
 claim_in_use:
@@ -650,6 +672,7 @@ selects_no_pod:
     - Such Pods exist in {elsewhere:values}, but a Service selects only in its own namespace.
   severity: error
   flags: [reveals]
+  shows: "{selector}"
 no_pod_ready:
   symptom: "{subject} selects {count:count Pod}, and none is ready."
   severity: waiting
@@ -659,6 +682,7 @@ port_name_unknown:
   cause: ["They have no container port named `{target}`, which is the `targetPort`.", "Their names are {names:values}."]
   remedy: Give that name to the container port, or use a number as the `targetPort`.
   severity: error
+  shows: "{target}"
 
 GATEWAYS: {lesson: releasing-and-routing/httproute, command: *describe}
 gateway_rejects:
@@ -733,6 +757,7 @@ server_error:
   cause: *log
   severity: error
   command: kubectl logs {scoped_name}
+  shows: "{log}"
 page_error:
   symptom: "{subject} responds to `{path}` with status {status:status}."
   cause: The request reaches its program, which sends this status itself.
@@ -916,7 +941,7 @@ target_port_not_exposed: {cause: "its targetPort is probably wrong, because {mis
 probe_port_undeclared: {cause: "the {probe} of container {container} uses port {port}, which the pod does not declare"}
 owner_missing: {cause: "its owner {owner[kind]} {owner[name]} does not exist, so it is waiting for the garbage collector"}
 owners_form_cycle: {cause: "its owner references form a cycle"}
-version_as_group: {cause: "apiGroups lists {group}, which matches nothing; write {meant} without a version"}
+secret_ends_with_newline: {cause: "the value of {key} ends with a newline; if that is not intended, encode it with echo -n"}
 replicas_reset:
   cause: "each `kubectl apply` resets the replicas that {kind} {scaler} has chosen; remove spec.replicas from the manifest"
 address_unknown: {cause: ["refers to {service}, but namespace {home} has no such Service", "(did you mean {similar}?)"]}

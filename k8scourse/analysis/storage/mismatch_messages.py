@@ -9,6 +9,7 @@ from k8scourse.kube.kinds.cells import access_modes
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.storage.matching import BindingRule, capacity, requested_storage
+from k8scourse.kube.storage.topology import affinity_terms
 
 SHORT_LABELS: Mapping[BindingRule | None, str] = {
     None: "fits",
@@ -82,5 +83,8 @@ _FORMATTERS: Mapping[BindingRule, Callable[[Object, Object], str]] = {
         f"has {class_text(class_of(volume))}, but the claim requests {class_text(class_of(claim))}"
     ),
     BindingRule.NAME: lambda volume, claim: f"is not {claim['spec']['volumeName']}, which the claim requests by name",
-    BindingRule.NODE: lambda volume, claim: "has a nodeAffinity that excludes every node that the pod can run on",
+    BindingRule.NODE: lambda volume, claim: (
+        f"has a nodeAffinity for {' or '.join(affinity_terms(volume))}, "
+        "which excludes every node that the pod can run on"
+    ),
 }

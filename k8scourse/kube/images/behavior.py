@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from posixpath import dirname
 from typing import Any
 
 from k8scourse.kube.images.builder.bases import BaseImage
@@ -201,6 +202,9 @@ def _from_catalog(name: str) -> Image:
     found = CATALOG.get(short, _UNKNOWN)
     if found.server is not None:
         found = replace(found, server=for_version(short, reference.tag, found.server))
+    if found.server is not None and found.server.old_mount is not None:
+        # The VOLUME has moved up with the data directory, to the parent of the path that is now refused.
+        found = replace(found, volumes=(dirname(found.server.old_mount[1]),))
     if short == "rabbitmq" and "management" in reference.tag:
         found = replace(found, listens=frozenset({*(found.listens or ()), 15672}), http=True)
     if short == "gcr.io/google-samples/hello-app" and reference.tag == "2.0":

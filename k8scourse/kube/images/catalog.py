@@ -246,6 +246,7 @@ CATALOG: Mapping[str, Image] = {
     "postgres": _server(
         5432,
         port_variable="PGPORT",
+        volumes=("/var/lib/postgresql/data",),
         size=153,
         server=_database(
             "postgres",
@@ -264,6 +265,7 @@ CATALOG: Mapping[str, Image] = {
         3306,
         33060,
         size=230,
+        volumes=("/var/lib/mysql",),
         port_variable="MYSQL_TCP_PORT",
         server=_database(
             "mysqld",
@@ -279,6 +281,7 @@ CATALOG: Mapping[str, Image] = {
     "mariadb": _server(
         3306,
         size=118,
+        volumes=("/var/lib/mysql",),
         port_variable="MYSQL_TCP_PORT",
         server=_database(
             "mariadbd",
@@ -294,6 +297,7 @@ CATALOG: Mapping[str, Image] = {
     "mongo": _server(
         27017,
         size=280,
+        volumes=("/data/configdb", "/data/db"),
         server=_database(
             "mongod",
             "mongodb",
@@ -310,6 +314,7 @@ CATALOG: Mapping[str, Image] = {
         15692,
         25672,
         size=110,
+        volumes=("/var/lib/rabbitmq",),
         port_variable="RABBITMQ_NODE_PORT",
         server=_database("rabbitmq-server", "rabbitmq", 80),
     ),

@@ -80,6 +80,8 @@ class Image:
     user: str = ""
     """The user and optional group, as in a Dockerfile's USER. Empty means root."""
     workdir: str = "/"
+    volumes: tuple[str, ...] = ()
+    """The paths in its VOLUME instructions."""
     tree: Directory | None = None
     """The file system, or None if it is unknown and any command is assumed to exist."""
     is_built: bool = False

@@ -119,7 +119,8 @@ def _is_probe_assumed(processes: Processes, pod: Object, container: Object, prob
     # Without ports of its own, the container is probed through another one in its Pod.
     if not ports or "httpGet" not in probe:
         return False
-    return not processes.servers.is_simulated(pod, container, probe["httpGet"].get("path") or "/")
+    # The status of a server with a document root follows from its files.
+    return not (processes.image(container).root or processes.servers.is_simulated(pod, container, "/"))
 
 
 def probe_mismatch(processes: Processes, container: Object, probe: Object) -> str:

@@ -67,6 +67,7 @@ from k8scourse.kube.kubelet.written_files import (
     container_files,
     disk_mounts,
     flush_changes,
+    image_mounts,
     record_initial_files,
     writable_layer,
     write,
@@ -780,6 +781,7 @@ class Processes:
 
     def _mounts(self, pod: Object, container: Object, runtime: PodRuntime) -> tuple[Mount, ...]:
         mounts = disk_mounts(pod, container, runtime, self._informers)
+        mounts += image_mounts(pod, container, runtime, self.image(container))
         if name := container.get("targetContainerName"):
             # An ephemeral container reaches the volumes of its target through that container's process.
             for mount in disk_mounts(pod, find_container(pod, name), runtime, self._informers):

@@ -17,9 +17,11 @@ from k8scourse.kube.kubelet.processes import runs_to_completion
 from k8scourse.kube.kubelet.runtime import RUNNING, ContainerRuntime, PodRuntime, find_container
 from k8scourse.kube.kubelet.streaming import ContainerConnection
 from k8scourse.kube.kubelet.volumes import mounted_files
+from k8scourse.kube.kubelet.written_files import hiding_volumes
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.assumed import Kind
 from k8scourse.kube.shell.language_runtimes import INTERPRETERS
+from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.programs import KNOWN_PROGRAMS
 
 _DATA_FOLDER = re.compile(r"/\.\.\d{4}_[\d_.]+/")
@@ -85,6 +87,14 @@ class Queries:
             if mismatch := probe_mismatch(tools.processes, spec, spec.get(field) or {}):
                 yield f"the {field} of container {container} probably uses the wrong port: {mismatch}"
         variables = tools.processes.variables(pod, spec, runtime, state)
+        image = tools.processes.image(spec)
+        data = image.server.data_directory(variables) if image.server else ""
+        for volume, path in hiding_volumes(spec, image).items():
+            if not data or is_within(data, volume):
+                yield (
+                    f"the image of container {container} has VOLUME {volume}, which hides that part of the volume at "
+                    f"{path}, so the data there is lost with the container; mount the volume at {volume}"
+                )
         for name in (one["name"] for one in spec.get("env") or () if "secretKeyRef" in one.get("valueFrom", ())):
             if re.fullmatch(r".+\n", variables.get(name, "")):
                 yield f"{name} in container {container} ends with a newline; encode the Secret's value with echo -n"

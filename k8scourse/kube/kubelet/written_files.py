@@ -11,11 +11,13 @@ from typing import NamedTuple, TypeVar
 
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_name
+from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet.environment import expand, variables_of
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, PodRuntime, container_id
 from k8scourse.kube.kubelet.writable import is_read_only
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.shell.filesystem import StoredFile
+from k8scourse.kube.shell.paths import is_within
 from k8scourse.kube.shell.tree import WHITEOUT, Directory, Owner
 from k8scourse.kube.storage.disks import Disks, disk_of
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
@@ -37,6 +39,8 @@ class Mount(NamedTuple):
     sub_path: str
     """The mounted subdirectory with a trailing slash, or "" for the whole disk."""
     read_only: bool
+    is_from_image: bool = False
+    """Whether it stands for a VOLUME of the image."""
 
 
 def disk_mounts(pod: Object, container: Object, runtime: PodRuntime, informers: Informers) -> tuple[Mount, ...]:
@@ -51,6 +55,29 @@ def disk_mounts(pod: Object, container: Object, runtime: PodRuntime, informers: 
             read_only = is_read_only(mount, volumes[mount["name"]])
             found.append(Mount(mount["mountPath"].rstrip("/"), disk, folder and f"{folder}/", read_only))
     return tuple(found)
+
+
+def hiding_volumes(container: Object, image: Image) -> dict[str, str]:
+    """Return the image's VOLUME paths that hide a part of a mount, each with the path of that mount.
+
+    The runtime gives each VOLUME a directory that ends with the container, unless the Pod mounts exactly that path.
+
+    Source: containerd internal/cri/server/container_create.go (volumeMounts)
+    """
+    if not image.volumes:
+        return {}
+    paths = sorted(mount["mountPath"].rstrip("/") for mount in container.get("volumeMounts") or ())
+    uncovered = [volume for volume in image.volumes if volume not in paths]
+    return {volume: path for volume in uncovered for path in paths if is_within(volume, path)}
+
+
+def image_mounts(pod: Object, container: Object, runtime: PodRuntime, image: Image) -> tuple[Mount, ...]:
+    """Return a mount for each of `hiding_volumes`. Any other VOLUME behaves like the writable layer."""
+    hidden = hiding_volumes(container, image)
+    if not hidden:
+        return ()
+    layer = writable_layer(pod, container, runtime.containers.get(container["name"]) or ContainerRuntime())
+    return tuple(layer._replace(mount_path=path, sub_path=f"{path[1:]}/", is_from_image=True) for path in hidden)
 
 
 def _sub_path(pod: Object, container: Object, mount: Object, runtime: PodRuntime, informers: Informers) -> str:
@@ -94,6 +121,8 @@ def container_files(mounts: Iterable[Mount], files: Mapping[str, Mapping[str, _C
     found: dict[str, _Content | str] = {}
     for mount in mounts:
         disk = files.get(mount.disk, {})
+        if mount.is_from_image:
+            found = {path: text for path, text in found.items() if not path.startswith(f"{mount.mount_path}/")}
         # The kubelet creates a missing subPath with the mode of the volume's top directory.
         if isinstance(top := disk.get(""), StoredFile) and mount.sub_path and mount.sub_path[:-1] not in disk:
             found[f"{mount.mount_path}/"] = StoredFile.of(Directory({}, top.node.mode, Owner(0, top.node.owner.group)))

@@ -12,6 +12,8 @@ from k8scourse.kube.scheduler.cycle import ScheduleResult
 from k8scourse.kube.scheduler.explanation import Finding, explain
 from k8scourse.kube.scheduler.pod_info import PodInfo
 from k8scourse.kube.scheduler.snapshot import Snapshot
+from k8scourse.kube.storage.placement import volume_out_of_reach
+from k8scourse.kube.storage.topology import affinity_terms
 from k8scourse.simulation.journal import Reason
 
 _MAX_OBSTACLES = 3
@@ -85,7 +87,10 @@ def _obstacles(info: PodInfo, snapshot: Snapshot, nodes: Collection[str], *, lim
     # That applications stay off the control plane is no news, as long as there are other nodes.
     workers = [node for node in findings if not _keeps_off_control_plane(findings[node])]
     for node in workers if len(snapshot.nodes) > len(findings) - len(workers) else findings:
-        for obstacle in [obstacle for finding in findings[node] for obstacle in _in_detail(finding, info)][:limit]:
+        obstacles = []
+        for finding in findings[node]:
+            obstacles += _volume_elsewhere(finding, info, snapshot, node) or _in_detail(finding, info)
+        for obstacle in obstacles[:limit]:
             names = next((names for known, names in grouped if known == obstacle), None)
             if names is None:
                 grouped.append((obstacle, [node]))
@@ -96,6 +101,19 @@ def _obstacles(info: PodInfo, snapshot: Snapshot, nodes: Collection[str], *, lim
 
 def _keeps_off_control_plane(findings: Collection[Finding]) -> bool:
     return any(taint["key"] == _CONTROL_PLANE for finding in findings for taint in finding.facts.get("taints", ()))
+
+
+def _volume_elsewhere(
+    finding: Finding, info: PodInfo, snapshot: Snapshot, node: str
+) -> list[tuple[Code, dict[str, Any]]]:
+    """Return the obstacle if a node is ruled out by the node affinity of a volume, bound or not."""
+    if {messages.VOLUME_NODE_AFFINITY, messages.NO_VOLUME_TO_BIND}.isdisjoint(finding.reasons):
+        return []
+    claims = filter(None, (snapshot.storage.claim(info.key[0], name) for name in info.claims))
+    volume = volume_out_of_reach(claims, snapshot.nodes[node].node, snapshot.storage)
+    if volume is None:
+        return []
+    return [(Code.VOLUME_ELSEWHERE, {"volume": volume["metadata"]["name"], "places": affinity_terms(volume)})]
 
 
 def _in_detail(finding: Finding, info: PodInfo) -> Iterator[tuple[Code, dict[str, Any]]]:
@@ -113,8 +131,6 @@ def _in_detail(finding: Finding, info: PodInfo) -> Iterator[tuple[Code, dict[str
         yield from ((Code.NODE_FAILS_AFFINITY, {"expression": unmet}) for unmet in facts.get("expressions", ()))
     elif finding.plugin == "NodePorts" and facts["ports"]:
         yield Code.HOST_PORT_TAKEN, {"port": facts["ports"][0]["port"]}
-    elif messages.VOLUME_NODE_AFFINITY in finding.reasons:
-        yield Code.VOLUME_ELSEWHERE, {}
     else:
         yield Code.NODE_FILTERED, {"error": "; ".join(finding.reasons)}
 

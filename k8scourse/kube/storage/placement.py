@@ -117,6 +117,21 @@ def find_pod_volumes(claims: PodClaims, node: Object, storage: StorageObjects) -
     return VolumePlacement(_in_order(conflicts), tuple(bindings), tuple(to_provision))
 
 
+def volume_out_of_reach(claims: Iterable[Object], node: Object, storage: StorageObjects) -> Object | None:
+    """Return a volume that one of *claims* has or could bind to, if only its node affinity allowed *node*."""
+    for claim in claims:
+        if name := claim["spec"].get("volumeName"):
+            volume = storage.volume(name)
+            if volume is not None and not can_access_volume(node, volume):
+                return volume
+        elif _find_matching_volume(claim, node, storage, set()) is None and _check_provision(claim, node, storage):
+            for _, volume in sorted(storage.unbound_volumes(class_of(claim), key_of(claim)).items()):
+                properties, whose = volume_properties(volume), claim_ref_target(volume, claim)
+                if first_obstacle(properties, claim_requirements(claim), whose, reachable=False) is BindingRule.NODE:
+                    return volume
+    return None
+
+
 def _in_order(conflicts: set[VolumeConflict]) -> tuple[VolumeConflict, ...]:
     return tuple(conflict for conflict in VolumeConflict if conflict in conflicts) if conflicts else ()
 

@@ -89,3 +89,19 @@ def segments(storage_class: Object, nodes: Iterable[Object], storage: StorageObj
         # The driver receives the allowed topologies even if they contain no nodes.
         return [{one["key"]: min(one["values"]) for one in terms[0].get("matchLabelExpressions") or ()}]
     return [found[key] for key in sorted(found)]
+
+
+def affinity_terms(volume: Object) -> list[str]:
+    """Return each alternative in a volume's node affinity as text, such as `topology.kubernetes.io/zone in (a, b)`."""
+    texts = []
+    for term in ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ():
+        requirements = (*(term.get("matchExpressions") or ()), *(term.get("matchFields") or ()))
+        texts.append(", ".join(map(_requirement_text, requirements)))
+    return texts
+
+
+def _requirement_text(requirement: Object) -> str:
+    key, operator, values = requirement["key"], requirement["operator"], requirement.get("values") or ()
+    if operator == "In" and len(values) == 1:
+        return f"{key}={values[0]}"
+    return f"{key} {operator.lower()} ({', '.join(values)})" if values else f"{key} {operator}"

@@ -96,7 +96,6 @@ FAULTS = [
         "",
         "ServiceAccount nobody",
     ),
-    ("ConfigMap", "data: {a: b}\n", "", ""),
 ]
 
 

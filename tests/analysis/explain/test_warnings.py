@@ -49,7 +49,7 @@ def test_an_address_in_the_environment_must_name_a_service_and_its_port(address:
 def test_a_version_is_not_an_api_group():
     patch = json.dumps({"rules": [{"apiGroups": ["apps/v1"], "resources": ["deployments"], "verbs": ["get"]}]})
     script = f"kubectl create role r --verb=get --resource=pods; kubectl patch role r -p '{patch}'"
-    assert 'write "apps"' in warnings(script, "role/r")
+    assert '"apps/v1" includes a version' in warnings(script, "role/r")
 
 
 def test_the_downward_api_does_not_read_the_annotations_of_a_deployment():

@@ -121,6 +121,12 @@ faults:
   released-volume:
     {script: "volume used 'capacity: {storage: 1Gi}, claimRef: {namespace: default, name: old, uid: a}';
        claim old 'storageClassName: manual'", explain: deploy/albums, root: volume_mismatch, caption: earlier claim}
+  volume-on-absent-node:
+    {script: "add '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: manual},
+       provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}';
+       volume home 'capacity: {storage: 1Gi}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions:
+       [{key: kubernetes.io/hostname, operator: In, values: [laptop]}]}]}}'; claim local 'storageClassName: manual'",
+     explain: deploy/albums, root: volume_elsewhere, caption: kubernetes.io/hostname=laptop}
   finalizer:
     {script: "kubectl create namespace old; add '{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: old,
        finalizers: [example.com/backup]}}'; kubectl delete namespace old --wait=false; sleep 20", explain: namespace/old,
@@ -131,6 +137,28 @@ faults:
      explain: job/sync, root: name_not_resolved, caption: orders}
   no-requests:
     {script: "kubectl autoscale deployment web --max=4 --cpu=50%; sleep 30", explain: hpa/web, root: hpa_fails, caption: cpu}
+
+# What the output of the command that `explain` promises must contain. For the other faults, no output has the cause.
+shown:
+  unknown-tag: "photo-shop:9"
+  missing-program: "/app/serve"
+  crash: "no licence"
+  memory-limit: "OOMKilled"
+  missing-key: "configmap \"settings\" not found"
+  liveness-port: ":81"
+  readiness-path: "404"
+  large-request: "Insufficient cpu"
+  node-selector: "disk=ssd"
+  tainted-nodes: "untolerated taint"
+  quota: "exceeded quota: small"
+  paused: "DeploymentPaused"
+  selector: "app=album"
+  port-name: "http/TCP"
+  scaled-to-zero: "0 desired"
+  dead-node: "Kubelet stopped"
+  dead-node-of-statefulset: "Kubelet stopped"
+  missing-class: "\"fast\" not found"
+  finalizer: "example.com/backup"
 
 # Two faults at once, with the facts that the headline and the captions must both give.
 pairs:

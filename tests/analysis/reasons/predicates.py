@@ -468,7 +468,7 @@ PREDICATES: dict[Code, Callable[[Moment], object]] = {
         lambda m, node: dig(node, "metadata.labels").get(m["expression"]["key"]) == m["expression"]["found"]
     ),
     Code.HOST_PORT_TAKEN: on_each_node(has_host_port),
-    Code.VOLUME_ELSEWHERE: lambda m: any(dig(one, "spec.nodeAffinity") for one in m.all("PersistentVolume")),
+    Code.VOLUME_ELSEWHERE: lambda m: dig(m.get("PersistentVolume", m["volume"]), "spec.nodeAffinity"),
     Code.NODE_FILTERED: on_each_node(lambda m, node: node["metadata"]["name"] != dig(m.written, "spec.nodeName")),
     Code.CLAIM_MISSING: lambda m: m["claim"] in claims(m.obj) and not m.get("PersistentVolumeClaim", m["claim"]),
     Code.CLAIM_TAKEN: lambda m: (

@@ -85,7 +85,11 @@ def test_a_fault_is_named_by_the_captions_and_by_explain(shop: Cluster, name: st
     inject(cluster, name)
     auditor.audit(cluster, name)
     assert not auditor.problems
-    findings = cluster.explain(fault["explain"]).findings
+    explanation = cluster.explain(fault["explain"])
+    findings = explanation.findings
+    assert bool(explanation.commands) == (name in FAULTS["shown"])
+    for command in explanation.commands:
+        assert FAULTS["shown"][name] in cluster.shell(command).stdout
     assert any(finding.has(fault["root"]) for finding in findings), findings
     assert commands(findings)
     assert all(cluster.shell(command).ok for command in commands(findings)), commands(findings)

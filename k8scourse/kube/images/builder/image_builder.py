@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from posixpath import normpath
 from typing import Any
 
 from k8scourse.kube.images.application import Application
@@ -170,6 +171,7 @@ def as_image(build: Build) -> Image:
         platform=_platform(build),
         listed=True,
         exposed=frozenset(int(port.removesuffix("/tcp")) for port in config.exposed if port.endswith("/tcp")),
+        volumes=tuple(sorted({*inherited.volumes, *(normpath(f"/{path.lstrip('/')}") for path in config.volumes)})),
         unknown_base=short_name(build.base.origin or build.base.reference) if build.base.is_assumed else "",
         inherits_user=is_base_unknown and not config.user,
         converts_scripts=any(re.search(_CONVERTS_LINE_ENDINGS, command) for command in unknown_commands),
