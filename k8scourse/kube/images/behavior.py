@@ -266,7 +266,7 @@ def declared_image(image: str, images: Images) -> Mapping[str, Any] | Image | No
     if not images:
         return None
     short = short_name(image)
-    for name in (image, short, f"{image}:latest", f"{short}:latest", repository(image), repository(short), "*"):
+    for name in (f"{image}:latest", f"{short}:latest", image, short, repository(image), repository(short), "*"):
         if name in images:
             return images[name]
     return None

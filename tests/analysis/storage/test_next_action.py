@@ -35,7 +35,7 @@ def test_a_volume_that_came_after_its_claim_waits_for_the_binder() -> None:
 
 def test_a_volume_on_another_node_than_the_pods_is_out_of_reach() -> None:
     cluster = cluster_with(CLASS % "kubernetes.io/no-provisioner", VOLUME, CLAIM, POD % "n2")
-    assert "v: has a nodeAffinity that excludes every node that the pod can run on" in str(cluster.explain("pvc/c"))
+    assert "v: has a nodeAffinity for kubernetes.io/hostname=n1" in str(cluster.explain("pvc/c"))
 
 
 def test_a_misspelt_class_is_fixed_before_there_is_a_pod() -> None:

@@ -30,9 +30,9 @@ def test_a_tag_is_found_before_its_repository_and_before_the_star():
 def test_the_catalog_knows_images_under_every_spelling(name: str):
     whole = str(parse_image(name))
     assert image_of(whole, {}) == image_of(name, {})
-    # The missing programs and the server's requirements depend on the tag.
+    # The missing programs and the server's requirements and volumes depend on the tag.
     image = replace(image_of(name, {}), lacks=frozenset(), programs=frozenset(), server=CATALOG[name].server)
-    assert image == CATALOG[name]
+    assert replace(image, volumes=CATALOG[name].volumes) == CATALOG[name]
 
 
 @pytest.mark.parametrize(

@@ -202,7 +202,7 @@ def test_a_server_answers_404_for_a_page_that_it_does_not_have(cluster: Cluster)
 
 
 def test_an_ingress_needs_a_controller(cluster: Cluster) -> None:
-    cluster.create(pod("web", image="example.com/shop", ports=[{"containerPort": 80}]))
+    cluster.create(pod("web", image="registry.example/shop", ports=[{"containerPort": 80}]))
     cluster.create(service("web"))
     cluster.create(ingress())
     answer = cluster.request("outside", "http://shop.example/cart")
