@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from posixpath import normpath
+from urllib.parse import unquote
 
 from k8scourse.kube.component_helpers.annotations import ReadListener, ignore_read
 from k8scourse.kube.component_helpers.project_images import NGINX_CONTROLLER, running_pods
@@ -121,7 +123,7 @@ def _route_nginx(
     for (namespace, name), one in settings.items():
         if one.ignored:
             hops = (*hops, Hop(outcomes.INGRESS, f"{namespace}/{name}", f"ignored: {PREFIX}{one.ignored}"))
-    backend = ingress_nginx.find_backend(ingresses, host, url.path, settings)
+    backend = ingress_nginx.find_backend(ingresses, host, _normalized(url.path), settings)
     found = ingress_nginx.root_reply(settings.values(), url)
     if found is not None:
         return _final_response(hops, host, outcomes.REACHED, found.reason, found.code, found.location)
@@ -147,6 +149,13 @@ def _final_response(
 def _not_found(hops: tuple[Hop, ...], url: Url, host: str) -> IngressResult:
     reason = f"no rule of host {host} has path {url.path}, and there is no default backend"
     return _final_response(hops, host, outcomes.REACHED, reason, 404)
+
+
+def _normalized(path: str) -> str:
+    """Return the path that nginx matches: decoded, and without repeated slashes, `.` and `..`."""
+    decoded = unquote(path)
+    resolved = normpath(f"/{decoded.lstrip('/')}")
+    return f"{resolved.rstrip('/')}/" if decoded.endswith("/") else resolved
 
 
 def _forward(hops: tuple[Hop, ...], backend: Backend, settings: Settings, path: str) -> IngressResult:

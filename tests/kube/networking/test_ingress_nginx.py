@@ -32,7 +32,7 @@ def cluster() -> Cluster:
     made = Cluster(nodes=1)
     made.apply(CLASSES)
     for name in ("one", "two", "three"):
-        made.kubectl(f"run {name} --image=example.com/{name} --port=80 --expose")
+        made.kubectl(f"run {name} --image=registry.example/{name} --port=80 --expose")
     return made
 
 
@@ -198,3 +198,10 @@ def test_the_journal_notes_which_annotations_the_controller_read(cluster: Cluste
     assert [(one.field, one.reader) for one in readings] == [
         (f"metadata.annotations['{PREFIX}auth-url']", "ingress-nginx")
     ]
+
+
+@pytest.mark.parametrize("path", ["//staff", "/a/../staff/", "/%73taff"])
+def test_another_spelling_of_a_path_does_not_get_past_its_annotations(cluster: Cluster, path: str) -> None:
+    ingress(cluster)
+    ingress(cluster, ("/staff", "Prefix", "two"), name="staff", allowlist_source_range="10.0.0.0/8")
+    assert ask(cluster, path).code == 403
