@@ -25,6 +25,7 @@ _TEMPLATES = (
     "kind/common.sh",
     "kind/gateway.yaml",
     "kind/platform.yaml",
+    "kind/traefik.yaml",
 )
 _FROM_ENVOY = """---
 # Your policies isolate these Pods, and Envoy Gateway runs its proxies in another namespace than the simulated Gateway.

@@ -177,10 +177,31 @@ def test_the_scripts_use_only_their_own_cluster_and_build_the_image_that_the_man
     web = next(yaml.safe_load_all((folder / "shop/web.yaml").read_text()))
     image = web["spec"]["template"]["spec"]["containers"][0]["image"]
     assert any(call.endswith(f" kind load docker-image --name photo-shop {image}") for call in calls)
-    assert any("ingress-nginx" in call for call in calls)
+    assert any(call.endswith(" kind/traefik.yaml") for call in calls)
     assert not any("envoy" in call for call in calls)
     resources = yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"]
     assert sorted(resources) == sorted(f"shop/{path.name}" for path in (folder / "shop").iterdir())
+
+
+@pytest.mark.parametrize("port", [80, 443])
+def test_the_smoke_test_reaches_a_port_on_which_traefik_listens(port):
+    texts = shop_repository({})
+    cluster = Cluster.from_config({"nodes": 1})
+    cluster.apply(texts["kind/traefik.yaml"])
+    assert f"request ingress-nginx service/traefik {port} " in texts["kind/common.sh"]
+    service = cluster.get("service", "traefik", namespace="ingress-nginx")
+    [target] = [entry["targetPort"] for entry in service["spec"]["ports"] if entry["port"] == port]
+    [pod] = cluster.list("pods", namespace="ingress-nginx", selector="app.kubernetes.io/name=traefik")
+    assert any(word.endswith(f".address=:{target}") for word in pod["spec"]["containers"][0]["args"])
+
+
+@needs_bash
+def test_setup_does_not_deploy_a_restriction_that_traefik_would_ignore(tmp_path):
+    manifests = "kind: Ingress\\n  nginx.ingress.kubernetes.io/denylist-source-range: 10.0.0.0/8\\n"
+    kubectl = f"""case "$*" in *"kustomize .") printf '{manifests}';; esac"""
+    result, calls = run_script(exported("front-page", tmp_path) / "setup.sh", kubectl=kubectl)
+    assert result.returncode == 1
+    assert not any("--kustomize" in call for call in calls)
 
 
 @needs_bash

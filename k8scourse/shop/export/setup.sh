@@ -7,11 +7,10 @@ source kind/common.sh
 NODE_IMAGE=kindest/node:v1.36.1@sha256:3489c7674813ba5d8b1a9977baea8a6e553784dab7b84759d1014dbd78f7ebd5
 MIN_KIND_MINOR=32
 MIN_MEMORY_GB=4
-INGRESS_NGINX=https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
 KEDA=https://github.com/kedacore/keda/releases/download/v2.21.0/keda-2.21.0.yaml
 ENVOY_GATEWAY=https://github.com/envoyproxy/gateway/releases/download/v1.9.0/install.yaml
 
-# install_addon NAMESPACE URL: applies the manifests of an add-on, and waits for it.
+# install_addon NAMESPACE FILE_OR_URL: applies the manifests of an add-on, and waits for it.
 install_addon() {
   kubectl --context "kind-$CLUSTER" apply --server-side --force-conflicts --filename "$2"
   kube wait --namespace "$1" --for condition=Available --timeout 10m deployment --all
@@ -62,8 +61,11 @@ done
 
 echo "== Add-ons"
 if declares Ingress; then
-  install_addon ingress-nginx "$INGRESS_NGINX"
-  kube annotate --overwrite ingressclass nginx ingressclass.kubernetes.io/is-default-class=true
+  # Traefik would accept this annotation, and let everybody in.
+  if [[ $(kube kustomize .) == *nginx.ingress.kubernetes.io/denylist-source-range* ]]; then
+    fail "Traefik ignores the annotation denylist-source-range. Use allowlist-source-range, and run this script again."
+  fi
+  install_addon ingress-nginx kind/traefik.yaml
 fi
 if declares ScaledObject || declares ScaledJob; then
   install_addon keda "$KEDA"

@@ -79,9 +79,9 @@ visit() {
   elif ! declares Ingress; then
     request "$NAMESPACE" service/web 80 "$@" "http://$HOST$path"
   elif [ -n "$(kube get ingresses --output 'jsonpath={.items[*].spec.tls}')" ]; then
-    request ingress-nginx service/ingress-nginx-controller 443 "$@" "https://$HOST$path"
+    request ingress-nginx service/traefik 443 "$@" "https://$HOST$path"
   else
-    request ingress-nginx service/ingress-nginx-controller 80 "$@" "http://$HOST$path"
+    request ingress-nginx service/traefik 80 "$@" "http://$HOST$path"
   fi
 }
 
