@@ -18,12 +18,13 @@ from prompt_toolkit.document import Document
 
 from k8scourse.cli.cluster_options import add_cluster_options, make_cluster
 from k8scourse.cli.subparsers import SubParsers
+from k8scourse.course.learner.practice_cluster import practice_terminal
 from k8scourse.kube.kubectl.output import format_note
 from k8scourse.kube.shell.events import EditRequest
 from k8scourse.kube.terminal.session import TerminalSession
 
 _POLL_SECONDS = 0.25
-_BANNER = "The cluster is simulated, but the files are real: / is your current directory. Type help or exit."
+_BANNER = "The cluster is simulated, but the files are real: / is your current directory. Type help, course or exit."
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
@@ -42,14 +43,14 @@ def main(args: argparse.Namespace) -> int:
     except ValueError as error:
         print(f"k8scourse: {error}", file=sys.stderr)
         return 2
+    terminal = practice_terminal(cluster)
     if args.script is not None or not sys.stdin.isatty():
-        output = cluster.shell(sys.stdin.read() if args.script is None else args.script)
+        output = terminal.run(sys.stdin.read() if args.script is None else args.script)
         sys.stdout.write(output.stdout)
         sys.stderr.write(output.stderr)
         _print_notes(output.notes)
         return output.exit_code
     print(_BANNER)
-    terminal = cluster.terminal()
     return interact(terminal, PromptSession[str](completer=_Completer(terminal), complete_while_typing=False).prompt)
 
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import traitlets
 
 from k8scourse.analysis.manifests.dry_run import Diagnostic
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
 from k8scourse.kube.autoscaling.load.arrivals import Arrivals
@@ -17,7 +18,6 @@ from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.autoscaling.manifest_forecast import SCALERS, describes_load, forecast_html
 from k8scourse.views.drawing.markup import Html, element
 from k8scourse.views.live.preview import Preview
-from k8scourse.views.live.scene import is_system
 from k8scourse.widgets.base import CourseWidget, Message
 from k8scourse.widgets.drafts import Draft, Previewer
 from k8scourse.widgets.frames import Marks

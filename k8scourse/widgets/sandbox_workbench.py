@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from base64 import b64decode
 from collections.abc import Mapping
 
+from k8scourse.course.learner import added_files
+from k8scourse.course.learner.sandbox import add_files
 from k8scourse.session.recording import Recording
 from k8scourse.widgets.base import Message
-from k8scourse.widgets.panels import find_panel
-from k8scourse.widgets.workbench import BaseWorkbench
+from k8scourse.widgets.panels import PANELS, find_panel
+from k8scourse.widgets.workbench import BaseWorkbench, Handler
 
-_PANEL_TITLES = ("Cluster", "Connections", "Storage")
+_PANEL_TITLES = tuple(title for title in PANELS if title != "Shop")
+"""All pictures, except the one that plays the incidents of the project."""
+_UPLOAD_LIMITS = {
+    "file_bytes": added_files.MAX_FILE_BYTES,
+    "upload_bytes": added_files.MAX_UPLOAD_BYTES,
+    "entries": added_files.MAX_ENTRIES,
+    "ignored_folders": added_files.IGNORED_FOLDERS,
+}
+"""What the browser need not read, because it would be skipped."""
 
 
 class SandboxWorkbench(BaseWorkbench):
@@ -22,4 +33,18 @@ class SandboxWorkbench(BaseWorkbench):
         return "<Workbench sandbox>"
 
     def describe_state(self, known: Mapping[str, object]) -> Message:
-        return {**super().describe_state(known), "is_sandbox": True}
+        return {**super().describe_state(known), "is_sandbox": True, "upload_limits": _UPLOAD_LIMITS}
+
+    def _requests(self) -> dict[str, Handler]:
+        return {**super()._requests(), "add_files": self._add_files}
+
+    def _add_files(self, message: Message) -> None:
+        uploads = []
+        for file in message["files"]:
+            content = None if file["content"] is None else b64decode(file["content"])
+            uploads.append(added_files.Upload(str(file["path"]), int(file["size"]), content))
+        self.end_preview()
+        try:
+            add_files(self.recording, uploads)
+        except added_files.AddFilesError as error:
+            self.recording.notices.append(f"Nothing was added. {error}")

@@ -23,7 +23,7 @@ from k8scourse.widgets.drafts import Draft
 from k8scourse.widgets.frames import Marks
 from k8scourse.widgets.panels import PANELS, Panel, PanelTabs, find_panel
 
-MAX_LISTED_FILES = 200
+MAX_LISTED_FILES = 250
 """Keeps the editor usable after a loop that writes thousands of files. `vi` opens any file."""
 
 SECONDS_AFTER_COMMAND = 30
@@ -263,7 +263,7 @@ class BaseWorkbench(CourseWidget):
         session = self.recording.session
         use, command = session.file_command(path)
         dockerfile = posixpath.join(posixpath.dirname(path), "Dockerfile")
-        if not command and dockerfile in session.files.texts():
+        if not command and session.cluster.workspace.kind(dockerfile) == "file":
             return session.file_command(dockerfile)  # The file is a part of the build's context.
         return use, command
 

@@ -98,6 +98,29 @@ def test_the_sandbox_moves_to_a_second_tab_and_back(page: Page, course: Lab) -> 
     run_command(page, "kubectl get configmaps first second -o name | xargs", "configmap/first configmap/second")
 
 
+DROP_FILE = """(target) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["by-drop"], "dropped.txt"));
+    target.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+}"""
+
+
+def test_the_sandbox_takes_a_folder_and_a_dropped_file(page: Page, course: Lab, tmp_path: Path) -> None:
+    (tmp_path / "own/k8s").mkdir(parents=True)
+    (tmp_path / "own/k8s/settings.yaml").write_text("{apiVersion: v1, kind: ConfigMap, metadata: {name: own}}")
+    (tmp_path / "own/logo.png").write_bytes(b"\x89PNG")
+    open_page(page, course, "notebooks/sandbox.ipynb")
+    page.get_by_role("button", name="Add files").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="A folder").click()
+    chooser.value.set_files(tmp_path / "own")
+    expect(terminal(page)).to_contain_text("own/logo.png")
+    run_command(page, "kubectl apply -f own/k8s", "configmap/own created")
+    page.locator(".k8s-wb-editor .cm-content:visible").evaluate(DROP_FILE)
+    expect(page.locator(".k8s-wb-editor")).to_contain_text("dropped.txt")
+    run_command(page, "cat dropped.txt", "by-drop")
+
+
 def test_each_interruption_has_one_notice_whose_button_continues_the_lesson(
     page: Page, course: Lab, desk: list[Page]
 ) -> None:

@@ -1,6 +1,7 @@
 import "../styles/workbench.css";
 import { loadChunk } from "../chunk.js";
 import { button, element, frame, watchKernel } from "../dom.js";
+import { AddFiles } from "./add-files.js";
 import { Background } from "./background.js";
 import { ClusterMenu } from "./cluster-menu.js";
 import { Connection } from "./connection.js";
@@ -114,6 +115,7 @@ class Workbench {
     this.connectionNotice = element("div", { className: "k8s-wb-notice", role: "alert", hidden: true });
     this.answer = element("details", { className: "k8s-wb-answer", hidden: true });
     root.replaceChildren(this.connectionNotice, this.notices, this.#layout(initial), this.answer);
+    if (initial.is_sandbox) this.#offerOwnProject(initial.upload_limits, send);
     root.addEventListener("k8scourse:load", (event) => this.editor.replace(event.detail));
     root.addEventListener("k8scourse:run", (event) => {
       event.preventDefault();
@@ -171,6 +173,12 @@ class Workbench {
     work.append(this.editor.dom, splitter(this.editor.dom, "editor"), stage);
     grid.append(work);
     return grid;
+  }
+
+  #offerOwnProject(limits, send) {
+    const { dom } = new AddFiles({ target: this.root, limits, send });
+    const status = button("What runs?", () => this.terminal.run("course status"));
+    this.editor.dom.prepend(element("div", { className: "k8s-wb-bar k8s-wb-project" }, dom, status));
   }
 
   #createMenu({ task, is_sandbox }, dock, send) {

@@ -50,7 +50,7 @@ eviction_refused:
   lesson: taints-and-tolerations/node-maintenance
   command: kubectl get poddisruptionbudgets -n {namespace}
 kind_unknown:
-  symptom: "**kubectl** could not send the **{name}**."
+  symptom: "Your command could not send the **{name}**."
   cause: The API server has no kind `{name}` in `{version}`.
 metric_set: {symptom: "**You** set the metric for **{name}** to {amount}."}
 metric_unset: {symptom: "**You** made the metric for **{name}** unavailable."}

@@ -6,22 +6,20 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from k8scourse.course.learner.goals import goals_of, problems_of, remedy_for_rule, summary_of
+from k8scourse.course.learner.practice_cluster import EXPLAIN_USAGE, explain_command
 from k8scourse.course.learner.project_files import UNPORTABLE, carried_files, export, project_of, unportable_files
 from k8scourse.course.learner.walkthrough import INTRODUCTION
-from k8scourse.course.outline import lesson_notes
-from k8scourse.kube.machinery.status import ApiError
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.simulation.engine import StepLimitError
 
 if TYPE_CHECKING:
     from k8scourse.course.learner.attempt import Attempt
 
-USAGE = """Usage:
+USAGE = f"""Usage:
   course check                           Check the goals of this task
   course hint                            Show a hint for the first goal that is not met
   course solution [STEP]                 Show a step of the solution, after the hints
-  course explain OBJECT [-n NAMESPACE]   Explain the state of an object, such as pod/web
-                 [--verbose]             Also list every decision that led to it
+{EXPLAIN_USAGE}
 In a milestone of the project, and in "Ship it":
   course import [--reference]            Copy your files from the earlier milestones, or the reference files
   course export                          Save your work as a folder that runs on a real cluster
@@ -46,7 +44,9 @@ def run_course_command(attempt: Attempt, words: list[str]) -> str:
         return _check(attempt)
     if words[0] == "solution":
         return _solution(attempt, words[1:])
-    return _hint(attempt) if words[0] == "hint" else _explain(attempt, words[1:])
+    if words[0] == "hint":
+        return _hint(attempt)
+    return explain_command(attempt.cluster, words[1:]) or USAGE
 
 
 def _check(attempt: Attempt) -> str:
@@ -130,26 +130,3 @@ def _import(attempt: Attempt, *, is_reference: bool) -> str:
     return (
         f"Replaced {', '.join(changed)}. Undo brings back your files." if changed else "You already have these files."
     )
-
-
-def _explain(attempt: Attempt, words: list[str]) -> str:
-    words = [part for word in words for part in word.split("=", 1)]
-    is_verbose = "--verbose" in words
-    words = [word for word in words if word != "--verbose"]
-    namespace = attempt.cluster.control.kube_config().namespace
-    for flag in ("-n", "--namespace"):
-        if flag in words[:-1]:
-            index = words.index(flag)
-            namespace = words[index + 1]
-            del words[index : index + 2]
-    target = "/".join(words)
-    if target.count("/") != 1:
-        return USAGE
-    try:
-        explanation = attempt.cluster.fork().explain(target, namespace=namespace)
-    except (ApiError, LookupError, ValueError, OSError) as error:
-        return f"Cannot explain {target}: {error}"
-    lines = [str(explanation)]
-    if not is_verbose and explanation.summary() != lines[0]:
-        lines = [explanation.summary(), "Add --verbose for the details."]
-    return "\n".join([*lines, *lesson_notes(explanation.lessons)])

@@ -2,18 +2,29 @@
 
 from __future__ import annotations
 
+import posixpath
+import re
+import shlex
+from collections.abc import Iterable
 from pathlib import Path
 
 from k8scourse.api import Cluster
+from k8scourse.course.learner.added_files import AddFilesError, Selection, Upload, select_files
+from k8scourse.course.learner.practice_cluster import PRACTICE_CLUSTER, practice_terminal
 from k8scourse.course.learner.progress import Progress
-from k8scourse.session.actions import Action
+from k8scourse.kube.machinery.text import pluralize
+from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.journal import Journal
 from k8scourse.session.recording import Recording
-from k8scourse.session.session import Session
+from k8scourse.session.session import Session, Step, note
 
 LOG_FILE = "sandbox.jsonl"
 
-_CLUSTER = {"nodes": 3, "start_delays": True, "addons": ["aws-ebs-csi-driver", "ingress-nginx", "keda"]}
+_MISSING_PATH = re.compile(r'error: the path ".*" does not exist|unable to prepare context')
+"""What kubectl and Docker print for a file or folder that is not there."""
+_OWN_FILES = "The Sandbox has its own files. To bring in yours, select Add files, or drop a folder or a ZIP file here."
+_STARTUP_TIME = "15s"
+"""The time in which DNS and the addons become ready."""
 _MANIFEST_FILE = "app.yaml"
 _MANIFEST = """\
 apiVersion: apps/v1
@@ -50,7 +61,77 @@ def open_sandbox(folder: Path | None = None) -> Recording:
     return Recording(_new_session, Journal(Progress(folder).folder / LOG_FILE))
 
 
+def add_files(sandbox: Recording, uploads: Iterable[Upload]) -> Selection:
+    """Save a project's files in the sandbox, and print what was added and what was skipped. One Undo takes them back.
+
+    Args:
+        sandbox: The result of `open_sandbox`.
+        uploads: The files of a folder, or a ZIP file.
+
+    Returns:
+        The files that were added and skipped.
+
+    Raises:
+        AddFilesError: If an archive cannot be read, or the files do not fit beside the earlier work.
+    """
+    selection = select_files(uploads)
+    sandbox.sync()
+    present = sandbox.session.files.texts()
+    writes = [Action.from_json(["write", path, text]) for path, text in sorted(selection.texts.items())]
+    replaced = [write.target for write in writes if present.get(write.target, write.text) != write.text]
+    # Adding a project again must not use up the log.
+    writes = [write for write in writes if present.get(write.target) != write.text]
+    opening = Action("note", f"Adding {pluralize(len(selection.texts), 'file')}.")
+    report = Action("note", "\n".join(_report(selection, replaced)))
+    try:
+        check_limits([*sandbox.journal.actions, opening, *writes, report])
+    except ActionError as error:
+        raise AddFilesError("These files do not fit beside your earlier work. Select Start over first.") from error
+    for action in (opening, *writes, report):
+        sandbox.do(action)
+    return selection
+
+
+def _report(selection: Selection, replaced: list[str]) -> list[str]:
+    lines = selection.describe_skipped()
+    if replaced:
+        lines.append(f"This replaced your version of {pluralize(len(replaced), 'file')}. Undo brings it back.")
+    if not selection.texts:
+        return [*lines, "Nothing was added."]
+    folder = posixpath.commonpath([posixpath.dirname(path) for path in selection.texts])
+    start = f"Run `cd {shlex.quote(f'/{folder}')}`. " if folder else ""
+    steps = "Build your images, and apply your manifests. Then `course status` shows what runs."
+    return [*lines, start + steps]
+
+
+class _SandboxSession(Session):
+    """A session in which the files that are added together are one step of Undo."""
+
+    def apply(self, action: Action) -> str:
+        if action.kind == "note":
+            self._join_added_files()
+        return super().apply(action)
+
+    def _join_added_files(self) -> None:
+        """Join the writes since the last note. In the sandbox, only `add_files` puts notes around writes."""
+        start = end = len(self.actions)
+        while start and self.actions[start - 1].kind == "write":
+            start -= 1
+        if 0 < start < end and self.actions[start - 1].kind == "note":
+            self.changes = [step for step in self.changes if step.start < start]
+            self.changes.append(Step(start - 1, end + 1, "Add files"))
+
+    def _finish_command(self, command: Step) -> str:
+        lacks_path = _MISSING_PATH.search(self.terminal.take_result().stderr)
+        has_added_files = any(action.kind == "note" for action in self.actions)
+        return note(_OWN_FILES) if lacks_path and not has_added_files else ""
+
+
 def _new_session(_actions: list[Action]) -> Session:
-    cluster = Cluster.from_config(_CLUSTER)
+    # The Sandbox has a running clock, on which Pods can be seen to start.
+    cluster = Cluster.from_config({**PRACTICE_CLUSTER, "start_delays": True})
+    cluster.run(_STARTUP_TIME)
     cluster.workspace.write_text(_MANIFEST_FILE, _MANIFEST)
-    return Session(cluster, [_MANIFEST_FILE])
+    terminal = practice_terminal(cluster)
+    terminal.take_notes()  # These are about the addons.
+    return _SandboxSession(cluster, [_MANIFEST_FILE], terminal)

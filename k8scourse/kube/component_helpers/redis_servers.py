@@ -1,9 +1,11 @@
-"""How KEDA and redis-cli read the lists that applications keep in Redis containers."""
+"""How KEDA and redis-cli reach the lists that applications keep in Redis containers."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Protocol
 
+from k8scourse.kube.component_helpers.http_messages import Effect
 from k8scourse.kube.machinery.objects import Object
 
 
@@ -14,5 +16,14 @@ class RedisServers(Protocol):
         """Return a list as the Pod *client* gets it from the server at *address*, which is HOST:PORT.
 
         Raises PermissionError with the server's message, or ConnectionError.
+        """
+        ...
+
+    def run_command(
+        self, client: Object, address: str, password: str, words: Sequence[str]
+    ) -> tuple[str, tuple[Effect, ...]]:
+        """Return the output of a list command such as `rpush NAME VALUE`, and its writes, which are not applied yet.
+
+        Raises the same errors as `read_list`.
         """
         ...

@@ -161,6 +161,32 @@ class RedisLists:
         """Return all values of a list."""
         return self._read(name).splitlines()
 
+    def run(self, command: str, name: str, *arguments: str) -> str:
+        """Run one of redis-cli's list commands, and return its output."""
+        values = self.values(name)
+        match command:
+            case "llen":
+                return str(len(values))
+            case "lrange":
+                first, last = map(int, arguments)
+                return "\n".join(values[first : None if last == -1 else last + 1])
+            case "lpush":
+                return self._replace(name, [*reversed(arguments), *values])
+            case "rpush":
+                return self._replace(name, [*values, *arguments])
+            case "lpop":
+                return self.pop(name) or ""
+            case "rpop":
+                self._replace(name, values[:-1])
+                return "".join(values[-1:])
+        self._replace(name, [])  # DEL prints the number of keys that it has removed.
+        return "1" if values else "0"
+
+    def _replace(self, name: str, values: list[str]) -> str:
+        """Store a list, and return its length."""
+        self._write(name, "".join(f"{value}\n" for value in values), appends=False)
+        return str(len(values))
+
     def _read(self, name: str) -> str:
         return self._server.machine.files.get(list_path(name), "")
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from http import HTTPStatus
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -129,6 +129,17 @@ class Applications:
 
     def read_list(self, client: Object, address: str, password: str, name: str) -> list[str]:
         """Implement `RedisServers`."""
+        return self._connect_to_redis(client, address, password, []).values(name)
+
+    def run_command(
+        self, client: Object, address: str, password: str, words: Sequence[str]
+    ) -> tuple[str, tuple[Effect, ...]]:
+        """Implement `RedisServers`."""
+        effects: list[Effect] = []
+        output = self._connect_to_redis(client, address, password, effects).run(*words)
+        return output, tuple(effects)
+
+    def _connect_to_redis(self, client: Object, address: str, password: str, effects: list[Effect]) -> RedisLists:
         host, _, port = address.rpartition(":")
         if not host or not port.isdecimal():
             raise ConnectionError("missing port in address")
@@ -138,7 +149,7 @@ class Applications:
         # All containers of a Pod share its network.
         container = client["spec"]["containers"][0]
         target = client, container, runtime, runtime.containers[container["name"]]
-        return ContainerHost(self._processes, target, []).redis(host, int(port), password).values(name)
+        return ContainerHost(self._processes, target, effects).redis(host, int(port), password)
 
     def lists_of(self, pod: Object) -> RedisLists | None:
         """Return a copy of the lists in a Pod's Redis server, or None if it runs none."""

@@ -11,7 +11,7 @@ import json
 import math
 import re
 from collections import Counter
-from urllib.parse import parse_qsl, unquote
+from urllib.parse import parse_qs, unquote
 
 from k8scourse.kube.apiserver.bootstrap import SERVICE_ADDRESS
 from k8scourse.kube.apiserver.simulated_clients import http_reply, read_only
@@ -161,7 +161,7 @@ class PodNetwork:
         if url.startswith(KUBECTL):
             return self._run_kubectl(url)
         if url.startswith(REDIS_LIST):
-            return self._read_list(url)
+            return self._run_redis_command(url)
         if url.startswith(SNAPSHOT):
             return call_etcd(self._context, self._pod, self._runtime, url)
         try:
@@ -179,17 +179,17 @@ class PodNetwork:
             return reply._replace(name=found.name, addresses=found.addresses, has_cluster_certificate=True)
         return reply_of(found, self._servers)
 
-    def _read_list(self, url: str) -> NetworkReply:
+    def _run_redis_command(self, url: str) -> NetworkReply:
         address, _, fragment = url.removeprefix(REDIS_LIST).partition("#")
-        query = dict(parse_qsl(fragment))
+        query = parse_qs(fragment)
         servers = self._context.engine.services.require(RedisServers)
         try:
-            values = servers.read_list(self._pod, address, query.get("password", ""), query.get("name", ""))
+            output, effects = servers.run_command(self._pod, address, "".join(query.get("password", ())), query["word"])
         except PermissionError as error:
             return NetworkReply(OPEN, code=401, page=str(error))
         except OSError as error:
             return NetworkReply(REFUSED, page=str(error))
-        return NetworkReply(OPEN, page="\n".join(values))
+        return NetworkReply(OPEN, page=output, effects=effects)
 
     def _run_kubectl(self, url: str) -> NetworkReply:
         context = self._context

@@ -604,28 +604,37 @@ _REDIS_ERROR = "Could not connect to Redis at {host}:{port}: {why}\n"
 _ping_redis = _database_client(6379, "p", 1, "PONG\n", _REDIS_ERROR)
 
 
+_LIST_COMMANDS = {
+    **dict.fromkeys(("llen", "lpop", "rpop", "del"), ""),
+    **dict.fromkeys(("lpush", "rpush"), ".+"),
+    "lrange": r"-?\d{1,9} -?\d{1,9}",
+}
+"""The pattern of the arguments after the list's name."""
+
+
 def redis_cli(argv: Sequence[str], machine: Machine, elapsed: int) -> ProgramResult:
-    """Run PING, LLEN or LRANGE, with the output that redis-cli has without a terminal."""
-    if not {"llen", "lrange"}.intersection(word.lower() for word in argv):
+    """Run PING or a command on a list, with the output that redis-cli has without a terminal."""
+    if _LIST_COMMANDS.keys().isdisjoint(word.lower() for word in argv):
         return _ping_redis(argv, machine, elapsed)
     options = Options(argv, "h= p= a= raw no-auth-warning", stop=True)
-    if not re.fullmatch(r"(?i)llen \S+|lrange \S+( -?\d{1,9}){2}", " ".join(options.operands)):
+    if len(options.operands) < 2:
         raise UnsupportedScriptError(" ".join(argv))
-    _, name, *bounds = " ".join(options.operands).split()
+    command, name, *arguments = options.operands
+    pattern = _LIST_COMMANDS.get(command.lower())
+    # A list is stored as a file with one value on each line.
+    is_storable = re.fullmatch(r"[^\s/]+", name) and all(word.splitlines() == [word] for word in arguments)
+    if pattern is None or not is_storable or not re.fullmatch(pattern, " ".join(arguments)):
+        raise UnsupportedScriptError(" ".join(argv))
     host = options.get("h", "127.0.0.1")
     port = options.get("p", "6379")
-    query = urlencode({"name": name, "password": options.get("a", machine.variables.get("REDISCLI_AUTH", ""))})
+    password = options.get("a", machine.variables.get("REDISCLI_AUTH", ""))
+    query = urlencode({"password": password, "word": [command.lower(), name, *arguments]}, doseq=True)
     reply = _send_request(machine, f"{REDIS_LIST}{host}:{port}#{query}", elapsed)
     if reply.outcome != OPEN:
         return ProgramResult(1, errors=_REDIS_ERROR.format(host=host, port=port, why=reply.page))
     if reply.code is not None:
         return ProgramResult(output=f"{reply.page}\n\n")
-    values = reply.page.splitlines()
-    if not bounds:
-        return ProgramResult(output=f"{len(values)}\n")
-    first, last = map(int, bounds)
-    end = None if last == -1 else last + 1
-    return ProgramResult(output="\n".join(values[first:end]) + "\n")
+    return ProgramResult(output=f"{reply.page}\n")
 
 
 PROGRAMS: dict[str, Program] = {

@@ -55,6 +55,15 @@ _ADDRESS_NOTE = (
     "From this terminal, you can reach a Gateway, a load balancer or a node by its address, but not by a host name. "
     'Name the host in a header: curl -H "Host: HOST" http://ADDRESS/. Other targets need kubectl port-forward.'
 )
+_LOCAL_CLUSTER_HINT = (
+    "this cluster is already running, and its nodes have every image that you build; `kubectl get nodes -o wide` "
+    "shows their addresses, and `kubectl port-forward service/NAME 8080:PORT &` reaches a Service"
+)
+_INSTEAD_OF = {
+    "kustomize": "use `kubectl kustomize`",
+    **dict.fromkeys(("minikube", "kind", "k3d"), _LOCAL_CLUSTER_HINT),
+}
+"""What to do in place of programs that tutorials often use."""
 _CLIENT_STEPS = 25
 """The cost of a kubectl or etcdctl command, relative to a builtin."""
 _PROGRAM_STEPS = 100
@@ -229,7 +238,7 @@ class Workstation(Kernel):
     def not_found(self, program: str) -> str:
         self.missing = program
         self._unknown_commands.add(program)
-        hint = "use `kubectl kustomize`" if program == "kustomize" else "`help` lists the simulated commands"
+        hint = _INSTEAD_OF.get(program, "`help` lists the simulated commands")
         return f"bash: {program}: command not found ({hint})\n"
 
     def prompt(self, machine: Machine) -> str:

@@ -10,11 +10,12 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
-from k8scourse.views.live.scene import Card, Scene, is_system, key_of, pod_state
+from k8scourse.views.live.scene import Card, Scene, key_of, pod_state
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:

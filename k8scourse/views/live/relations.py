@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from k8scourse.analysis.access.denials import denial_reason
 from k8scourse.analysis.access.subjects import is_default, subject_of
 from k8scourse.analysis.reasons.words import enumeration
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.apiserver.authorization.rbac import AccessCheck, find_grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
@@ -23,7 +24,6 @@ from k8scourse.views.live.scene import (
     Stage,
     batch_card,
     card_of,
-    is_system,
     key_beside,
     key_of,
 )

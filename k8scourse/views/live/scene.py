@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, ClassVar, Literal, NamedTuple, Self
 
 from k8scourse.analysis.pod_names import workload_name
 from k8scourse.analysis.reasons.words import statement
+from k8scourse.analysis.system_objects import SYSTEM_NAMES, is_system
 from k8scourse.kube.component_helpers.pod_requests import parse_resources, pod_requests
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal
 from k8scourse.kube.component_helpers.queues import reads_queue
@@ -44,8 +45,6 @@ DATA = ("PersistentVolumeClaim", "ConfigMap", "Secret")
 ASSUMED = "assumed"
 BUDGET = "PodDisruptionBudget"
 _KINDS = ("Node", "Pod", "Service", "EndpointSlice", BUDGET, *ROUTES, *OWNERS, *SCALERS, *DATA)
-ADDON_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")
-_SYSTEM_NAMES = ("kubernetes", "kube-root-ca.crt")
 _QUEUE_PLACES = 20
 _BUSY_MILLICORES = 50
 _MAX_POD_NAME = 18
@@ -179,13 +178,6 @@ def label_of(obj: Object) -> str:
         start = re.sub(r"-\d*…?$", "", name[: _MAX_POD_NAME - 7])
         return f"{start}…{name[-5:]}"
     return name
-
-
-def is_system(obj: Object) -> bool:
-    """Return whether an object belongs to Kubernetes or to an addon, and not to the learner's application."""
-    namespace = obj["metadata"].get("namespace", "")
-    is_built_in = obj["metadata"]["name"] in _SYSTEM_NAMES or obj.get("type") == "helm.sh/release.v1"
-    return is_built_in or namespace.startswith("kube-") or namespace in ADDON_NAMESPACES
 
 
 def pod_state(pod: Object) -> State:
@@ -432,7 +424,7 @@ class Stage:
         restarts = sum(container.get("restartCount", 0) for container in statuses)
         links = []
         for path, name in all_fields(pod["spec"]):
-            if (kind := DATA_REFERENCES.get(path[-2:])) and name not in _SYSTEM_NAMES:
+            if (kind := DATA_REFERENCES.get(path[-2:])) and name not in SYSTEM_NAMES:
                 links.append((key_beside(pod, kind, name), "uses"))
         notes = [pluralize(restarts, "restart")] if restarts else []
         if not notes and key_of(pod) in self._busy:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.kinds.cells import access_modes
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -25,7 +26,6 @@ from k8scourse.views.live.scene import (
     Stage,
     State,
     card_of,
-    is_system,
     key_beside,
     key_of,
     label_of,

@@ -8,11 +8,12 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.reasons.words import capitalized, enumeration, has_flag
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.simulation.journal import Decision, Occasion, Reason
 from k8scourse.views.live.events import event_of
-from k8scourse.views.live.scene import Objects, Stage, is_system, key_of
+from k8scourse.views.live.scene import Objects, Stage, key_of
 from k8scourse.views.live.wording import MAIN_RANK, Event, cause_of, event_for
 
 if TYPE_CHECKING:

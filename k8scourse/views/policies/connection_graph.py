@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.pod_names import pod_key, workload_name
 from k8scourse.analysis.policies.evidence import PolicyExplainer
+from k8scourse.analysis.system_objects import ADDON_NAMESPACES
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS, find_endpoint
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.verdict import Connection, DirectionVerdict
-from k8scourse.views.live.scene import ADDON_NAMESPACES, label_of
+from k8scourse.views.live.scene import label_of
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster

@@ -4,8 +4,34 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
+from k8scourse.analysis.explain.overview import Standing, entries
+from k8scourse.course.learner.added_files import AddFilesError, Upload
 from k8scourse.course.learner.archive import pack_work, restore_work
-from k8scourse.course.learner.sandbox import open_sandbox
+from k8scourse.course.learner.sandbox import add_files, open_sandbox
+
+PROJECT = {
+    "notes/Dockerfile": 'FROM eclipse-temurin:21\nCOPY target/*.jar /app.jar\nCMD ["java", "-jar", "/app.jar"]\n',
+    "notes/target/notes.jar": "\0",
+    "notes/k8s/data.yaml": """
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: redis}
+spec:
+  containers: [{name: redis, image: "redis:8.0", volumeMounts: [{name: data, mountPath: /data}]}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+""",
+}
+
+
+def uploads(texts: dict[str, str]) -> list[Upload]:
+    return [Upload(path, len(text), text.encode()) for path, text in texts.items()]
 
 
 def test_the_starting_manifest_runs(tmp_path: Path) -> None:
@@ -45,3 +71,45 @@ def test_starting_over_can_be_undone_on_another_day(tmp_path: Path) -> None:
     assert not later.run("kubectl get configmap mine").ok
     later.undo()
     assert later.run("kubectl get configmap mine").ok
+
+
+@pytest.mark.slow
+def test_an_added_project_is_sorted_into_what_works_is_assumed_and_is_broken(tmp_path: Path) -> None:
+    add_files(open_sandbox(tmp_path), uploads(PROJECT))
+    sandbox = open_sandbox(tmp_path)
+    assert sandbox.run("cd notes && docker build -t notes:1 . && kubectl apply -f k8s").ok
+    sandbox.run("kubectl run app --image=notes:1; kubectl run next --image=notes:2; sleep 60")
+    assert {entry.target: entry.standing for entry in entries(sandbox.cluster)} == {
+        "persistentvolumeclaim/data": Standing.WORKS,
+        "pod/redis": Standing.WORKS,
+        "pod/app": Standing.ASSUMED,
+        "pod/next": Standing.BROKEN,
+    }
+    for command in ("course status", "course explain pod/next"):
+        assert "notes:1" in sandbox.run(command).stdout
+    assert sandbox.run("kubectl top pod redis").ok
+
+    redis = "kubectl exec redis -- redis-cli"
+    sandbox.run(f"{redis} rpush mail b c d; {redis} LPUSH mail a; {redis} rpop mail")
+    sandbox.run("kubectl delete pod redis; kubectl apply -f k8s; sleep 10")
+    assert sandbox.run(f"{redis} lrange mail 0 -1").stdout.split() == ["a", "b", "c"]
+
+
+def test_one_undo_takes_back_added_files_and_restores_those_that_they_replaced(tmp_path: Path) -> None:
+    sandbox = open_sandbox(tmp_path)
+    sandbox.write("notes/Dockerfile", "mine")
+    before = sandbox.session.files.texts()
+    add_files(sandbox, uploads(PROJECT))
+    later = open_sandbox(tmp_path)
+    assert later.session.files.texts().keys() >= PROJECT.keys()
+    later.undo()
+    assert later.session.files.texts() == before
+
+
+def test_files_that_do_not_fit_into_the_log_are_not_added_in_part(tmp_path: Path) -> None:
+    sandbox = open_sandbox(tmp_path)
+    add_files(sandbox, uploads({f"first/{number}": "x" * 95_000 for number in range(3)}))
+    before = list(sandbox.journal.actions)
+    with pytest.raises(AddFilesError):
+        add_files(sandbox, uploads({f"second/{number}": "x" * 95_000 for number in range(3)}))
+    assert sandbox.journal.actions == before

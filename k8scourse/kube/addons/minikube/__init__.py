@@ -23,6 +23,7 @@ ADDON = Addon(
     ),
     not_simulated={
         "control plane pods": "deleting a control plane pod or changing its image does not affect the component",
+        "volumes with several nodes": "a volume is tied to one node, as in kind, so its Pods find their data",
         "the minikube CLI": "ssh, tunnel, and service are unavailable; kubectl connects directly",
     },
 )

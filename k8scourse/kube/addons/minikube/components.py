@@ -119,6 +119,11 @@ class HostPathProvisioner(CSIProvisioner):
         folder = f"/tmp/hostpath-provisioner/{'/'.join(key_of(claim))}"
         del volume["spec"]["csi"]
         volume["spec"]["hostPath"] = {"path": folder, "type": ""}
+        nodes = self.informers.list("nodes")
+        if len(nodes) > 1:
+            # On any other node, a Pod would find an empty directory.
+            home = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node or nodes[0]["metadata"]["name"]]}
+            volume["spec"]["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [home]}]}}
         return volume
 
 

@@ -1,0 +1,150 @@
+import { button, element } from "../dom.js";
+
+/**
+ * @typedef {{file_bytes: number, upload_bytes: number, entries: number, ignored_folders: string[]}} Limits
+ * @typedef {{path: string, file: File | null}} Found a folder that is not read has no file
+ */
+
+/** Sends a folder or a ZIP file to the Sandbox, from a button or by dropping it. The kernel decides what is kept. */
+export class AddFiles {
+  /**
+   * @param {{target: HTMLElement, limits: Limits, send: (kind: string, request: object) => Promise<any>}} options
+   *   `target` is where files can be dropped.
+   */
+  constructor({ target, limits, send }) {
+    this.limits = limits;
+    this.send = send;
+    this.choices = element("div", { className: "k8s-wb-menu", popover: "auto", role: "group", "aria-label": "Add" });
+    this.opener = button("Add files", () => {});
+    this.opener.popoverTargetElement = this.choices;
+    this.opener.title = "Bring in your own project. You can also drop a folder or a ZIP file here.";
+    this.choices.addEventListener("beforetoggle", () => {
+      const { bottom, left } = this.opener.getBoundingClientRect();
+      this.choices.style.top = `${bottom + scrollY + 4}px`;
+      this.choices.style.left = `${left}px`;
+    });
+    this.problem = element("span", { role: "alert" });
+    this.dom = element("div", { className: "k8s-wb-add" }, this.opener, this.choices, this.problem);
+    this.#addChoice("A folder…", { webkitdirectory: true });
+    this.#addChoice("A ZIP file, or other files…", { multiple: true });
+    this.#acceptDrops(target);
+  }
+
+  #addChoice(label, properties) {
+    const input = element("input", { type: "file", hidden: true, ...properties });
+    input.addEventListener("change", () => {
+      const files = [...input.files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
+      input.value = ""; // Otherwise, choosing the same files again would not be a change.
+      void this.#add(async () => files);
+    });
+    const onclick = () => {
+      this.choices.hidePopover();
+      input.click();
+    };
+    this.choices.append(element("button", { type: "button", onclick }, label));
+    this.dom.append(input);
+  }
+
+  /** The listeners capture, because the editor would otherwise insert a dropped file's text. */
+  #acceptDrops(target) {
+    const listen = (name, handle) => {
+      const listener = (event) => {
+        if (!event.dataTransfer?.types.includes("Files")) return;
+        event.preventDefault();
+        event.stopPropagation();
+        target.classList.toggle("k8s-wb-dropping", name === "dragover");
+        handle?.(event.dataTransfer);
+      };
+      target.addEventListener(name, listener, { capture: true });
+    };
+    listen("dragover");
+    listen("dragleave");
+    listen("drop", (transfer) => {
+      // The items are valid only during the event.
+      const items = [...transfer.items].filter((item) => item.kind === "file");
+      const dropped = items.map((item) => item.webkitGetAsEntry() ?? item.getAsFile());
+      void this.#add(() => findFiles(dropped, this.limits));
+    });
+  }
+
+  /** @param {() => Promise<Found[]>} find */
+  async #add(find) {
+    this.problem.textContent = "";
+    this.opener.textContent = "Adding…";
+    try {
+      await this.send("add_files", { files: await uploadsOf(await find(), this.limits) });
+    } catch (error) {
+      this.problem.textContent = `Nothing was added. ${error.message}`;
+    } finally {
+      this.opener.textContent = "Add files";
+    }
+  }
+}
+
+/**
+ * Lists the files in dropped folders, without looking into the ignored ones.
+ * @param {any[]} dropped entries of the file system, or files
+ * @param {Limits} limits
+ * @returns {Promise<Found[]>}
+ */
+async function findFiles(dropped, limits) {
+  const found = [];
+  const pending = [...dropped];
+  while (pending.length && found.length <= limits.entries) {
+    const entry = pending.pop();
+    const path = entry.fullPath?.slice(1) ?? entry.name;
+    if (entry instanceof File) found.push({ path, file: entry });
+    else if (entry.isFile) found.push({ path, file: await new Promise((done) => entry.file(done, () => done(null))) });
+    else if (limits.ignored_folders.includes(entry.name)) found.push({ path: `${path}/`, file: null });
+    else pending.push(...(await entriesIn(entry)));
+  }
+  return found;
+}
+
+/** A browser returns the entries of a folder in batches. */
+async function entriesIn(folder) {
+  const reader = folder.createReader();
+  const entries = [];
+  for (;;) {
+    const batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (!batch.length) return entries;
+    entries.push(...batch);
+  }
+}
+
+/**
+ * Reads the files that the kernel may keep, the small ones first. The others are sent with only their path and size.
+ * @param {Found[]} found
+ * @param {Limits} limits
+ */
+async function uploadsOf(found, limits) {
+  const files = new Map();
+  for (const { path, file } of found) {
+    const folder = ignoredFolder(path, limits.ignored_folders);
+    files.set(folder || path, folder ? null : file);
+  }
+  if (files.size > limits.entries)
+    throw new Error(`There are more than ${limits.entries} files. Add only the folders that you deploy.`);
+  const uploads = [];
+  let room = limits.upload_bytes;
+  for (const [path, file] of [...files].sort(([, a], [, b]) => (a?.size ?? 0) - (b?.size ?? 0))) {
+    const size = file?.size ?? 0;
+    const isArchive = /^[^/]*\.zip$/i.test(path);
+    const fits = file && size <= room && (isArchive || size <= limits.file_bytes);
+    if (fits) room -= size;
+    uploads.push({ path, size, content: fits ? await base64Of(file).catch(() => null) : null });
+  }
+  return uploads;
+}
+
+function ignoredFolder(path, ignored) {
+  const folders = path.split("/").slice(0, -1);
+  const depth = folders.findIndex((name) => ignored.includes(name)) + 1;
+  return depth ? `${folders.slice(0, depth).join("/")}/` : "";
+}
+
+/** @param {Blob} file */
+async function base64Of(file) {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+}

@@ -1,0 +1,63 @@
+"""The cluster without a task that the Sandbox and `k8scourse shell` both offer, and its `course` command."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from k8scourse.kube.machinery.status import ApiError
+from k8scourse.kube.shell.machine import ProgramResult
+
+if TYPE_CHECKING:
+    from k8scourse.api import Cluster
+    from k8scourse.kube.terminal.session import TerminalSession
+
+PRACTICE_CLUSTER = {"nodes": 3, "addons": ["minikube", "aws-ebs-csi-driver", "ingress-nginx", "gateway-api", "keda"]}
+"""What public projects usually expect: a default StorageClass, metrics and Ingress, and what the lessons add."""
+
+EXPLAIN_USAGE = """\
+  course explain OBJECT [-n NAMESPACE]   Explain the state of an object, such as pod/web
+                 [--verbose]             Also list every decision that led to it"""
+_USAGE = f"""Usage:
+  course status                          List what runs, what is only assumed to run, and what is broken
+{EXPLAIN_USAGE}"""
+
+
+def practice_terminal(cluster: Cluster) -> TerminalSession:
+    """Return the terminal of *cluster*, with `course status` and `course explain` installed."""
+    return cluster.terminal(programs={"course": partial(_course, cluster)})
+
+
+def _course(cluster: Cluster, words: list[str]) -> ProgramResult:
+    from k8scourse.analysis.explain.overview import overview  # Imported on first use, to keep startup fast.
+
+    if words == ["status"]:
+        return ProgramResult(output=f"{overview(cluster.fork())}\n")
+    text = explain_command(cluster, words[1:]) if words[:1] == ["explain"] else ""
+    return ProgramResult(output=f"{text}\n") if text else ProgramResult(2, errors=f"{_USAGE}\n")
+
+
+def explain_command(cluster: Cluster, words: list[str]) -> str:
+    """Return the output of `course explain` with the arguments *words*, or "" if they name no object."""
+    from k8scourse.course.outline import lesson_notes
+
+    words = [part for word in words for part in word.split("=", 1)]
+    is_verbose = "--verbose" in words
+    words = [word for word in words if word != "--verbose"]
+    namespace = cluster.control.kube_config().namespace
+    for flag in ("-n", "--namespace"):
+        if flag in words[:-1]:
+            index = words.index(flag)
+            namespace = words[index + 1]
+            del words[index : index + 2]
+    target = "/".join(words)
+    if target.count("/") != 1:
+        return ""
+    try:
+        explanation = cluster.fork().explain(target, namespace=namespace)
+    except (ApiError, LookupError, ValueError, OSError) as error:
+        return f"Cannot explain {target}: {error}"
+    lines = [str(explanation)]
+    if not is_verbose and explanation.summary() != lines[0]:
+        lines = [explanation.summary(), "Add --verbose for the details."]
+    return "\n".join([*lines, *lesson_notes(explanation.lessons)])
