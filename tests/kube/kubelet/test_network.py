@@ -19,8 +19,8 @@ NO_WAY_OUT = "out: {podSelector: {}, policyTypes: [Egress]}"
         ([DENY], "wget -q http://api", "wget: can't connect to remote host (10.96."),
         ([NO_WAY_OUT], "wget -qO- http://api", "wget: bad address 'api'"),
         ([], "wget -qO- http://apo", "wget: bad address 'apo'"),
-        ([], "wget --spider localhost:80", "remote file exists"),
-        ([], "sh -c 'wget -q --spider http://api && echo there'", "there"),
+        ([], "wget --spider localhost:80", "is not simulated"),
+        ([], "sh -c 'nc -z api 80 && echo there'", "there"),
         ([DENY], "sh -c 'wget -q --spider -T 1 http://api || echo gone'", "gone"),
     ],
 )
@@ -30,10 +30,11 @@ def test_a_program_sees_what_the_network_does(rules: list[str], command: str, sa
 
 def test_connections_are_reported_unless_wget_is_quiet() -> None:
     cluster = shop()
-    address = cluster.get("service", "api", namespace="shop")["spec"]["clusterIP"]
-    said = str(cluster.kubectl("exec web -n shop -- wget -O /dev/null http://api"))
-    assert said.startswith(f"Connecting to api ({address}:80)\n")
-    assert "saved" in str(cluster.kubectl("exec web -n shop -- wget -O /dev/null --post-data=x http://api"))
+    cluster.kubectl("run site -n shop --image=caddy --port=80 --expose")
+    address = cluster.get("service", "site", namespace="shop")["spec"]["clusterIP"]
+    said = str(cluster.kubectl("exec web -n shop -- wget -O /dev/null http://site"))
+    assert said.startswith(f"Connecting to site ({address}:80)\n")
+    assert "saved" in str(cluster.kubectl("exec web -n shop -- wget -O /dev/null --post-data=x http://site"))
 
 
 def test_pods_run_on_a_node_that_was_made_by_hand_and_has_no_address():
