@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from k8scourse.analysis.explain.explanation import Explanation
 from k8scourse.analysis.explain.object import explain_object
 from k8scourse.analysis.reasons.links import Finding, describe
-from k8scourse.analysis.reasons.words import Severity, capitalized, table
+from k8scourse.analysis.reasons.words import Severity, table
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.analysis.tones import BAD
 from k8scourse.kube.kinds.catalog import stored_only
@@ -93,7 +93,7 @@ def _standing(explanation: Explanation) -> tuple[Standing, str]:
     if any(finding.severity is Severity.WAITING for finding in explanation.findings):
         return Standing.WAITING, explanation.headline
     if explanation.unchecked:
-        return Standing.ASSUMED, f"{capitalized(explanation.unchecked[0]).removesuffix('.')}."
+        return Standing.ASSUMED, explanation.unchecked[0]
     return Standing.WORKS, ""
 
 

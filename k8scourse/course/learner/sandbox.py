@@ -12,6 +12,8 @@ from k8scourse.api import Cluster
 from k8scourse.course.learner.added_files import AddFilesError, Selection, Upload, select_files
 from k8scourse.course.learner.practice_cluster import PRACTICE_CLUSTER, practice_terminal
 from k8scourse.course.learner.progress import Progress
+from k8scourse.host.workspace import MemoryWorkspace
+from k8scourse.host.workspace.base import FileInfo
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action, ActionError, check_limits
 from k8scourse.session.journal import Journal
@@ -94,6 +96,8 @@ def add_files(sandbox: Recording, uploads: Iterable[Upload]) -> Selection:
 
 def _report(selection: Selection, replaced: list[str]) -> list[str]:
     lines = selection.describe_skipped()
+    if any(text.startswith("#!") for text in selection.texts.values()):
+        lines.append("File modes are not copied, so each file that begins with #! is assumed to be executable.")
     if replaced:
         lines.append(f"This replaced your version of {pluralize(len(replaced), 'file')}. Undo brings it back.")
     if not selection.texts:
@@ -102,6 +106,15 @@ def _report(selection: Selection, replaced: list[str]) -> list[str]:
     start = f"Run `cd {shlex.quote(f'/{folder}')}`. " if folder else ""
     steps = "Build your images, and apply your manifests. Then `course status` shows what runs."
     return [*lines, start + steps]
+
+
+class _SandboxFiles(MemoryWorkspace):
+    """Files in which every script is executable. A browser does not pass on the modes of the files that it adds."""
+
+    def stat(self, path: str, *, follow_symlinks: bool = True) -> FileInfo:
+        info = super().stat(path, follow_symlinks=follow_symlinks)
+        is_script = info.kind == "file" and self.read_bytes(path).startswith(b"#!")
+        return info._replace(mode=0o755) if is_script else info
 
 
 class _SandboxSession(Session):
@@ -129,7 +142,7 @@ class _SandboxSession(Session):
 
 def _new_session(_actions: list[Action]) -> Session:
     # The Sandbox has a running clock, on which Pods can be seen to start.
-    cluster = Cluster.from_config({**PRACTICE_CLUSTER, "start_delays": True})
+    cluster = Cluster.from_config({**PRACTICE_CLUSTER, "start_delays": True}, workspace=_SandboxFiles())
     cluster.run(_STARTUP_TIME)
     cluster.workspace.write_text(_MANIFEST_FILE, _MANIFEST)
     terminal = practice_terminal(cluster)

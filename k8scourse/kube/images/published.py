@@ -142,13 +142,13 @@ def is_missing_tag(image: ImageReference) -> bool:
 
 
 def is_newer_than_known(image: ImageReference) -> bool:
-    """Return whether the tag of an official image has a higher major or minor version than any known one."""
+    """Return whether the tag of an official image has a higher version than any known one."""
     newest = _NEWEST.get(_official_name(image))
     # A longer number is a date.
     version = re.match(r"(\d{1,4})(?:\.(\d+))?(?!\d)", image.tag)
     if newest is None or version is None or image.digest:
         return False
-    return int(version[1]) > newest[0] or int(version[2] or 0) > newest[1]
+    return (int(version[1]), int(version[2] or 0)) > newest
 
 
 def _is_misspelled(part: str, *, is_first: bool = False) -> bool:

@@ -69,7 +69,7 @@ def test_an_image_exists_from_its_first_successful_build(cluster: Cluster):
     assert is_ready(cluster)
 
 
-@pytest.mark.parametrize(("tag", "is_noted"), [("2.1.0", True), ("1.40", True), ("1.27", False)])
+@pytest.mark.parametrize(("tag", "is_noted"), [("2.1.0", True), ("1.40", True), ("1.27", False), ("0.35", False)])
 def test_a_version_above_the_known_ones_is_noted(cluster: Cluster, tag: str, is_noted: bool):
     assert (tag in run(cluster, f"kubectl run app --image=nginx:{tag}")) == is_noted
 
