@@ -12,7 +12,7 @@ from k8scourse.course.learner.archive import pack_work, restore_work
 from k8scourse.course.learner.sandbox import add_files, open_sandbox
 
 PROJECT = {
-    "notes/Dockerfile": 'FROM debian:13\nCOPY target/*.jar /app.jar\nCOPY go /\nCMD ["/go"]\n',
+    "notes/Dockerfile": 'FROM eclipse-temurin:21\nCOPY target/*.jar /app.jar\nCOPY go /\nCMD ["/go"]\n',
     "notes/go": "#!/bin/sh\nexec java -jar /app.jar\n",
     "notes/target/notes.jar": "\0",
     "notes/k8s/data.yaml": """
