@@ -139,7 +139,7 @@ wrong_answers:
   fails: [default-port, other-port]
   misconception: Only CMD needs the exec form.
 - answer: |
-    FROM example.com/anything:1
+    FROM debian:bookworm-slim
     ENTRYPOINT ["/$(app)"]
     CMD ["--port=$(port)"]
   fails: [default-port, other-port]

@@ -38,7 +38,7 @@ _SIMULATED = {
     "base image": (
         "gcr.io/distroless/static-debian13",
         "gcr.io/distroless/python3-debian13",
-        "gcr.io/distroless/nodejs22-debian13",
+        "gcr.io/distroless/nodejs24-debian13",
         "gcr.io/distroless/java21-debian13",
     ),
 }

@@ -38,6 +38,18 @@ class Servers(Protocol):
         """Return the HTTP status with which the container responds to a request for *path*."""
         ...
 
+    def is_simulated(self, pod: Object, container: Object, path: str) -> bool:
+        """Return whether a successful response to a request for *path* is known."""
+        ...
+
+    def is_assumed(self, container: Object) -> bool:
+        """Return whether a container is only assumed to run."""
+        ...
+
+    def exposure_mismatch(self, container: Object, port: int) -> str:
+        """Return a clause if *port* is only assumed to be open, and the image's EXPOSE names other ports, or ""."""
+        ...
+
 
 def key_of(obj: Object) -> str:
     """Return an object's "namespace/name"."""
