@@ -1,6 +1,7 @@
 """A deterministic Kubernetes simulator and a Jupyter course built on it.
 
 The names in `__all__` are the public API. They are imported on first use, so `import k8scourse` is fast.
+`ManifestEditor` can be imported from here too. It is not in `__all__`, because it needs the `notebook` extra.
 """
 
 from __future__ import annotations
@@ -47,6 +48,7 @@ _EXPORTS = {
     "Explanation": "k8scourse.analysis.explain.explanation",
     "HostWorkspace": "k8scourse.host.workspace",
     "K8sCourseError": "k8scourse.errors",
+    "ManifestEditor": "k8scourse.widgets.manifest_editor",
     "ManifestError": "k8scourse.kube.machinery.manifest_error",
     "MemoryWorkspace": "k8scourse.host.workspace",
     "Output": "k8scourse.kube.kubectl",

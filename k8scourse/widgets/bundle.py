@@ -25,6 +25,16 @@ def bundle_id() -> str:
     return "" if os.environ.get("K8SCOURSE_NO_JS", "") in ("1", "true", "yes") else _source_hash()
 
 
+def missing_bundle_note() -> str:
+    """Return how to build the bundle, or "" if it exists."""
+    if _source_hash():
+        return ""
+    return (
+        f"This widget is not interactive, because its JavaScript is not built in {_FOLDER}. In a clone of the "
+        "repository, run `make dev` or `python tools/bundle.py`, and restart the kernel."
+    )
+
+
 @cache
 def _source_hash() -> str:
     stamp = _FOLDER.joinpath("static", "sources.sha256")

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import chain, count
+from textwrap import dedent
 
 from k8scourse.api import Cluster
 from k8scourse.kube.kubectl.output import Output
@@ -21,7 +23,8 @@ class ManifestEditor(Workbench):
 
     Args:
         cluster: The cluster to apply the manifest to.
-        path: A file in the cluster's workspace. A missing file is created when it is first edited.
+        path: A file in the cluster's workspace. A missing file is created when it is first edited. Text of several
+            lines is taken for the manifest itself, and is saved as `manifest.yaml`, or under a free name like it.
         panels: The titles of the pictures, such as `["Storage", "Cluster"]`. By default, they fit the file's kinds.
 
     Raises:
@@ -50,6 +53,8 @@ class ManifestEditor(Workbench):
     """
 
     def __init__(self, cluster: Cluster, path: str = "manifest.yaml", *, panels: Sequence[str] = ()) -> None:
+        if "\n" in path or path.lstrip().startswith("{"):
+            path = _save_manifest(cluster, dedent(path).lstrip("\n"))
         self.path = path
         text = cluster.workspace.read_text(path) if cluster.workspace.kind(path) == "file" else ""
         fitting = [title for kind, titles in PANELS_FOR_KIND.items() if f"kind: {kind}" in text for title in titles]
@@ -83,3 +88,17 @@ class ManifestEditor(Workbench):
 
     def _edited_file(self) -> tuple[str, str] | None:
         return super()._edited_file() or (self.path, self.text)
+
+
+def _save_manifest(cluster: Cluster, text: str) -> str:
+    """Save a manifest without overwriting another file, and return its path."""
+    workspace = cluster.workspace
+
+    def is_usable(path: str) -> bool:
+        kind = workspace.kind(path)
+        return kind is None or (kind == "file" and workspace.read_bytes(path) == text.encode())
+
+    names = chain(["manifest.yaml"], (f"manifest-{number}.yaml" for number in count(2)))
+    path = next(filter(is_usable, names))
+    workspace.write_text(path, text)
+    return path

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+import k8scourse
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.widgets import ManifestEditor, Workbench
 from tests.analysis.policies.shops import policy
@@ -145,3 +146,10 @@ def test_a_milestone_previews_its_whole_folder(tmp_path: Path) -> None:
     assert "Service/shop/web" in preview(view)["scene"]
     assert not preview(view)["traffic"]["error"]
     assert not view.workbench.cluster.kubectl("get service web -n shop").ok
+
+
+def test_a_manifest_in_place_of_a_path_is_opened_and_overwrites_nothing(cluster: Cluster) -> None:
+    cluster.workspace.write_text("manifest.yaml", SERVICE)
+    editors = [k8scourse.ManifestEditor(cluster, POD) for _ in range(2)]
+    assert [(editor.path, editor.text) for editor in editors] == [("manifest-2.yaml", POD)] * 2
+    assert cluster.workspace.read_text("manifest.yaml") == SERVICE
