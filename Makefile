@@ -12,7 +12,7 @@ NOTEBOOKS := $(sort $(wildcard notebooks/*.ipynb notebooks/*/*.ipynb))
 NBVAL := -n auto --dist loadscope --nbval --nbval-current-env
 BENCHMARKS := lessons opening attempts diagnosis startup nbgrader simulator picture finale images grading reconciliation spreading editor autoscaling
 
-.PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check first-task binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
+.PHONY: help lab dev test test-slow test-long check lessons lite site-test lite-check first-task newest-jupyterlab binder-check lint types format figures pictures lock docs fuzz transfer parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -29,6 +29,7 @@ help:
 	@echo "make site-test   solve a task on the static site, as the Pages workflow does before it publishes"
 	@echo "make lite-check  run every chapter on the static site"
 	@echo "make first-task  solve the first task in Firefox (LEARNER_PYTHON chooses the Python that runs the course)"
+	@echo "make newest-jupyterlab  run the extension's browser tests with the latest release of JupyterLab"
 	@echo "make binder-check  build Binder's environment from the last commit, and solve tasks in it"
 	@echo "make docs        build the documentation in dist/docs"
 	@echo "make fuzz        run the long property tests"
@@ -106,6 +107,11 @@ first-task: dev
 	@$(PYTHON) start.py --venv build/learner --remove
 	@$(or $(LEARNER_PYTHON),$(PYTHON)) start.py --venv build/learner --install notebook,grading
 	@K8SCOURSE_LEARNER_VENV="$(CURDIR)/build/learner" $(BIN)/python -m pytest tests/browser/test_firefox.py $(PYTEST)
+
+newest-jupyterlab: dev
+	@$(PYTHON) start.py --venv build/newest --install test
+	@$(BIN)/uv pip install --quiet --python build/newest/bin/python --upgrade-package jupyterlab jupyterlab
+	@build/newest/bin/python -m pytest -m "not long" tests/browser/test_journey.py tests/browser/test_window.py $(PYTEST)
 
 binder-check: dev
 	@tools/replay_binder.sh build/binder

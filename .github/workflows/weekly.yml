@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-long, fuzz, lite-check, binder-check, transfer, docs]
+        target: [test-long, fuzz, lite-check, binder-check, newest-jupyterlab, transfer, docs]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
