@@ -50,6 +50,7 @@ PYODIDE = "static/pyodide"
 RUNTIME = ("pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json")
 """Runtime files copied from the npm package, excluding type definitions, source maps and consoles."""
 LIBRARY = "python_stdlib.zip"
+LOADER = "python.mjs"
 STUBBED_PACKAGES = ("jedi", "micropip")
 """Packages replaced by empty stubs so that the kernel does not download them.
 
@@ -157,6 +158,7 @@ def add_python(folder: Path, library: Wheel, wheels: Sequence[Wheel]) -> None:
     folder.mkdir(parents=True)
     for name in RUNTIME:
         shutil.copyfile(LITE / "node_modules" / "pyodide" / name, folder / name)
+    shutil.copyfile(LITE / LOADER, folder / LOADER)
     write_archive([library], folder / LIBRARY)
     write_wheels(wheels, folder / "pyodide-lock.json", "packages")
 
@@ -177,7 +179,7 @@ def re2() -> Wheel:
 def build_jupyterlite(folder: Path, work: Path, target: Path, names: Sequence[str]) -> None:
     """Build JupyterLite with the contents of *work* and a kernel that preloads the packages *names*."""
     settings = {
-        "pyodideUrl": f"./{PYODIDE}/pyodide.mjs",
+        "pyodideUrl": f"./{PYODIDE}/{LOADER}",
         "disablePyPIFallback": True,
         "loadPyodideOptions": {"packages": list(names), "env": {"HOME": "/home/pyodide", "IPYTHONDIR": IPYTHON}},
     }

@@ -58,8 +58,8 @@ export class Channel {
           finish(null);
         }
       };
-      // A kernel that is shut down sends no notice. The only sign is that sending fails.
-      const probe = setInterval(send, PROBE_INTERVAL_MS, { kind: "nudge" });
+      // JupyterLite drops waiting messages when a cell fails, and a kernel that is shut down only makes sending fail.
+      const probe = setInterval(send, PROBE_INTERVAL_MS, { kind, id, ...content, is_repeated: true });
       send({ kind, id, ...content });
     });
   }

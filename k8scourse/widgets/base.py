@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import uuid
 import weakref
+from collections import deque
 from collections.abc import Callable
 from contextlib import nullcontext
 from functools import cache
@@ -15,12 +16,15 @@ import traitlets
 from IPython.core.getipython import get_ipython
 
 from k8scourse.views.drawing.figures import without_specs
-from k8scourse.widgets.bundle import bundle, bundle_id, loader, read_chunk
+from k8scourse.widgets.bundle import bundle, bundle_id, loader, missing_bundle_note, read_chunk
+from k8scourse.widgets.requests import REQUEST_LOCK
 
 if TYPE_CHECKING:
     from k8scourse.api import Cluster
 
 Message = dict[str, Any]
+
+_REMEMBERED_REQUESTS = 1000
 
 
 class CourseWidget(anywidget.AnyWidget):
@@ -34,6 +38,7 @@ class CourseWidget(anywidget.AnyWidget):
     _esm = loader()
     _renderer = traitlets.Unicode("").tag(sync=True)
     _bundle = traitlets.Unicode("").tag(sync=True)
+    _note = traitlets.Unicode("").tag(sync=True)
     _id = traitlets.Unicode("").tag(sync=True)
     html = traitlets.Unicode("").tag(sync=True)
 
@@ -43,8 +48,9 @@ class CourseWidget(anywidget.AnyWidget):
             self.cluster = cluster
             _watch_external_writes(cluster)
         self._rendered_state: object = None
+        self._received: deque[object] = deque(maxlen=_REMEMBERED_REQUESTS)
         model_id = uuid.uuid4().hex  # anywidget does not tell the loader which model it has.
-        super().__init__(model_id=model_id, _id=model_id, _bundle=bundle_id(), **traits)
+        super().__init__(model_id=model_id, _id=model_id, _bundle=bundle_id(), _note=missing_bundle_note(), **traits)
         self.on_msg(self._receive)
         _OPEN_WIDGETS.add(self)
         _register_cell_hook()
@@ -89,6 +95,9 @@ class CourseWidget(anywidget.AnyWidget):
                 self.refresh()
 
     def _receive(self, _widget: Any, message: Message, _buffers: Any) -> None:
+        if message.get("is_repeated") and message["id"] in self._received:
+            return
+        self._received.append(message.get("id"))
         if message.get("kind") == "bundle":
             self.send({"kind": "bundle"}, buffers=list(bundle()))
             return
@@ -96,7 +105,7 @@ class CourseWidget(anywidget.AnyWidget):
             self.send({"id": message.get("id")}, buffers=read_chunk(str(message.get("name"))))
             return
         respond = self.message_handlers().get(message.get("kind", ""))
-        with self._lock:
+        with REQUEST_LOCK, self._lock:
             response = respond(message) if respond else None
         if response is not None:
             self.send({"id": message.get("id"), **response})

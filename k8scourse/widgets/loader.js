@@ -50,7 +50,7 @@ async function load(model) {
 function plain(model, el) {
   const picture = document.createElement("div");
   const draw = () => (picture.innerHTML = model.get("html"));
-  el.append(picture);
+  el.append(model.get("_note"), picture);
   model.on("change:html", draw);
   draw();
   return () => {

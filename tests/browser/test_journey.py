@@ -551,18 +551,25 @@ def test_a_returning_learner_gets_the_corrected_lesson(page: Page, tmp_path: Pat
 
 
 @pytest.mark.usefixtures("short_course")
-def test_a_task_keeps_its_card_when_run_all_stops_above_it(page: Page, tmp_path: Path) -> None:
+def test_cells_that_run_all_has_cancelled_keep_their_cards_and_run_later(page: Page, tmp_path: Path) -> None:
     with running_course(tmp_path / "home") as lab:
         learner = Learner(page, lab)
         learner.show_panel().get_by_role("button", name=re.compile("^Services")).click()
         learner.expect_notebook("Services")
         learner.expect_terminal("$")
-        cell = learner.notebook.locator(".jp-CodeCell", has_text="kubectl get namespace shop")
+        cell = learner.notebook.locator(".jp-CodeCell", has_text="kind: Namespace")
         cell.locator(".cm-content").press("ControlOrMeta+a")
         page.keyboard.insert_text("1 / 0")
         page.evaluate("async () => void (await jupyterapp.commands.execute('notebook:run-all-cells'))")
         expect(learner.notebook.get_by_text("division by zero")).to_be_attached()
         expect(learner.notebook.locator(".k8s-task-card")).to_have_count(1)
+        learner.notebook.locator(".jp-CodeCell .cm-content", has_text="1 / 0").press("ControlOrMeta+a")
+        page.keyboard.insert_text(LESSON_CELLS[2])
+        expect(learner.run_cell("kind: Namespace")).to_contain_text("Saved shop.yaml")
+        expect(learner.run_cell("kubectl get namespace shop")).to_contain_text("Active")
+        for move, heading in ((page.go_back, "Welcome"), (page.go_forward, "Services")):
+            move()
+            learner.expect_notebook(heading)
 
 
 def act_at_random(page: Page, chance: random.Random) -> None:

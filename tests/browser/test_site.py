@@ -41,6 +41,12 @@ delete Navigator.prototype.serviceWorker;
 Object.defineProperty(window, "isSecureContext", { value: false });
 """
 SAVE = "([path, model]) => jupyterapp.serviceManager.contents.save(path, model)"
+READ = "(path) => jupyterapp.serviceManager.contents.get(path, {content: true, format: 'text'})"
+FILL_STORAGE = """() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = () => { throw new DOMException("The storage is full.", "QuotaExceededError"); };
+    window.freeStorage = () => void (IDBObjectStore.prototype.put = put);
+}"""
 SOLUTIONS = """
 from k8scourse.course.checking.checker import check_answer
 from k8scourse.course.loader import exercise_ids, find_task, load_solution
@@ -328,6 +334,44 @@ def test_a_page_without_a_service_worker_says_why_it_cannot_save(
     page.goto(f"{site.first_visit('unsaved')}lab/index.html?path=notebooks/glossary.ipynb")
     expect(page.get_by_text("Your tasks cannot be saved")).to_contain_text(cause)
     expect(page.get_by_role("region", name="Course bar").get_by_role("status")).to_have_text("Not saved")
+
+
+def test_a_failed_download_and_a_full_storage_each_have_a_notice_that_leads_on(site: Site, page: Page) -> None:
+    address = site.first_visit("failing")
+    notice = page.locator(".k8s-interruption")
+    status = page.get_by_role("region", name="Course bar").get_by_role("status")
+    page.context.route("**/pyodide.asm.wasm", lambda route: route.abort())
+    try:
+        page.goto(f"{address}lab/index.html?path=notebooks/01-core-concepts/03-pods-and-manifests.ipynb")
+        expect(notice).to_contain_text("could not be downloaded")
+    finally:
+        page.context.unroute("**/pyodide.asm.wasm")
+    notice.get_by_role("button").click()
+    expect(page.locator(".k8s-dock-download")).to_contain_text("MB")
+    cell = page.locator(".jp-CodeCell:not(.k8s-task-cell)", has_text="kubectl replace")
+    run = cell.get_by_role("button", name="Run", disabled=False)
+    run.press("Enter")
+    expect(cell).to_have_attribute("data-k8s-note", re.compile("earlier cells"))
+    run.press("Enter")  # This kernel gets no cell IDs, and must still know what has run.
+    expect(run).to_be_attached()
+    assert cell.get_attribute("data-k8s-note") is None
+
+    page.locator("[data-k8s-task='concepts/pod-from-nothing']").click()
+    editor = page.locator(".k8s-dock:visible .cm-content")
+    editor.click()
+    page.evaluate(FILL_STORAGE)
+    page.keyboard.type("# typed while full\n")
+    expect(status).to_have_text("Not saved")
+    expect(notice).to_contain_text("cannot be written")
+    page.locator(".k8s-dock:visible .xterm-screen").click()
+    page.keyboard.type("echo still 'answering'\n")
+    expect(page.locator(".k8s-dock:visible .xterm-rows")).to_contain_text("still answering")
+    page.evaluate("freeStorage()")
+    page.evaluate("document.querySelector('.k8s-interruption button')?.click()")  # The clock may try again first.
+    expect(status).to_have_text("Saved")
+    assert page.get_by_role("dialog").count() == 0
+    log = page.evaluate(READ, "my-work/concepts/pod-from-nothing.jsonl")
+    assert "# typed while full" in log["content"] and "answering" in log["content"]
 
 
 def test_a_milestone_starts_after_one_with_the_same_file_name(site: Site, page: Page) -> None:

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import json
+import os
 import re
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from lab_in_browser import TOKEN, Lab, axe_findings, running_course
 from playwright.sync_api import Locator, Page, Route, expect
+
+from k8scourse.course.content import content_dir
 
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
 CRASH_KERNEL = """(path) => {
@@ -177,6 +182,27 @@ def test_a_server_that_stops_during_a_save_has_one_notice(page: Page, course: La
     assert page.get_by_role("dialog").count() == 0
     page.unroute_all(behavior="wait")
     expect(page.get_by_role("status").get_by_text("Saved", exact=True)).to_be_visible()
+
+
+def test_a_source_lesson_is_readable_beside_the_file_browser_and_is_not_saved(lab: Lab, page: Page) -> None:
+    source = content_dir("notebooks") / "03-taints-and-tolerations/01-adding-taints.ipynb"
+    copy = Path(shutil.copy(source, lab.work / "source.ipynb"))
+    page.set_viewport_size({"width": 1366, "height": 768})
+    lab.open(page, copy.name)
+    lab.run_all(page)
+    expect(page.locator(".k8s-dock:visible .k8s-wb-of-task")).to_be_visible()
+    expect(page.locator("#filebrowser")).to_be_visible()
+    if folder := os.environ.get("K8SCOURSE_SCREENSHOTS"):
+        page.screenshot(path=Path(folder, "source-lesson.png"))
+    assert page.locator(".k8s-lesson .jp-MarkdownCell p").first.evaluate("node => node.offsetWidth") > 300
+    assert copy.read_bytes() == source.read_bytes()
+    cells = page.evaluate("[...jupyterapp.shell.widgets('main')].find(({ context }) => context).model.toJSON().cells")
+    assert shown_html(cells) == shown_html(json.loads(source.read_bytes())["cells"]), "nbval would compare these"
+
+
+def shown_html(cells: list[dict]) -> list[str]:
+    outputs = [output for cell in cells for output in cell.get("outputs", [])]
+    return ["".join(output["data"].get("text/html", "")) for output in outputs if "data" in output]
 
 
 def test_a_shell_cell_of_another_package_is_left_alone(lab: Lab, page: Page) -> None:

@@ -200,7 +200,8 @@ def test_a_prediction_is_answered_and_checked(run_notebook: Callable[..., Page])
 def test_an_exam_handout_fills_its_answer_cell_and_shows_no_verdict(run_notebook: Callable[..., Page]) -> None:
     exam, variant = practice_exam(1, ["taints"])
     notebook = handout_notebook(parse_handout(public_part(exam, variant)))
-    notebook["cells"][1]["source"].insert(0, "get_ipython().k8scourse_docks = False\n")
+    without_docks = "get_ipython().magics_manager.registry['WorkbenchMagics'].service._client = None\n"
+    notebook["cells"][1]["source"].insert(-1, without_docks)
     del notebook["metadata"]["k8scourse"]  # In a new page, it would open a second workbench in a dock.
     bench = WorkbenchPage(run_notebook(notebook)).reveal()
     bench.run(exam.faults(variant)[0].fix)

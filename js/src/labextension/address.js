@@ -1,4 +1,5 @@
 import { ILabShell, ITreePathUpdater } from "@jupyterlab/application";
+import { PageConfig } from "@jupyterlab/coreutils";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { Dock } from "./dock.js";
 import { isStaticSite } from "./static-site.js";
@@ -26,3 +27,16 @@ export const addressPlugin = {
     notebooks.currentChanged.connect(update);
   },
 };
+
+/**
+ * Opens the page that Back or Forward leads to. JupyterLab puts each one in the address, but reads that only at its start.
+ * @param {import("./course.js").Course} course
+ * @param {import("./navigator.js").Navigator} navigator
+ */
+export function followHistory(course, navigator) {
+  addEventListener("popstate", () => {
+    const address = location.pathname.slice(new URL(PageConfig.getBaseUrl()).pathname.length);
+    const path = decodeURIComponent(/\/tree\/(.*)/.exec(address)?.[1] ?? "");
+    if (course.pageAt(path) && path !== navigator.currentPath) void navigator.open(path);
+  });
+}

@@ -17,6 +17,7 @@ const SHARED = [
   "@jupyterlab/notebook",
   "@jupyterlab/outputarea",
   "@jupyterlab/rendermime",
+  "@jupyterlab/services",
   "@jupyterlab/ui-components",
   "@lezer/common",
   "@lezer/highlight",

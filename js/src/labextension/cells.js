@@ -97,6 +97,7 @@ export function magicCell(model, service) {
   const { notebook } = model.sharedModel;
   return [
     notebook && isLesson(notebook) ? wrapping : [], // In Python too, the first line must avoid the cell's buttons.
+    EditorView.contentAttributes.of({ "aria-label": "Code of the cell" }),
     compartment.of(extensions(cellLanguage(model.sharedModel.source, model), service)),
     EditorState.transactionExtender.of(({ docChanged, newDoc, startState }) => {
       if (!docChanged) return null;

@@ -1,5 +1,8 @@
 /** @import {Kernel} from "@jupyterlab/services" */
 
+/** A kernel that does not answer a trivial request in this time is replaced when the learner asks to reconnect. */
+const STUCK_MS = 5000;
+
 /** Follows the kernel of a notebook through restarts and lost connections. */
 export class KernelConnection {
   /**
@@ -19,7 +22,7 @@ export class KernelConnection {
    * @param {import("@jupyterlab/apputils").ISessionContext} session
    * @param {object} listener
    * @param {(kernel: Kernel.IKernelConnection) => void} listener.ready Called once for each connection or restart.
-   * @param {(isRestart: boolean) => void} listener.waiting Called when the kernel is gone, and one is on its way.
+   * @param {() => void} listener.waiting Called when the kernel is gone, and one is on its way.
    * @param {() => void} listener.lost Called when the kernel is gone, and only `reconnect` can bring one.
    */
   constructor(session, listener) {
@@ -43,23 +46,19 @@ export class KernelConnection {
     if (kernel?.status === "autorestarting") {
       // The server starts a new kernel, but the lesson's cluster must not begin again without a notice.
       this.#hasCrashed = true;
-      this.#wait(true);
+      this.#wait();
       this.#listener.lost();
     } else if (kernel?.status === "restarting") {
-      this.#wait(true);
+      this.#wait();
     } else if (kernel?.connectionStatus === "connected" && kernel.status !== "dead") {
-      if (kernel.status === "idle") this.prepare();
+      if (kernel.status === "idle" && kernel !== this.kernel) this.#use(kernel);
     } else if (this.kernel || (this.#kernelName && (!kernel || kernel.connectionStatus === "disconnected"))) {
       this.kernel = null;
       this.#listener.lost();
     }
   }
 
-  /** Takes the session's kernel into use now, even if it is busy. */
-  prepare() {
-    const kernel = this.#session.session?.kernel;
-    if (!kernel || kernel === this.kernel || this.#isReleased) return;
-    this.#hasCrashed = false;
+  #use(kernel) {
     this.kernel = kernel;
     this.#kernelName = kernel.name;
     this.#listener.ready(kernel);
@@ -84,11 +83,12 @@ export class KernelConnection {
     this.#setReleased(false);
     this.#hasCrashed = false;
     this.#isReconnecting = true;
-    this.#wait(false);
+    this.#wait();
     try {
       await session.sessionManager.refreshRunning(); // After a server restart, this ends the stale session.
       const kernel = session.session?.kernel;
-      if (!kernel || kernel.status === "dead") await session.changeKernel({ name: this.#kernelName });
+      if (!kernel || kernel.status === "dead")
+        await session.changeKernel({ name: this.#kernelName ?? session.specsManager.specs.default });
       else if (kernel.connectionStatus !== "connected") await kernel.reconnect();
     } catch (error) {
       console.warn("k8scourse: cannot reconnect", error);
@@ -97,17 +97,29 @@ export class KernelConnection {
     this.follow();
   }
 
+  /** Reconnects, and restarts the kernel if it does not respond. */
+  async revive() {
+    const kernel = this.#session.session?.kernel;
+    if (kernel?.connectionStatus !== "connected" || kernel.status === "dead") return this.reconnect();
+    this.#wait();
+    const timeout = new Promise((resolve) => setTimeout(resolve, STUCK_MS));
+    const reply = await Promise.race([kernel.requestKernelInfo().catch(() => {}), timeout]);
+    return reply ? this.reconnect() : this.restart();
+  }
+
   async restart() {
-    if (!this.kernel) return this.reconnect();
+    if (!this.#session.session?.kernel || this.#isReleased) return this.reconnect();
+    this.#hasCrashed = false;
     // The connection drops during the restart, which is no reason to report a failure.
     this.#isReconnecting = true;
-    this.#wait(true);
-    await this.#session.restartKernel().finally(() => (this.#isReconnecting = false));
+    this.#wait();
+    await this.#session.restartKernel().catch((error) => console.warn("k8scourse: cannot restart", error));
+    this.#isReconnecting = false;
     this.follow();
   }
 
-  #wait(isRestart) {
+  #wait() {
     this.kernel = null;
-    this.#listener.waiting(isRestart);
+    this.#listener.waiting();
   }
 }

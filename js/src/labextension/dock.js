@@ -10,7 +10,7 @@ const FIRST_VISIT = "The first visit downloads it, which can take a minute. You 
 
 let lastId = 0;
 
-/** A tab beside a notebook that shows the output of `%workbench`, or a notice while it cannot. */
+/** A tab beside a notebook that shows a workbench, or a notice while it cannot. */
 export class Dock extends Panel {
   /** The arguments of `%workbench`: a task, "sandbox", or "" for the lesson's cluster. */
   target = "";
@@ -23,8 +23,6 @@ export class Dock extends Panel {
   saveError = "";
   /** @type {"slow" | "stopped" | undefined} Why the workbench does not respond. */
   interruption;
-  /** The command lines that the learner has entered in the present workbench. */
-  typed = new Set();
   #rendermime;
   #still;
   #output = null;
@@ -72,7 +70,6 @@ export class Dock extends Panel {
       this.changed.emit(undefined);
     });
     listen("k8scourse:command", ({ detail }) => {
-      this.typed.add(detail.trim());
       this.#revealTerminal();
       if (this.#offered) this.#drawOffer(detail);
     });
@@ -83,7 +80,6 @@ export class Dock extends Panel {
       this.changed.emit(undefined);
     });
     listen("k8scourse:stopped", () => this.showStopped());
-    listen("k8scourse:rewound", () => this.typed.clear());
     this.showWaiting();
   }
 
@@ -172,21 +168,25 @@ export class Dock extends Panel {
   }
 
   /**
-   * Creates the workbench in `kernel`.
-   * @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel
+   * Asks the kernel for the workbench.
+   * @param {import("./protocol.js").Protocol} protocol
    */
-  connect(kernel) {
+  async connect(protocol) {
     this.#showProgress("Starting the cluster…");
     const model = new OutputAreaModel({ trusted: true });
     const output = new OutputArea({ model, rendermime: this.#rendermime });
     this.#output = output;
     this.addWidget(output);
-    const code = `%workbench ${this.target}`;
-    output.future = kernel.requestExecute({ code, store_history: false, stop_on_error: false, allow_stdin: false });
-    output.future.done.then(
-      () => this.#output === output && this.#notice.hide(),
-      () => {}, // The kernel is gone, which the notebook reports.
-    );
+    try {
+      const { data } = await protocol.ask("workbench", { target: this.target });
+      if (output.isDisposed) return;
+      model.add({ output_type: "display_data", data, metadata: {} });
+      this.#notice.hide();
+    } catch (error) {
+      if (output.isDisposed) return;
+      this.#show(h("p", {}, `The workbench did not open. ${error.message}`));
+      this.#setInterruption("stopped");
+    }
   }
 
   /** Shows that there is no kernel yet. */
@@ -195,8 +195,15 @@ export class Dock extends Panel {
     else this.#showProgress("Starting the cluster…");
   }
 
+  /** Says how much of Python has arrived, while the dock is waiting for it. */
+  showDownload(bytes) {
+    const note = this.#notice.node.querySelector(".k8s-dock-download");
+    if (note) note.textContent = ` ${Math.round(bytes / 1e6)} MB loaded`;
+  }
+
   #showProgress(step, note = "") {
-    const status = h("p", { class: "k8s-dock-step" }, h("span", { class: "k8s-dock-spinner" }), step);
+    const download = h("span", { class: "k8s-dock-download", "aria-hidden": "true" });
+    const status = h("p", { class: "k8s-dock-step" }, h("span", { class: "k8s-dock-spinner" }), step, download);
     this.#show(h("div", { class: "k8s-dock-progress" }, this.#still, status, h("p", {}, note)));
   }
 
@@ -216,7 +223,6 @@ export class Dock extends Panel {
     this.#workbench = null;
     this.interruption = undefined;
     this.saveError = "";
-    this.typed.clear();
     this.#typeAhead.hidden = false;
     if (this.hasFocus) this.focus();
     this.#output?.dispose();

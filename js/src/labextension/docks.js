@@ -14,7 +14,6 @@ export class Docks {
   reader;
   #page;
   #course;
-  #connection;
   #host;
   #goals;
   /** Whether to scroll to the task's card when its goals have arrived. */
@@ -28,17 +27,15 @@ export class Docks {
   /**
    * @param {import("./page.js").Page} page
    * @param {import("./course.js").Course} course
-   * @param {import("./connection.js").KernelConnection} connection
    * @param {object} host
    * @param {() => void} host.showDocks Called when the docks or the selected one change.
    * @param {(widget: object) => void} host.reveal Brings the notebook or a dock to the front, if they are tabs.
-   * @param {() => void} host.reconnect Called when a dock is opened after the kernel has gone.
+   * @param {(dock: Dock, isCurrent: boolean) => void} host.connect Called when a dock is opened, or gets a new target.
    * @param {(task: string) => void} host.revealTask Brings this lesson to the front, at a task.
    */
-  constructor(page, course, connection, host) {
+  constructor(page, course, host) {
     this.#page = page;
     this.#course = course;
-    this.#connection = connection;
     this.#host = host;
     this.#goals = new GoalPlacement({
       reveal: () => host.revealTask(this.task.target),
@@ -218,9 +215,7 @@ export class Docks {
     dock.title.label = label;
     this.#selected = dock;
     this.#host.showDocks();
-    const { kernel, isInterrupted } = this.#connection;
-    if (kernel && !isCurrent) dock.connect(kernel);
-    else if (isInterrupted) this.#host.reconnect();
+    this.#host.connect(dock, isCurrent);
     if (hadFocus && !dock.hasFocus) dock.focus();
     dock.offer(null);
     this.reader.lookSoon();

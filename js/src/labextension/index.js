@@ -4,8 +4,9 @@ import { PageConfig } from "@jupyterlab/coreutils";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { addressPlugin } from "./address.js";
 import { magicCell } from "./cells.js";
-import { askKernel } from "./kernel.js";
+import { protocolOf } from "./kernel.js";
 import { connectionLostPlugin } from "./notice.js";
+import { executorPlugin } from "./runner.js";
 import { shellPlugin } from "./shell.js";
 import { manifestPath, sourceOf } from "./sources.js";
 import { holdOutputWhilePlaying } from "./watching.js";
@@ -17,6 +18,12 @@ function manifestsAbove(model, { content: { widgets } }) {
   const sources = widgets.slice(0, position).map(sourceOf).filter(manifestPath);
   return sources.map((source) => [manifestPath(source), source.replace(/^.*\n?/, "")]);
 }
+
+/** Asks a kernel's language service. Resolves to null if that fails. */
+const askKernel = (kernel, question, request) =>
+  protocolOf(kernel)
+    .ask("assist", { ...request, question })
+    .catch(() => null);
 
 const cellsPlugin = {
   id: "k8scourse:cells",
@@ -56,4 +63,4 @@ const cellsPlugin = {
 // JupyterHub's own dialog can start a stopped server again, which ours cannot.
 const serverPlugins = PageConfig.getOption("hubPrefix") ? [] : [connectionLostPlugin];
 
-export default [addressPlugin, cellsPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];
+export default [addressPlugin, cellsPlugin, executorPlugin, shellPlugin, widgetsPlugin, ...serverPlugins];

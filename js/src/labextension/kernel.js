@@ -1,49 +1,58 @@
-const COMM_TARGET = "k8scourse.editor";
-export const LOAD_COURSE = '__import__("k8scourse").load_ipython_extension(get_ipython())';
-const TIMEOUT_MS = 15000;
-export const QUIET = { store_history: false, stop_on_error: false, allow_stdin: false };
+import { KernelMessage } from "@jupyterlab/services";
+import { Protocol } from "./protocol.js";
 
-/** @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel */
-export const runSilently = (kernel, code) => kernel.requestExecute({ code, silent: true, ...QUIET });
+/** @import {Kernel} from "@jupyterlab/services" */
 
-/** Runs a line magic. `line` is passed as a string, so it cannot be taken for Python. */
-export const runMagic = (kernel, name, line) =>
-  runSilently(kernel, `get_ipython().run_line_magic("${name}", ${JSON.stringify(line)});`);
+const COMM_TARGET = "k8scourse.lesson";
+const LOAD_COURSE = { code: "%load_ext k8scourse", silent: true, stop_on_error: false, allow_stdin: false };
 
-/** The open comm of each kernel connection. @type {WeakMap<object, Promise<any>>} */
-const comms = new WeakMap();
-/** @type {Map<number, (response: any) => void>} */
-const pending = new Map();
-let lastId = 0;
+/** @type {WeakMap<Kernel.IKernelConnection, Protocol>} */
+const protocols = new WeakMap();
 
-/** Sends a request to the language service. Resolves to null if the kernel does not respond. */
-export async function askKernel(kernel, kind, request) {
-  if (!comms.has(kernel))
-    comms.set(
-      kernel,
-      connect(kernel).catch(() => null),
-    );
-  const comm = await comms.get(kernel);
-  if (!comm || comm.isDisposed) return null;
-  const id = ++lastId;
-  return new Promise((resolve) => {
-    pending.set(id, resolve);
-    setTimeout(resolve, TIMEOUT_MS, null);
-    comm.send({ id, kind, ...request });
-  }).finally(() => pending.delete(id));
+/**
+ * Returns the open protocol of a kernel, and loads the course there first if there is none.
+ * @param {Kernel.IKernelConnection} kernel
+ */
+export function protocolOf(kernel) {
+  const known = protocols.get(kernel);
+  if (known && !known.isClosed) return known;
+  const protocol = connect(kernel);
+  protocols.set(kernel, protocol);
+  return protocol;
 }
 
-/** @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel */
-async function connect(kernel) {
-  kernel.statusChanged.connect(function forget(_kernel, status) {
-    if (!status.endsWith("restarting")) return;
-    comms.delete(kernel);
-    kernel.statusChanged.disconnect(forget);
+/** Returns whether a message from the kernel says that another client has opened a lesson there. */
+export const isOpenedElsewhere = ({ header, parent_header, content }, kernel) =>
+  header.msg_type === "comm_msg" && content.data?.kind === "open" && parent_header.session !== kernel?.clientId;
+
+/**
+ * The comm's messages are sent directly. `createComm` would move them to a subshell, where they could overtake cells.
+ * @param {Kernel.IKernelConnection} kernel
+ */
+function connect(kernel) {
+  const id = `${kernel.clientId}-${Math.random().toString(36).slice(2)}`;
+  const send = (msgType, content) => {
+    const options = { msgType, channel: "shell", session: kernel.clientId, content: { comm_id: id, ...content } };
+    const message = /** @type {any} */ (KernelMessage.createMessage(/** @type {any} */ (options)));
+    kernel.sendShellMessage(message, false);
+  };
+  const protocol = new Protocol((data) => send("comm_msg", { data }));
+  kernel.iopubMessage.connect((_, { header, content }) => {
+    const { comm_id, data } = /** @type {KernelMessage.ICommMsgMsg["content"]} */ (content);
+    if (header.msg_type === "comm_msg" && comm_id === id) protocol.receive(/** @type {any} */ (data));
   });
-  const reply = await runSilently(kernel, LOAD_COURSE).done;
-  if (reply.content.status !== "ok") return null;
-  const comm = kernel.createComm(COMM_TARGET);
-  comm.onMsg = ({ content }) => pending.get(Number(content.data.id))?.(content.data);
-  await comm.open({}).done;
-  return comm;
+  kernel.statusChanged.connect((_, status) => {
+    if (status === "dead" || status.endsWith("restarting")) protocol.close();
+  });
+  kernel.disposed.connect(() => protocol.close());
+  try {
+    kernel.requestExecute(LOAD_COURSE).done.then(
+      ({ content }) => content.status === "error" && protocol.close(`The course did not load: ${content.evalue}`),
+      () => protocol.close(),
+    );
+    send("comm_open", { target_name: COMM_TARGET, data: {} });
+  } catch {
+    protocol.close(); // The kernel is dead.
+  }
+  return protocol;
 }

@@ -3,6 +3,8 @@ import { Signal } from "@lumino/signaling";
 import { Widget } from "@lumino/widgets";
 import { arrangementFor } from "./arrangement.js";
 
+/** The width in pixels below which a lesson is hard to read, as it would be beside an open file browser. */
+const MIN_TEXT_WIDTH = 420;
 const INSERT_MODES = { columns: "split-right", rows: "split-bottom", tabs: "tab-after" };
 
 /** Places docks beside, below or behind the current notebook, in JupyterLab's main area. */
@@ -106,7 +108,8 @@ export class DockLayout {
     if (!handle) return;
     const share = this.#shares[this.#kind];
     const { clientWidth, clientHeight } = container.node;
-    container.layout.moveHandle(handle, Math.round(share * clientWidth), Math.round(share * clientHeight));
+    const width = Math.max(share * clientWidth, Math.min(MIN_TEXT_WIDTH, this.#shares.withoutEditor * clientWidth));
+    container.layout.moveHandle(handle, Math.round(width), Math.round(share * clientHeight));
     MessageLoop.sendMessage(container, Widget.Msg.UpdateRequest);
   }
 }

@@ -1,9 +1,10 @@
 import { ToolbarButton, terminalIcon } from "@jupyterlab/ui-components";
-import { writeAnswers } from "./answers.js";
+import { pageEdits } from "../edits.js";
+import { writeAnswers, writtenAnswers } from "./answers.js";
 import { KernelConnection } from "./connection.js";
 import { Docks } from "./docks.js";
 import { taskIcon } from "./elements.js";
-import { runMagic } from "./kernel.js";
+import { protocolOf } from "./kernel.js";
 import { preventLateFocus } from "./keyboard.js";
 import { recall, remember } from "./memory.js";
 import { suppressCrashDialog } from "./notice.js";
@@ -11,11 +12,17 @@ import { OtherTabs } from "./other-tabs.js";
 import { Page } from "./page.js";
 import { Presenter } from "./presenter.js";
 import { protectByDefault, setProtected } from "./protection.js";
+import { SLOW_MS } from "./protocol.js";
 import { Runner } from "./runner.js";
+import { locate } from "./save-status.js";
 import { Saver } from "./saver.js";
-import { isIndependent, isSetup, sourceOf, taskId, taskOf } from "./sources.js";
+import { isIndependent, isOnly, isSetup, magicLine, sourceOf, taskId, taskOf } from "./sources.js";
+import { watchDownload } from "./static-site.js";
 
 /** @import {NotebookPanel} from "@jupyterlab/notebook" */
+
+/** An edit that is still queued after this time has lost its view, or its write has failed. */
+const RESEND_MS = 3000;
 
 /** An open lesson or exercise. It connects the parts that show it, run it, save it and keep its docks. */
 export class Lesson {
@@ -23,6 +30,8 @@ export class Lesson {
   panel;
   /** @type {Docks} */
   docks;
+  /** The way to the kernel, or null while there is none. @type {import("./protocol.js").Protocol | null} */
+  protocol = null;
   #course;
   #page;
   #presenter;
@@ -31,23 +40,29 @@ export class Lesson {
   #connection;
   #otherTabs;
   #host;
-  /** @type {"elsewhere" | "stopped" | undefined} */
+  /** @type {"elsewhere" | "stopped" | "slow" | "download" | undefined} */
   #interruption;
   #taskTimer;
-  /** The answered predictions that wait for a kernel. */
-  #predictions = [];
+  #startTimer;
+  #editTimer;
+  /** What waits for a kernel. @type {((protocol: import("./protocol.js").Protocol) => void)[]} */
+  #waiting = [];
 
   /**
    * @param {NotebookPanel} panel
    * @param {import("./course.js").Course} course
-   * @param {Omit<ConstructorParameters<typeof Docks>[3], "reconnect"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
+   * @param {Omit<ConstructorParameters<typeof Docks>[2], "connect"> & {ending: (step: object) => unknown[], saveChanged: () => void}} host
    */
   constructor(panel, course, host) {
     this.panel = panel;
     this.#course = course;
     this.#host = host;
     this.#page = new Page(panel);
-    this.#runner = new Runner(this.#page);
+    this.#runner = new Runner(this.#page, {
+      protocol: () => this.protocol,
+      whenReady: () => this.#whenReady(),
+      clusterReplaced: () => this.protocol && this.docks.cluster?.connect(this.protocol),
+    });
     this.#otherTabs = new OtherTabs(panel, () => this.#yieldToOtherTab());
     this.#saver = new Saver(panel.context, {
       changed: host.saveChanged,
@@ -56,29 +71,38 @@ export class Lesson {
     });
     this.#connection = new KernelConnection(panel.sessionContext, {
       ready: (kernel) => this.#useKernel(kernel),
-      waiting: (isRestart) => {
-        if (isRestart) this.#runner.forget();
-        this.#interruption = undefined;
+      waiting: () => {
+        this.#dropKernel();
         for (const dock of this.docks.all) dock.showWaiting();
-        host.showDocks();
+        this.#expectKernel();
       },
-      lost: () => {
-        this.#interruption ??= "stopped";
-        for (const dock of this.docks.all) dock.showStopped();
-        host.showDocks();
-      },
+      lost: () => this.#stop(this.#interruption === "elsewhere" ? "elsewhere" : "stopped"),
     });
     this.#presenter = new Presenter(this.#page, course, {
       ending: host.ending,
-      predicted: (prediction) => {
-        this.#predictions.push(prediction);
-        if (this.kernel) this.#sendPredictions();
+      predicted: async (prediction) => {
+        await (await this.#whenReady()).ask("predicted", prediction).catch(console.warn);
+        await course.refresh();
       },
     });
     this.#protect();
     preventLateFocus(panel.content);
     suppressCrashDialog(panel);
-    this.docks = new Docks(this.#page, course, this.#connection, { ...host, reconnect: () => this.reconnect() });
+    this.docks = new Docks(this.#page, course, {
+      ...host,
+      connect: (dock, isCurrent) => this.#connect(dock, isCurrent),
+    });
+    const sendEditsLater = () => {
+      clearTimeout(this.#editTimer);
+      this.#editTimer = setTimeout(() => this.sendEdits(), RESEND_MS);
+    };
+    pageEdits().addEventListener("change", sendEditsLater);
+    const stopWatching = watchDownload((report) => this.#followDownload(report));
+    panel.disposed.connect(() => {
+      stopWatching();
+      pageEdits().removeEventListener("change", sendEditsLater);
+      this.#dropKernel();
+    });
   }
 
   /** Opens the docks that belong to the notebook, and prepares its kernel. */
@@ -87,6 +111,7 @@ export class Lesson {
     this.#openDocks(recall(`task ${this.path}`));
     const { hasCluster, exercise } = this.#page;
     if (hasCluster || exercise) this.#addDockButton(hasCluster);
+    this.#expectKernel();
     this.#connection.follow();
     this.#saver.saveSoon();
     this.#returnToPlace();
@@ -162,19 +187,20 @@ export class Lesson {
     return this.#saver.state;
   }
 
-  /** Why the work in one of the docks is not on disk, or "". */
+  /** Why this notebook, or some work in its workbenches, is not on disk, or "". */
   get saveError() {
-    return this.docks.all.map(({ saveError }) => saveError).find(Boolean) ?? "";
+    const queue = pageEdits();
+    const edits = locate(queue.pending).filter(({ notebook }) => notebook === this.path);
+    const errors = [
+      ...this.docks.all.map(({ saveError }) => saveError),
+      ...edits.map(({ owner }) => queue.errorOf(owner)),
+    ];
+    return errors.find(Boolean) ?? this.#saver.error;
   }
 
   /** Why the lesson cannot go on until `reconnect`, or undefined. */
   get interruption() {
     return this.#interruption ?? this.docks.selected?.interruption;
-  }
-
-  /** The kernel, if it is ready for the course's commands. */
-  get kernel() {
-    return this.#connection.kernel;
   }
 
   /** Only the learner's copies are protected, so that authors can edit the sources as usual. */
@@ -195,7 +221,7 @@ export class Lesson {
   continueAfter(target) {
     if (this.#course.isReference(this.path)) {
       this.docks.task?.close();
-      if (this.kernel) this.#presenter.showCards(this.kernel);
+      if (this.protocol) this.#presenter.showCards(this.protocol);
       return true;
     }
     const { cells } = this.#page;
@@ -218,7 +244,8 @@ export class Lesson {
   /** Creates the workbenches again, in a new kernel if the notebook has lost its own. */
   async reconnect() {
     if (this.#interruption === "elsewhere") await this.#takeBack();
-    await this.#connection.reconnect();
+    const isStuck = this.interruption === "slow" || this.interruption === "download";
+    await (isStuck ? this.#connection.revive() : this.#connection.reconnect());
   }
 
   #yieldToOtherTab() {
@@ -237,59 +264,103 @@ export class Lesson {
     if (place) this.docks.reader.returnTo(place);
   }
 
-  #useKernel(kernel) {
-    this.#interruption = undefined;
-    void this.#runner.hasMissedRestart(kernel).then((hasMissed) => {
-      if (!hasMissed || kernel !== this.kernel) return;
-      this.#runner.forget();
-      this.#useKernel(kernel);
-    });
-    const isFirstUse = this.#runner.setUp(kernel);
-    if (isFirstUse) this.#presenter.clearStaleWidgets();
-    this.#presenter.showCards(kernel);
-    for (const dock of this.docks.all.toReversed()) dock.connect(kernel);
-    this.#sendPredictions();
-    this.#runner.runWaiting();
+  #setInterruption(interruption) {
+    if (interruption === this.#interruption) return;
+    this.#interruption = interruption;
     this.#host.showDocks();
   }
 
-  #sendPredictions() {
-    for (const prediction of this.#predictions.splice(0)) {
-      runMagic(this.kernel, "predicted", JSON.stringify(prediction)).done.then(
-        () => this.#course.refresh(),
-        () => {}, // The kernel is gone, which the notebook reports.
-      );
-    }
+  /** Starts to wait for a kernel, or goes on waiting after a sign of progress. */
+  #expectKernel() {
+    clearTimeout(this.#startTimer);
+    this.#startTimer = setTimeout(() => this.#setInterruption("slow"), SLOW_MS);
+    this.#setInterruption(undefined);
   }
 
-  /**
-   * Called just before `cell` is sent to the kernel. Sends the cells that it depends on first.
-   * @param {import("@jupyterlab/cells").CodeCell} cell
-   */
-  beforeRunning(cell) {
-    const source = sourceOf(cell);
-    this.#connection.prepare();
-    // The learner may have moved on to a task while the cell waited for the kernel.
-    if (!this.#runner.wasPostponed(cell) && !isIndependent(source)) this.docks.followCell();
-    if (!this.kernel) {
-      this.#runner.postpone(cell);
-      return;
-    }
+  #followDownload({ bytes, hasFailed }) {
+    if (this.protocol || (this.#interruption && this.#interruption !== "slow")) return;
+    if (hasFailed) return this.#stop("download");
+    this.#expectKernel();
+    for (const dock of this.docks.all) dock.showDownload(bytes);
+  }
+
+  #stop(cause) {
+    this.#dropKernel();
+    this.#setInterruption(cause);
+    for (const dock of this.docks.all) dock.showStopped();
+  }
+
+  #dropKernel() {
+    clearTimeout(this.#startTimer);
+    const { protocol } = this;
+    this.protocol = null;
+    protocol?.close();
+  }
+
+  #useKernel(kernel) {
+    this.#dropKernel();
+    const protocol = protocolOf(kernel);
+    this.protocol = protocol;
+    protocol.onSlow = (isSlow) => this.protocol === protocol && this.#setInterruption(isSlow ? "slow" : undefined);
+    this.#interruption = undefined;
+    const opened = protocol.ask("open", { client: kernel.clientId, ...this.#describe() });
+    opened.then(({ is_new }) => is_new && this.#presenter.clearStaleWidgets(), console.warn);
+    void this.sendEdits();
+    this.#presenter.showCards(protocol);
+    for (const dock of this.docks.all.toReversed()) void dock.connect(protocol);
+    for (const resolve of this.#waiting.splice(0)) resolve(protocol);
+    this.#host.showDocks();
+  }
+
+  /** Returns what the kernel needs to know of the notebook. */
+  #describe() {
+    const { path, exercise, codeCells } = this.#page;
+    const handout = this.#page.cellWithMagic("handout");
+    const setup = this.#page.cellWithMagic("lesson");
+    return {
+      notebook: path,
+      lesson: setup && magicLine(sourceOf(setup), "lesson"),
+      setup: setup && isOnly(sourceOf(setup), "lesson") ? setup.model.id : undefined,
+      handout: handout && magicLine(sourceOf(handout), "handout"),
+      exercise,
+      answers: exercise && writtenAnswers(codeCells),
+    };
+  }
+
+  #whenReady() {
+    return this.protocol ? Promise.resolve(this.protocol) : new Promise((resolve) => this.#waiting.push(resolve));
+  }
+
+  #connect(dock, isCurrent) {
+    if (this.#connection.isInterrupted && this.#interruption) void this.reconnect();
+    if (!this.protocol || isCurrent) return;
+    void this.sendEdits();
+    void dock.connect(this.protocol);
+  }
+
+  /** Sends the edits of this notebook's workbenches, whether these are shown or not. Those that fail stay queued. */
+  async sendEdits() {
+    const { protocol } = this;
+    if (!protocol) return;
+    const queue = pageEdits();
+    const edits = locate([...queue.pending, ...queue.foreign]).filter(({ notebook }) => notebook === this.path);
+    const targets = new Map(edits.map(({ owner, target }) => [owner, target]));
+    const toResponse = ({ message }) => (protocol.isClosed ? null : { error: message });
+    const flush = ([owner, target]) =>
+      queue.flush(owner, (edit) => protocol.ask("edit", { target, edit }).catch(toResponse));
+    await Promise.all([...targets].map(flush));
+  }
+
+  /** @param {import("@jupyterlab/notebook").INotebookCellExecutor.IRunCellOptions} options */
+  run(options) {
+    const source = sourceOf(options.cell);
+    if (!isIndependent(source)) this.docks.followCell();
+    if (this.#interruption === "stopped") void this.reconnect();
     if (taskOf(source)) {
       clearTimeout(this.#taskTimer); // Run All opens only the last task.
       this.#taskTimer = setTimeout(() => this.docks.openTask(taskOf(source)), 50);
     }
-    const replacesCluster = this.#runner.runPrerequisites(cell, this.kernel, this.docks.cluster?.typed ?? new Set());
-    // The dock must show the new cluster, so its request has to follow that of the cell.
-    if (replacesCluster) setTimeout(() => this.kernel && this.docks.cluster?.connect(this.kernel));
-  }
-
-  /**
-   * Called when `cell` has failed, or was cancelled because an earlier one has. Its run has removed its card.
-   * @param {import("@jupyterlab/cells").CodeCell} cell
-   */
-  afterFailing(cell) {
-    if (this.kernel) this.#presenter.showCards(this.kernel, [cell]);
+    return this.#runner.run(options);
   }
 
   /** Shows the notebook as it is on disk. */

@@ -17,6 +17,7 @@ import { SpareKernel } from "./spare-kernel.js";
 /** @import {DockLayout} from "./layout.js" */
 
 const LEFT_TASK = "unfinished task";
+const LEAVING_MS = 10000;
 
 /** @param {Lesson} lesson */
 function unfinishedTask({ path, title, docks: { unfinishedTask: task } }) {
@@ -262,6 +263,8 @@ export class Navigator {
   async #leave(lesson) {
     const task = unfinishedTask(lesson);
     if (task) remember(LEFT_TASK, task);
+    // An edit that a stalled kernel does not take stays in the queue, and the notice leads back to it.
+    await Promise.race([lesson.sendEdits(), new Promise((resolve) => setTimeout(resolve, LEAVING_MS))]);
     if (await lesson.save()) lesson.panel.dispose();
     else lesson.panel.close(); // This asks about the unsaved changes.
   }

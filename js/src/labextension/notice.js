@@ -7,7 +7,8 @@ const NOTICES = {
   elsewhere: { text: "This page is now open in another tab.", button: "Continue here" },
   offline: { text: "The server does not respond. Check that it is running and you are online.", button: "Reconnect" },
   stopped: { text: "The simulator has stopped.", button: "Reconnect" },
-  slow: { text: "The simulator has not responded yet.", button: "Reconnect" },
+  slow: { text: "The simulator has not responded yet. Reconnect restarts it if it is stuck.", button: "Reconnect" },
+  download: { text: "Python could not be downloaded. Check that you are online.", button: "Try again" },
 };
 const SAVE_NOTES = {
   saved: "Your work is saved.",
@@ -83,7 +84,8 @@ export class InterruptionNotice {
       return;
     }
     const lesson = this.#navigator.currentLesson;
-    if (lesson?.interruption || lesson?.saveError) await lesson.reconnect();
+    if (lesson?.interruption) await lesson.reconnect();
+    for (const open of this.#navigator.lessons) void Promise.all([open.sendEdits(), open.save()]);
     lesson?.docks.selected?.focus();
   }
 

@@ -1,4 +1,5 @@
 import { PageConfig } from "@jupyterlab/coreutils";
+import { isOpenedElsewhere } from "./kernel.js";
 
 /**
  * Notices when a lesson is opened somewhere else. Two copies would replace each other's workbenches, and overwrite
@@ -16,9 +17,8 @@ export class OtherTabs {
     this.#channel.onmessage = onClaimed;
     panel.disposed.connect(() => this.#channel.close());
     // Another browser is not on that channel, but it uses the same kernel.
-    panel.sessionContext.iopubMessage.connect(({ session }, { parent_header, content }) => {
-      const opensWorkbench = "code" in content && String(content.code).startsWith("%workbench");
-      if (opensWorkbench && parent_header.session !== session?.kernel?.clientId) onClaimed();
+    panel.sessionContext.iopubMessage.connect(({ session }, message) => {
+      if (isOpenedElsewhere(message, session?.kernel)) onClaimed();
     });
   }
 

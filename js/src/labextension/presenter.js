@@ -1,12 +1,9 @@
 import { CodeCell, MarkdownCell } from "@jupyterlab/cells";
 import { addCellButtons } from "./cell-buttons.js";
 import { h, redraw } from "./elements.js";
-import { QUIET } from "./kernel.js";
 import { coverExplanations, presentPredictions } from "./predictions.js";
 import { foldRecap } from "./recap.js";
 import { cardLine, isOnly, SANDBOX_LINE, sourceOf, stillOf, taskOf } from "./sources.js";
-
-/** @import {Kernel, KernelMessage} from "@jupyterlab/services" */
 
 const WIDGET_VIEW = "application/vnd.jupyter.widget-view+json";
 
@@ -56,7 +53,6 @@ export class Presenter {
       const { k8sTask, k8sLabel } = /** @type {HTMLElement} */ (instruction).dataset;
       instruction.replaceWith(taskButton(k8sTask, k8sLabel));
     }
-    // The cards that come with the notebook can be started before there is a kernel.
     const storedCards = this.#page.panel.node.querySelectorAll(".k8s-task-card:not(:has([data-k8s-task]))");
     for (const card of storedCards) {
       const cell = this.#page.cells.find(({ node }) => node.contains(card));
@@ -103,25 +99,24 @@ export class Presenter {
 
   /**
    * Shows each `%task` or `%review` cell as its card, so that the learner need not run it.
-   * @param {Kernel.IKernelConnection} kernel
+   * @param {import("./protocol.js").Protocol} protocol
    */
-  showCards(kernel, cells = this.#page.codeCells) {
-    for (const cell of cells) {
-      const code = cardLine(sourceOf(cell));
-      if (!code) continue;
-      const request = kernel.requestExecute({ code, ...QUIET });
-      request.onIOPub = ({ header, content }) => {
-        if (!["display_data", "execute_result"].includes(header.msg_type) || cell.isDisposed) return;
-        if (cell.model.executionState === "running") return; // The cell is about to add its own card.
-        const { data } = /** @type {KernelMessage.IDisplayDataMsg["content"]} */ (content);
-        const { outputs } = cell.model;
-        if (cell.model.trusted && outputs.length === 1 && outputs.get(0).data["text/html"] === data["text/html"])
-          return;
-        outputs.clear();
-        cell.model.trusted = true; // Its only output is now the course's own.
-        outputs.add({ output_type: "display_data", data, metadata: {} });
-      };
+  showCards(protocol) {
+    for (const cell of this.#page.codeCells) {
+      const source = sourceOf(cell);
+      if (!cardLine(source)) continue;
+      protocol.ask("card", { task: taskOf(source) }).then(({ data }) => this.#showCard(cell, data), console.warn);
     }
+  }
+
+  #showCard({ isDisposed, model }, data) {
+    if (isDisposed || model.executionState === "running") return; // The cell is about to add its own card.
+    const isShown = model.outputs.length === 1 && model.outputs.get(0).data["text/html"] === data["text/html"];
+    // An untrusted card looks plainer, which is no reason to change a source notebook.
+    if (isShown && (model.trusted || !this.#course.isInWorkingFolder(this.#page.path))) return;
+    model.outputs.clear();
+    model.trusted = true; // Its only output is now the course's own.
+    model.outputs.add({ output_type: "display_data", data, metadata: {} });
   }
 
   /** A widget that was saved with the notebook belongs to an earlier kernel, and would show an error. */

@@ -1,102 +1,99 @@
 import { CodeCell } from "@jupyterlab/cells";
-import { NotebookActions } from "@jupyterlab/notebook";
-import { writtenAnswers } from "./answers.js";
-import { LOAD_COURSE, runMagic, runSilently } from "./kernel.js";
-import { recall, remember } from "./memory.js";
-import { planRun } from "./prerequisites.js";
-import { isOnly, magicLine, sourceOf } from "./sources.js";
-
-/** @import {Kernel} from "@jupyterlab/services" */
+import { INotebookCellExecutor, runCell } from "@jupyterlab/notebook";
+import { sourceOf } from "./sources.js";
 
 const WAITING_NOTE = "This cell will run when the simulator has started.";
 
-/** Runs a lesson in its kernel: the set-up, and before each cell the earlier ones that it depends on. */
+/** The shell's plugin sets `lessonOf`. It cannot be a dependency, because notebooks need the executor. */
+export const cellExecutor = {
+  /** @type {(cell: CodeCell) => import("./lesson.js").Lesson | undefined} */
+  lessonOf: () => undefined,
+  /** @param {INotebookCellExecutor.IRunCellOptions} options */
+  runCell(options) {
+    const lesson = options.cell instanceof CodeCell && cellExecutor.lessonOf(options.cell);
+    return lesson ? lesson.run(options) : runCell(options);
+  },
+};
+
+export const executorPlugin = {
+  id: "k8scourse:cell-executor",
+  description: "Runs the earlier cells of a lesson on which a cell depends.",
+  provides: INotebookCellExecutor,
+  activate: () => cellExecutor,
+};
+
+function noteFor({ missing, failed }) {
+  if (failed.length) return "An earlier cell has failed, so this result may differ from the lesson.";
+  if (!missing.length) return "";
+  return `Ran ${missing.length === 1 ? "1 earlier cell" : `${missing.length} earlier cells`} of this lesson first.`;
+}
+
+function setNote({ node }, note) {
+  if (note) node.dataset.k8sNote = note;
+  else delete node.dataset.k8sNote;
+}
+
+/** Runs a lesson's cells one at a time, each after the earlier ones that the kernel says it has not run. */
 export class Runner {
   #page;
-  #waitingCells = new Set();
+  #host;
+  #last = Promise.resolve(true);
+  /** Counts the cells that have failed. Each one cancels those that were waiting behind it. */
+  #failures = 0;
 
-  /** @param {import("./page.js").Page} page */
-  constructor(page) {
+  /**
+   * @param {import("./page.js").Page} page
+   * @param {object} host
+   * @param {() => import("./protocol.js").Protocol | null} host.protocol Returns null while there is no kernel.
+   * @param {() => Promise<import("./protocol.js").Protocol>} host.whenReady
+   * @param {() => void} host.clusterReplaced
+   */
+  constructor(page, host) {
     this.#page = page;
+    this.#host = host;
   }
 
-  get #memoryKey() {
-    return `cells ${this.#page.path}`;
+  /** @param {INotebookCellExecutor.IRunCellOptions} options */
+  run(options) {
+    const cell = /** @type {CodeCell} */ (options.cell);
+    const failures = this.#failures;
+    cell.model.executionState = "running";
+    setNote(cell, this.#host.protocol() ? "" : WAITING_NOTE);
+    const result = this.#last.then(() => failures === this.#failures && this.#runInTurn(cell, options));
+    const finish = (hasRun) => {
+      if (!hasRun && failures === this.#failures) this.#failures++;
+      if (!hasRun && !cell.isDisposed) cell.model.executionState = "idle";
+      if (cell.node.dataset.k8sNote === WAITING_NOTE) setNote(cell, "");
+      return hasRun;
+    };
+    this.#last = result.catch(() => false).then(finish);
+    return result;
   }
 
-  /**
-   * Loads the course into a kernel. Nothing from the notebook is run as Python: its lines are passed as strings.
-   * @param {Kernel.IKernelConnection} kernel
-   * @returns {boolean} Whether the lesson has not run in this kernel before.
-   */
-  setUp(kernel) {
-    const page = this.#page;
-    runSilently(kernel, `${LOAD_COURSE}\nget_ipython().k8scourse_docks = ${JSON.stringify(kernel.clientId)}`);
-    const handout = page.cellWithMagic("handout");
-    if (handout) runMagic(kernel, "handout", magicLine(sourceOf(handout), "handout"));
-    const cells = page.exercise ? writtenAnswers(page.codeCells) : [];
-    if (cells.length) runMagic(kernel, "recover_answer", JSON.stringify({ task: page.exercise, cells }));
-    if (recall(this.#memoryKey)?.kernel === kernel.id) return false;
-    const setup = page.cellWithMagic("lesson");
-    if (setup) runMagic(kernel, "lesson", magicLine(sourceOf(setup), "lesson"));
-    const ids = setup && isOnly(sourceOf(setup), "lesson") ? [setup.model.id] : [];
-    remember(this.#memoryKey, { kernel: kernel.id, ids });
-    return true;
-  }
-
-  /**
-   * Resolves to whether the lesson is known to have run in a kernel that has since restarted without our noticing.
-   * @param {Kernel.IKernelConnection} kernel
-   */
-  async hasMissedRestart(kernel) {
-    if (recall(this.#memoryKey)?.kernel !== kernel.id) return false;
-    const reply = await runSilently(kernel, "get_ipython().k8scourse_docks").done.catch(() => null);
-    return reply?.content.status === "error";
-  }
-
-  /** Forgets which cells have run. A kernel keeps its ID when it restarts. */
-  forget() {
-    remember(this.#memoryKey, null);
-  }
-
-  /** Keeps a cell for `runWaiting`. JupyterLab drops a cell that is run while the kernel starts. */
-  postpone(cell) {
-    this.#waitingCells.add(cell);
-    cell.node.dataset.k8sNote = WAITING_NOTE;
-  }
-
-  wasPostponed(cell) {
-    return cell.node.dataset.k8sNote === WAITING_NOTE;
-  }
-
-  runWaiting() {
-    const { cells, panel } = this.#page;
-    const waiting = cells.filter((cell) => this.#waitingCells.delete(cell));
-    if (waiting.length) void NotebookActions.runCells(panel.content, waiting, panel.sessionContext);
-  }
-
-  /**
-   * Sends the cells on which `cell` depends to the kernel.
-   * @param {CodeCell} cell
-   * @param {Kernel.IKernelConnection} kernel
-   * @param {Set<string>} typedLines The commands that the learner has typed in the lesson's terminal.
-   * @returns {boolean} Whether these cells, or `cell` itself, replace the lesson's cluster.
-   */
-  runPrerequisites(cell, kernel, typedLines) {
-    const { codeCells, panel } = this.#page;
-    delete cell.node.dataset.k8sNote;
+  async #runInTurn(cell, options) {
+    const protocol = await this.#host.whenReady();
+    const { codeCells } = this.#page;
     const upToCell = codeCells.slice(0, codeCells.indexOf(cell) + 1);
-    const entries = upToCell.map((each) => ({ id: each.model.id, source: sourceOf(each) }));
-    const plan = planRun(entries, recall(this.#memoryKey)?.ids ?? [], typedLines);
+    if (!upToCell.length) return true; // It was deleted while it waited.
+    const cells = upToCell.map((each) => ({ id: each.model.id, source: sourceOf(each) }));
+    const plan = await protocol.ask("plan", { cells }).catch((error) => setNote(cell, `Not run. ${error.message}`));
     if (!plan) return false;
-    const { missingIds, ranIds, replacesCluster } = plan;
-    const missing = upToCell.filter(({ model }) => missingIds.includes(model.id));
-    for (const earlier of missing) CodeCell.execute(earlier, panel.sessionContext).catch(() => {});
-    if (missing.length) {
-      const cells = missing.length === 1 ? "1 earlier cell" : `${missing.length} earlier cells`;
-      cell.node.dataset.k8sNote = `Ran ${cells} of this lesson first.`;
+    setNote(cell, noteFor(plan));
+    for (const earlier of upToCell.filter(({ model }) => plan.missing.includes(model?.id))) {
+      const reply = /** @type {any} */ (await CodeCell.execute(earlier, options.sessionContext).catch(() => null));
+      if (reply?.content.status !== "ok") {
+        setNote(cell, "Not run, because an earlier cell of this lesson has failed.");
+        return false;
+      }
+      await this.#followCluster(protocol);
     }
-    remember(this.#memoryKey, { kernel: kernel.id, ids: ranIds });
-    return replacesCluster;
+    const hasRun = await runCell(options);
+    await this.#followCluster(protocol);
+    return hasRun;
+  }
+
+  async #followCluster(protocol) {
+    const state = await protocol.ask("follow").catch(() => null);
+    if (state?.has_new_cluster) this.#host.clusterReplaced();
   }
 }

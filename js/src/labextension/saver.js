@@ -2,6 +2,8 @@ const SAVE_DELAY_MS = 500;
 
 /** Saves a notebook shortly after each change. */
 export class Saver {
+  /** Why the last save has failed although the server responds, or "". */
+  error = "";
   #context;
   #host;
   #timer;
@@ -19,7 +21,7 @@ export class Saver {
     this.#context = context;
     this.#host = host;
     queueSaves(context, host.canSave);
-    suppressSaveDialog(context, host.canSave);
+    this.#replaceSaveDialog();
     context.model.contentChanged.connect(() => this.saveSoon());
     context.model.stateChanged.connect(host.changed);
   }
@@ -35,11 +37,12 @@ export class Saver {
     this.#timer = setTimeout(() => this.save(), SAVE_DELAY_MS);
   }
 
-  /** Saves the notebook if it has changed, and resolves to whether it is saved now. JupyterLab reports a failure. */
+  /** Saves the notebook if it has changed, and resolves to whether it is saved now. */
   save() {
     this.#saving = this.#saving.then(async () => {
       const isSaved = await this.#saveChanges().catch(() => false);
       this.#hasFailed = !isSaved;
+      if (isSaved) this.error = "";
       this.#host.changed();
       return isSaved;
     });
@@ -53,17 +56,18 @@ export class Saver {
     await context.save();
     return true;
   }
-}
 
-/**
- * During a save, the server can also stop, or the notebook can be closed. JupyterLab has no setting for its dialog,
- * which a private method shows.
- */
-function suppressSaveDialog(context, canSave) {
-  const showError = context._handleError?.bind(context);
-  context._handleError = async (error, title) => {
-    if ((await canSave()) && !context.isDisposed) await showError(error, title);
-  };
+  /** Leaves a failed save to the notice. JupyterLab has no setting for its dialog, which a private method shows. */
+  #replaceSaveDialog() {
+    const context = /** @type {any} */ (this.#context);
+    const showError = context._handleError?.bind(context);
+    context._handleError = async (error, title) => {
+      if (!(await this.#host.canSave()) || context.isDisposed) return;
+      if (!this.#host.isAutomatic() || !context.model.dirty) return showError(error, title);
+      this.error = `The notebook cannot be written: ${error.message || error.name}`;
+      this.#host.changed();
+    };
+  }
 }
 
 /**

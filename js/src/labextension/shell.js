@@ -1,10 +1,10 @@
 import { ILabShell } from "@jupyterlab/application";
 import { ICommandPalette, IThemeManager, Notification } from "@jupyterlab/apputils";
-import { CodeCell } from "@jupyterlab/cells";
 import { IMainMenu } from "@jupyterlab/mainmenu";
-import { INotebookTracker, NotebookActions } from "@jupyterlab/notebook";
+import { INotebookTracker } from "@jupyterlab/notebook";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
+import { followHistory } from "./address.js";
 import assignmentStyles from "./assignment.css";
 import { editAnswer } from "./assignment-dialogs.js";
 import { HAND_IN, OPEN_ITEM } from "./assignment-views.js";
@@ -20,6 +20,7 @@ import { Navigator } from "./navigator.js";
 import { InterruptionNotice } from "./notice.js";
 import { COMMANDS, CoursePanel } from "./panel.js";
 import { ignoreRestructuringShortcuts, isProtected, setProtected } from "./protection.js";
+import { cellExecutor } from "./runner.js";
 import styles from "./shell.css";
 import {
   endLoadingScreen,
@@ -64,13 +65,10 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
     linkToAddresses();
   }
   const navigator = new Navigator(app, notebooks, course, new DockLayout(shell));
-  NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
-    const panel = notebooks.find(({ content }) => content === notebook);
-    if (panel && cell instanceof CodeCell) navigator.adopt(panel)?.beforeRunning(cell);
-  });
-  NotebookActions.executed.connect((_, { notebook, cell, success }) => {
-    if (!success && cell instanceof CodeCell) navigator.lessonAt(notebook.node)?.afterFailing(cell);
-  });
+  cellExecutor.lessonOf = (cell) => {
+    const panel = notebooks.find(({ content }) => content === cell.parent);
+    return panel && navigator.adopt(panel);
+  };
   document.body.append(new InterruptionNotice(course, navigator).node);
   listen(course, navigator);
   redirectTyping(navigator);
@@ -95,6 +93,7 @@ async function start(app, notebooks, rendermime, shell, palette, menu) {
   }
   if (isStaticSite()) await navigator.closeRestored(pathInAddress());
   navigator.start();
+  if (!isStaticSite()) followHistory(course, navigator);
   if (course.outline && isStaticSite()) {
     await followAddress(app, notebooks, course, navigator);
     keepWork(course, downloadAction(app.commands));

@@ -6,7 +6,6 @@ const LESSON_MAGIC = /^%(lesson|task|review|exercise|handout)\b/m;
 /** In a notebook without `%lesson`, each lesson begins by importing what creates its cluster. */
 const SETUP = /^%lesson |^from k8scourse\.course import .*\b(new_cluster|Incident)\b/m;
 const STILL = /^!\[(?<caption>.*)\]\((?<path>(\.\.\/)?figures\/stills\/[\w-]+\.png)\)/;
-const ONLY_WATCHES = /^(#|$|sleep \S+$|kubectl (get|describe|logs|events|wait|rollout status)\b[^>;&|]*$)/;
 
 export const SANDBOX_LINE = "%workbench sandbox";
 
@@ -75,15 +74,3 @@ const GENERATED = {
 
 /** Whether a cell is exactly what the course generates for the line magic `name`. Only those are hidden or locked. */
 export const isOnly = (source, name) => GENERATED[name].test(source.replace(/\n$/, ""));
-
-/**
- * Returns whether every command of a `%%shell` cell that changes something is in the set `typed`. If so, removes them,
- * because a later cell with the same commands must still run.
- */
-export function takeTyped(source, typed) {
-  const [magic, ...lines] = source.split("\n").map((line) => line.trim());
-  const changes = lines.filter((line) => !ONLY_WATCHES.test(line));
-  if (magic !== "%%shell" || changes.length === 0 || !changes.every((line) => typed.has(line))) return false;
-  for (const line of changes) typed.delete(line);
-  return true;
-}

@@ -1,5 +1,5 @@
 import { PathExt } from "@jupyterlab/coreutils";
-import { LOAD_COURSE, runMagic, runSilently } from "./kernel.js";
+import { protocolOf } from "./kernel.js";
 import { magicLine } from "./sources.js";
 import { isStaticSite } from "./static-site.js";
 
@@ -41,7 +41,7 @@ export class SpareKernel {
     if (request !== this.#lastRequest || !session?.kernel) return;
     // The learner reaches this lesson's first task before the next lesson.
     const task = await this.#firstLine(context.path, "task");
-    if (task) await runMagic(session.kernel, "warm_up_task", task).done;
+    if (task) await protocolOf(session.kernel).ask("warm_up_task", { task });
     if (request !== this.#lastRequest) return;
     if (session.name === NAME) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
@@ -52,13 +52,12 @@ export class SpareKernel {
       }
     }
     if (!path || running.some((other) => other.path === path)) return;
-    const line = await this.#firstLine(path, "lesson");
+    const lesson = await this.#firstLine(path, "lesson");
     const model = { path, name: NAME, type: "notebook", kernel: { name: session.kernel.name } };
     // Only one connection to a kernel handles widgets, and that must be the notebook's.
     const spare = await this.#sessions.startNew(model, { kernelConnectionOptions: { handleComms: false } });
     try {
-      runSilently(spare.kernel, LOAD_COURSE);
-      await runMagic(spare.kernel, "warm_up", line).done;
+      await protocolOf(spare.kernel).ask("warm_up", { lesson });
     } finally {
       spare.dispose();
     }

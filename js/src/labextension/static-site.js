@@ -38,8 +38,30 @@ export function guardSessions(app, course) {
   };
 }
 
+/**
+ * Reports the progress and the failure of Python's download, as lite/python.mjs announces them.
+ * @param {(report: {bytes: number, hasFailed: boolean}) => void} listener
+ * @returns {() => void} cleanup
+ */
+export function watchDownload(listener) {
+  const channel = new BroadcastChannel("k8scourse:download");
+  channel.onmessage = ({ data }) => listener(data);
+  return () => channel.close();
+}
+
+/** JupyterLite leaves a file request unanswered if it fails, and the kernel then waits forever. */
+async function answerFailedFileRequests() {
+  const { prototype } = (await loadShared("@jupyterlite/services")).DriveContentsProcessor;
+  const { processDriveRequest } = prototype;
+  prototype.processDriveRequest = function (request) {
+    // lite/python.mjs turns this response into an OSError.
+    return processDriveRequest.call(this, request).catch((error) => ({ k8scourseFailure: error?.name ?? "Error" }));
+  };
+}
+
 /** Waits for the service worker. A kernel that starts before it is registered keeps its files only in memory. */
 async function connectStorage(app) {
+  await answerFailedFileRequests();
   if (crossOriginIsolated) return; // The kernel then needs none.
   if (!navigator.serviceWorker) throw new Error("this page cannot have a service worker");
   const { IServiceWorkerManager } = await loadShared("@jupyterlite/apputils");

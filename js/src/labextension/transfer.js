@@ -1,9 +1,12 @@
 import { Dialog, Notification, showDialog, showErrorMessage } from "@jupyterlab/apputils";
 import { PathExt } from "@jupyterlab/coreutils";
 import { Widget } from "@lumino/widgets";
+import { pageEdits } from "../edits.js";
 import { askForId, confirmHandIn } from "./assignment-dialogs.js";
 import { BrowserFiles, toBase64 } from "./browser-files.js";
 import { h } from "./elements.js";
+import { protocolOf } from "./kernel.js";
+import { locate } from "./save-status.js";
 import { isStaticSite } from "./static-site.js";
 
 /** @import {JupyterFrontEnd} from "@jupyterlab/application" */
@@ -37,7 +40,7 @@ export class Transfer {
       const lesson = navigator.currentLesson;
       if (!lesson || this.#checked.has(lesson)) return;
       const isInCourse = course.pageAt(lesson.path);
-      if (isInCourse && !lesson.kernel) return;
+      if (isInCourse && !lesson.protocol) return;
       this.#checked.add(lesson);
       if (isInCourse) void this.#update(lesson);
       else if (lesson.panel.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
@@ -45,15 +48,17 @@ export class Transfer {
   }
 
   async download() {
-    const call = async (kernel) => {
-      await kernel.requestKernelInfo(); // A running command may still write a file.
-      const stored = await this.#browserFiles?.read();
-      return `download_reply(${stored ? JSON.stringify(stored) : ""})`;
-    };
-    const reply = await this.#call("Collecting your work…", "Your work was not downloaded", call);
+    const collect = async () => ({
+      stored: await this.#browserFiles?.read(),
+      unsaved: unsavedEdits().map(({ path, text }) => [path, text]),
+    });
+    const request = () => this.#request("download", collect);
+    const reply = await announce("Collecting your work…", "Your work was not downloaded", request);
     if (!reply) return;
     saveFile(`k8scourse-work-${new Date().toISOString().slice(0, 10)}.zip`, reply.archive);
-    if (reply.notes.length) await report("Your work is downloaded", reply.notes);
+    const { error } = this.#navigator.saveStatus;
+    const notes = error ? [...reply.notes, `Your latest commands may be missing. ${error}`] : reply.notes;
+    if (notes.length) await report("Your work is downloaded", notes);
   }
 
   restore() {
@@ -65,17 +70,17 @@ export class Transfer {
     });
   }
 
-  async #merge(archive) {
-    if (!this.#browserFiles) return this.#request(`restore_reply("${archive}")`);
+  async #merge(encoded) {
+    if (!this.#browserFiles) return this.#request("restore", () => ({ encoded }));
     const { node } = this.#app.shell;
     try {
       let stored;
-      const reply = await this.#request(async (kernel) => {
+      const reply = await this.#request("restore", async (protocol) => {
         // This also stops the clocks, whose ticks would change the logs that are being merged.
         node.inert = true;
-        await kernel.requestKernelInfo();
+        await protocol.ask("follow");
         stored = await this.#browserFiles.read();
-        return `restore_reply("${archive}", ${JSON.stringify(stored)})`;
+        return { encoded, stored };
       });
       const skipped = await this.#browserFiles.write(reply.files, stored);
       const notes = skipped.map((path) => `${path} was in use, and was left out. Restore again from another lesson.`);
@@ -91,7 +96,7 @@ export class Transfer {
     chooseFile("", "open", async (name, encoded) => {
       const known = this.#course.assignments;
       const reply = await askForId(name, known[0]?.learner, async (id) => {
-        const opened = await this.#request(`open_reply("${encoded}", ${JSON.stringify(id)})`);
+        const opened = await this.#request("open", () => ({ encoded, learner: id }));
         await this.#showChanges(opened);
         return opened;
       });
@@ -103,8 +108,16 @@ export class Transfer {
   }
 
   async handIn(assignment) {
-    const call = `hand_in_reply(${JSON.stringify(PathExt.basename(assignment.folder))})`;
-    const reply = await this.#call("Collecting your answers…", "Your answers were not collected", call);
+    const requireSaved = () => {
+      const isHandedIn = (notebook) => assignment.items.some(({ path }) => path === notebook);
+      const edit = unsavedEdits().find(({ notebook }) => isHandedIn(notebook));
+      if (edit) throw new Error(`Your edit of ${edit.path} is not saved yet. Open ${edit.notebook}, and try again.`);
+      const lesson = this.#navigator.lessons.find(({ path, saveError }) => saveError && isHandedIn(path));
+      if (lesson) throw new Error(lesson.saveError);
+      return { name: PathExt.basename(assignment.folder) };
+    };
+    const request = () => this.#request("hand_in", requireSaved);
+    const reply = await announce("Collecting your answers…", "Your answers were not collected", request);
     if (reply) confirmHandIn(assignment, reply, () => saveFile(reply.name, reply.archive));
   }
 
@@ -132,8 +145,8 @@ export class Transfer {
     });
     if (!button.accept) return;
     const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
-    const call = `original_reply(${JSON.stringify(name)})`;
-    const reply = await this.#call("Resetting the lesson…", "The lesson was not reset", call);
+    const request = () => this.#request("original", () => ({ name }));
+    const reply = await announce("Resetting the lesson…", "The lesson was not reset", request);
     if (reply) await lesson.reset(reply.cells);
   }
 
@@ -143,10 +156,10 @@ export class Transfer {
     const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
     const version = this.#course.outline.versions?.[`notebooks/${name}`];
     if (!version || version === panel.model.getMetadata(VERSION_KEY)) return;
-    const call = `update_reply(${JSON.stringify(name)})`;
+    const request = () => this.#request("update", () => ({ name }));
     const text = () => panel.model.sharedModel.cells.map(({ source }) => source).join("\n");
     const before = text();
-    const reply = await this.#call("Updating the lesson…", "The lesson was not updated", call, panel);
+    const reply = await announce("Updating the lesson…", "The lesson was not updated", request, panel);
     if (!reply || panel.isDisposed) return;
     if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
     panel.model.setMetadata(VERSION_KEY, version);
@@ -170,24 +183,19 @@ export class Transfer {
     lesson.panel.disposed.connect(() => Notification.dismiss(notification));
   }
 
-  /** Calls a function of replies.py. See `announce` for the result and the other arguments. */
-  #call(progress, failure, call, subject) {
-    return announce(progress, failure, () => this.#request(call), subject);
-  }
-
-  /** `call` is Python code, or a function that makes it once everything is saved. */
-  async #request(call) {
+  /** Saves everything, and calls a function of replies.py with the arguments that `prepare` returns then. */
+  async #request(action, prepare) {
     await this.#saveDocuments();
-    const reply = await this.#withKernel(async (kernel) =>
-      evaluate(kernel, typeof call === "string" ? call : await call(kernel)),
-    );
-    if (reply.error) throw new Error(reply.error);
-    return reply;
+    return this.#withKernel(async (protocol) => {
+      await protocol.ask("follow"); // A running command may still write a file.
+      return protocol.ask("transfer", { action, arguments: await prepare(protocol) });
+    });
   }
 
   /** The kernel reads the disk, where a written answer is missing until its editor has saved it. */
   async #saveDocuments() {
     const { lessons } = this.#navigator;
+    await Promise.all(lessons.map((lesson) => lesson.sendEdits()));
     await Promise.all(lessons.map((lesson) => lesson.save()));
     for (const widget of this.#app.shell.widgets("main")) {
       const { context } = /** @type {IDocumentWidget} */ (widget);
@@ -199,8 +207,8 @@ export class Transfer {
   /** A kernel finds the working folder from its own directory, so it must have been started in there. */
   async #withKernel(action) {
     const { currentLesson, lessons } = this.#navigator;
-    const running = [currentLesson, ...lessons].find((lesson) => lesson?.kernel && this.#course.stepAt(lesson.path));
-    if (running) return action(running.kernel);
+    const running = [currentLesson, ...lessons].find((lesson) => lesson?.protocol && this.#course.stepAt(lesson.path));
+    if (running) return action(running.protocol);
     const { sessions, kernelspecs } = this.#app.serviceManager;
     await kernelspecs.ready;
     const session = await sessions.startNew({
@@ -210,8 +218,9 @@ export class Transfer {
       kernel: { name: kernelspecs.specs.default },
     });
     try {
-      await session.kernel.info;
-      return await action(session.kernel);
+      const protocol = protocolOf(session.kernel);
+      protocol.onSlow = (isSlow) => isSlow && protocol.close("The simulator does not respond. Try again.");
+      return await action(protocol);
     } finally {
       void session.shutdown();
     }
@@ -256,17 +265,8 @@ function saveFile(name, encoded) {
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }
 
-async function evaluate(kernel, call) {
-  const module = '__import__("importlib").import_module("k8scourse.course.learner.replies")';
-  const code = `__import__("IPython").display.display({"application/json": ${module}.${call}}, raw=True)`;
-  const request = kernel.requestExecute({ code, store_history: false, stop_on_error: false });
-  let result;
-  request.onIOPub = ({ content }) => {
-    result = content.data?.["application/json"] ?? result;
-  };
-  const { content } = await request.done;
-  return result ?? { error: content.evalue ?? "The kernel did not answer. Try again." };
-}
+/** Returns the edits that are still queued, on this page or another. */
+const unsavedEdits = () => locate([...pageEdits().pending, ...pageEdits().foreign]);
 
 function report(title, notes) {
   const paragraphs = notes.map((note) => h("p", {}, note));

@@ -71,7 +71,6 @@ class Workbench {
     });
     const send = (kind, request) => {
       this.editor.flush();
-      if (kind === "undo" || kind === "start_over") this.#emit("rewound");
       return this.connection.send(kind, request);
     };
     this.editor = new FileEditor({

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { KernelConnection } from "../../src/labextension/connection.js";
 import { Signal } from "../signal.js";
 
@@ -19,7 +20,7 @@ function openNotebook() {
   const events = [];
   const connection = new KernelConnection(context, {
     ready: () => events.push("ready"),
-    waiting: (isRestart) => events.push(isRestart ? "restarting" : "waiting"),
+    waiting: () => events.push("waiting"),
     lost: () => events.push("lost"),
   });
   const change = (state) => {
@@ -43,7 +44,7 @@ test("a kernel is prepared again after a restart", () => {
   change(newKernel("python3"));
   change({ status: "restarting" });
   change({ status: "idle" });
-  assert.deepEqual(events, ["ready", "restarting", "ready"]);
+  assert.deepEqual(events, ["ready", "waiting", "ready"]);
 });
 
 test("a crashed kernel counts as lost until the learner reconnects", async () => {
@@ -71,10 +72,27 @@ test("a kernel that another tab has taken is neither used nor shut down until re
   change(newKernel("python3"));
   connection.release();
   change({ status: "idle" });
-  connection.prepare();
   assert.deepEqual(events, ["ready", "lost"]);
   assert.equal(context.kernelPreference.shutdownOnDispose, false);
   await connection.reconnect();
   assert.equal(connection.kernel, context.session.kernel);
   assert.equal(context.kernelPreference.shutdownOnDispose, true);
 });
+
+for (const [name, requestKernelInfo, restarts] of [
+  ["keeps a kernel that responds", async () => ({}), 0],
+  ["restarts a kernel that is stuck", () => new Promise(() => {}), 1],
+]) {
+  test(`reviving ${name}`, async ({ mock }) => {
+    mock.timers.enable({ apis: ["setTimeout"] });
+    const { context, connection, events, change } = openNotebook();
+    context.restartKernel = mock.fn(async () => {});
+    change({ ...newKernel("python3"), requestKernelInfo });
+    const revived = connection.revive();
+    await setImmediate();
+    mock.timers.runAll();
+    await revived;
+    assert.equal(context.restartKernel.mock.callCount(), restarts);
+    assert.equal(events.at(-1), "ready");
+  });
+}

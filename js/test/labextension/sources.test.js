@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cardLine, isLesson, magicLine, takeTyped, taskOf, usesCourse } from "../../src/labextension/sources.js";
+import { cardLine, isLesson, magicLine, taskOf, usesCourse } from "../../src/labextension/sources.js";
 
 test("a task cell names its task and variant", () => {
   assert.equal(taskOf("%task rbac/read-pods"), "rbac/read-pods");
@@ -21,19 +21,6 @@ test("a cell that also holds Python is not replaced by a card", () => {
   assert.equal(cardLine("%task a/b"), "%task a/b");
   assert.equal(cardLine("%task a/b\nimport os"), undefined);
   assert.equal(cardLine("%task a/b\rimport os"), undefined);
-});
-
-test("a typed command stands in for one cell only", () => {
-  const cell = "%%shell\nkubectl create namespace shop\nsleep 5\nkubectl get namespaces";
-  const typed = new Set(["kubectl create namespace shop"]);
-  assert.equal(takeTyped(cell, typed), true);
-  assert.equal(takeTyped(cell, typed), false);
-});
-
-test("a cell of which only a part was typed must still run", () => {
-  const typed = new Set(["kubectl create namespace shop"]);
-  assert.equal(takeTyped("%%shell\nkubectl create namespace shop\nkubectl get pods > pods.txt", typed), false);
-  assert.equal(typed.size, 1);
 });
 
 const notebookOf = (sources, metadata = {}) => ({ metadata, cells: sources.map((source) => ({ source })) });

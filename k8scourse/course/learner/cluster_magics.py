@@ -1,13 +1,11 @@
-"""The magics %lesson, %%manifest, %%shell and %kubectl, and the kernel side of the JupyterLab extension."""
+"""The magics %lesson, %%manifest, %%shell and %kubectl."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cached_property
 from typing import Any
 
-import comm
 from IPython.core.error import UsageError
 from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_var_expand
 from IPython.display import display
@@ -22,8 +20,6 @@ from k8scourse.kube.kubectl import Output
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.views.transcript import Transcript
 
-COMM_TARGET = "k8scourse.editor"
-
 
 @magics_class
 class ClusterMagics(Magics):
@@ -36,8 +32,8 @@ class ClusterMagics(Magics):
         """The titles of the pictures that the lesson names."""
         self.hides_causes = False
         """Whether they show only symptoms, because the lesson is about finding a fault."""
-        self.editor_handlers: dict[str, Callable[[Cluster, Mapping[str, Any]], dict[str, Any]]] = {}
-        """The handlers for further kinds of request from the editors of cells."""
+        self.after_lesson: Callable[[], None] = lambda: None
+        """Called when `%lesson` has created a cluster."""
         self._prepared_line: str | None = None
 
     @no_var_expand
@@ -51,17 +47,22 @@ class ClusterMagics(Magics):
         shop of that `Incident`. Without a configuration, a lesson of the course opens as its file in
         `exercises/CHAPTER/lessons` says.
         """
+        self.start_lesson(line)
+        self.after_lesson()
+
+    def start_lesson(self, line: str) -> None:
+        """Create the cluster for the arguments of `%lesson`, unless it was prepared. Raises UsageError."""
         is_prepared = line.strip() == self._prepared_line
         self._prepared_line = None
         if not is_prepared:
-            self._start_lesson(line)
+            self._create_cluster(line)
 
     def prepare_lesson(self, line: str) -> None:
         """Do the work of the next `%lesson` with this *line* in advance."""
-        self._start_lesson(line)
+        self._create_cluster(line)
         self._prepared_line = line.strip()
 
-    def _start_lesson(self, line: str) -> None:
+    def _create_cluster(self, line: str) -> None:
         folder, _, configuration = line.strip().partition(" ")
         try:
             documents = read_documents(configuration.strip() or "{}", "%lesson")
@@ -81,7 +82,7 @@ class ClusterMagics(Magics):
         """%%manifest FILE: save the cell as a file in the cluster's workspace."""
         if len(line.split()) != 1:
             raise UsageError("%%manifest takes one file name, for example: %%manifest pod.yaml")
-        path, workspace = line.strip(), self._require_cluster().workspace
+        path, workspace = line.strip(), self.require_cluster().workspace
         if isinstance(workspace, LessonFolder) and workspace.is_edited_since(path, cell.encode()):
             print(f"Kept your changes to {path}. To use this cell's version, delete the file and run the cell again.")
             return
@@ -99,7 +100,7 @@ class ClusterMagics(Magics):
         """%%shell: run commands and show each with its output. A failing command does not stop the cell."""
         if line.strip():
             raise UsageError("%%shell takes no arguments: write the commands on the following lines")
-        cluster = self._require_cluster()
+        cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
             # IPython would hide a return value if the cell ended with a semicolon.
             display(Transcript(cluster.terminal().transcript(cell)))
@@ -108,36 +109,18 @@ class ClusterMagics(Magics):
     @line_magic
     def kubectl(self, line: str) -> Output:
         """%kubectl ARGUMENTS: run one command line, which may contain pipes and redirections."""
-        cluster = self._require_cluster()
+        cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
             return cluster.shell(f"kubectl {line}")
 
-    def connect_editor(self, channel: Any, _message: object) -> None:
-        """Serve the JupyterLab extension's requests for completion, help and diagnostics."""
-        from k8scourse.views.language_service import HANDLERS
-
-        def respond(message: dict[str, Any]) -> None:
-            request = message["content"]["data"]
-            cluster = self._find_cluster() or self._default_cluster
-            if "earlier" in request and isinstance(cluster.workspace, LessonFolder):
-                request["earlier"][:0] = cluster.workspace.starting_files.items()
-            with cluster.view.lock:
-                handler = self.editor_handlers.get(request["kind"]) or HANDLERS[request["kind"]]
-                channel.send({"id": request["id"], **handler(cluster, request)})
-
-        channel.on_msg(respond)
-
-    @cached_property
-    def _default_cluster(self) -> Cluster:
-        """Provides schemas until the notebook has a cluster."""
-        return Cluster.from_config({"nodes": 1, "addons": ["keda"]})
-
-    def _find_cluster(self) -> Cluster | None:
+    def find_cluster(self) -> Cluster | None:
+        """Return the notebook variable `cluster`, if it is one."""
         cluster = self._ipython.user_ns.get("cluster")
         return cluster if isinstance(cluster, Cluster) else None
 
-    def _require_cluster(self) -> Cluster:
-        cluster = self._find_cluster()
+    def require_cluster(self) -> Cluster:
+        """Return the notebook variable `cluster`. Raises UsageError."""
+        cluster = self.find_cluster()
         if cluster is None:
             raise UsageError("this notebook has no cluster yet: run the first code cell of the lesson")
         return cluster
@@ -158,7 +141,5 @@ def _protecting_edits(workspace: Workspace) -> Iterator[None]:
 def register_cluster_magics(ipython: Any) -> None:
     """Register the magics with an IPython shell. Repeated calls have no effect."""
     if ClusterMagics.__name__ not in ipython.magics_manager.registry:
-        magics = ClusterMagics(ipython)
-        ipython.register_magics(magics)
+        ipython.register_magics(ClusterMagics(ipython))
         import_names_on_use(ipython)
-        comm.get_comm_manager().register_target(COMM_TARGET, magics.connect_editor)

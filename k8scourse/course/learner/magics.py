@@ -1,8 +1,8 @@
-"""The magics %%answer, %review and %predicted, and the attempts that a notebook has open."""
+"""The magics %%answer and %review, and the attempts that a notebook has open."""
 
 from __future__ import annotations
 
-import json
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -104,17 +104,11 @@ class CourseMagics(Magics):
             attempt.adopt(answers)
         return result
 
-    @no_var_expand
-    @line_magic
-    def recover_answer(self, line: str) -> None:
-        """%recover_answer JSON: continue from the answer cells if their log is on another computer.
-
-        The JupyterLab extension sends this with the `task`, and the `cells` that a workbench has written.
-        """
-        notebook = json.loads(line)
-        attempt = self.attempt(self.select(notebook["task"]))
+    def recover_answer(self, target: str, cells: Sequence[str]) -> None:
+        """Continue a task from the answer *cells* that a workbench has written, if their log is on another computer."""
+        attempt = self.attempt(self.select(target))
         answers = {}
-        for cell in notebook["cells"]:
+        for cell in cells:
             header, _, text = cell.partition("\n")
             answers["".join(header.split()[2:])] = f"{text}\n"
         journal = attempt.journal
@@ -130,17 +124,14 @@ class CourseMagics(Magics):
 
         return todays_review(Progress(self._folder))
 
-    @no_var_expand
-    @line_magic
-    def predicted(self, line: str) -> None:
-        """%predicted JSON: record the option that the learner has opened. The JupyterLab extension sends this."""
+    def record_prediction(self, question: str, options: Sequence[str], *, is_right: bool) -> None:
+        """Record the learner's answer to one of the course's predictions, for the review."""
         from k8scourse.course.learner.predictions import course_predictions, prediction_key
         from k8scourse.course.learner.progress import Progress
         from k8scourse.course.learner.review_schedule import record_answer
 
-        answer = json.loads(line)
-        if (key := prediction_key(answer["question"], answer["options"])) in course_predictions():
-            record_answer(Progress(self._folder), key, is_right=answer["isRight"] is True)
+        if (key := prediction_key(question, options)) in course_predictions():
+            record_answer(Progress(self._folder), key, is_right=is_right)
 
 
 def register_course_magics(shell: Any, folder: Path | None = None) -> CourseMagics:

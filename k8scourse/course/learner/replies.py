@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import base64
+import io
 import json
-from collections.abc import Iterator, Mapping
+import zipfile
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
 from typing import Any
 
@@ -27,11 +29,17 @@ from k8scourse.course.outline import course_notebooks
 from k8scourse.course.tasks.assignment_file import AssignmentError
 
 
-def download_reply(stored: Mapping[str, str] | None = None) -> dict[str, Any]:
-    """Return all work. See `_folder_with` for *stored*."""
+def download_reply(stored: Mapping[str, str] | None = None, unsaved: Sequence[Sequence[str]] = ()) -> dict[str, Any]:
+    """Return all work, with the path and the text of each *unsaved* edit. See `_folder_with` for *stored*."""
     with _folder_with(stored) as folder:
         archive, notes = pack_work(folder)
-    return {"archive": base64.b64encode(archive).decode(), "notes": notes}
+    buffer = io.BytesIO(archive)
+    for number, (path, text) in enumerate(unsaved, 1):
+        name = f"unsaved/{number}-{PurePosixPath(path).name}"
+        with zipfile.ZipFile(buffer, "a") as packed:
+            packed.writestr(name, text.encode(errors="replace"))
+        notes = [*notes, f"Your latest edit of {path} is not saved in its task. The download has it as {name}."]
+    return {"archive": base64.b64encode(buffer.getvalue()).decode(), "notes": notes}
 
 
 def restore_reply(encoded: str, stored: Mapping[str, str] | None = None) -> dict[str, Any]:
@@ -93,3 +101,13 @@ def update_reply(name: str) -> dict[str, Any]:
     """Return the cells of a corrected lesson, and the name under which the learner's edits to the old one are kept."""
     reply = original_reply(name)
     return reply if "error" in reply else {**reply, "kept": keep_edited_copy(working_folder() / "notebooks" / name)}
+
+
+REPLIES: Mapping[str, Callable[..., dict[str, Any]]] = {
+    "download": download_reply,
+    "restore": restore_reply,
+    "open": open_reply,
+    "hand_in": hand_in_reply,
+    "original": original_reply,
+    "update": update_reply,
+}

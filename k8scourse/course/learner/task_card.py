@@ -51,19 +51,20 @@ class TaskCard:
         return "\n\n".join(filter(None, (f"Your turn: {self.task.title}", *self._paragraphs, goals)))
 
     def _repr_html_(self) -> str:
-        return self.html(has_button=True, instruction="To start, run the first code cell and then this one.")
+        if self.has_text:
+            return self.html()
+        return element("p", task_button(self.name, "Start", "To start, run the first code cell and then this one."))
 
-    def html(self, *, has_button: bool, instruction: str = "") -> Html:
-        """Render the card. Without our extension, *instruction* takes the place of the button."""
-        button = task_button(self.name, "Start", instruction)
+    def html(self, *, has_button: bool = False) -> Html:
+        """Render the card. A `%task` cell stores it without a button everywhere, and our extension adds one."""
         if not self.has_text:
-            return element("p", button if has_button else element("em", "The workbench opens here."))
+            return element("p", element("em", "The workbench opens here."))
         return element(
             "div",
             element("p", element("strong", f"Your turn: {self.task.title}"), style=_PARAGRAPH_STYLE),
             map(_block, self._paragraphs),
             element("ul", [element("li", _inline(goal)) for goal in self._goals], style=_PARAGRAPH_STYLE),
-            button if has_button else self._files(),
+            task_button(self.name, "Start") if has_button else self._files(),
             class_="k8s-task-card",
             style=_CARD_STYLE,
         )

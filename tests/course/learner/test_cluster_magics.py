@@ -58,7 +58,9 @@ def test_a_lesson_has_a_cluster_and_needs_no_imports() -> None:
 
 @pytest.mark.slow
 def test_only_the_first_start_of_the_same_lesson_takes_the_cluster_that_was_prepared() -> None:
-    prepare = "%reload_ext k8scourse\n%warm_up demo/pods {nodes: 2}\nprepared = cluster"
+    service = "get_ipython().magics_manager.registry['WorkbenchMagics'].service"
+    warm_up = f"{service}.perform('warm_up', dict(lesson='demo/pods {{nodes: 2}}'))"
+    prepare = f"%reload_ext k8scourse\n{warm_up}\nprepared = cluster"
     start = "%lesson demo/pods {nodes: 2}"
     assert errors(prepare, start, "assert cluster is prepared", start, "assert cluster is not prepared") == []
     assert errors(prepare, "%lesson demo/pods {nodes: 3}", "assert len(cluster.list('nodes')) == 3") == []

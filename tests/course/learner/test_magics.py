@@ -36,6 +36,10 @@ def run(shell: InteractiveShell, cell: str) -> Any:
     return outcome.result
 
 
+def open_in_extension(shell: Any) -> None:
+    shell.magics_manager.registry["WorkbenchMagics"].service.perform("open", {"client": "lab", "notebook": "a.ipynb"})
+
+
 def test_an_answer_shows_its_feedback_and_counts(shell: InteractiveShell, tmp_path: Path) -> None:
     answer = "pod-a: stays\npod-b: stays\npod-c: later\npod-d: immediately\npod-e: stays\n"
     result = run(shell, f"%%answer {NAME}\n{answer}")
@@ -80,7 +84,7 @@ def test_a_mistyped_magic_gets_a_one_line_error(
 def test_a_docked_task_shows_a_card_and_opens_no_attempt(
     shell: InteractiveShell, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    shell.k8scourse_docks = True
+    open_in_extension(shell)
     run(shell, "%task concepts/first-pod")
     assert "- [ ] A Pod named `hello` exists." in capsys.readouterr().out
     assert not Progress(tmp_path).read()
@@ -89,11 +93,10 @@ def test_a_docked_task_shows_a_card_and_opens_no_attempt(
 def test_each_card_of_a_task_opens_its_own_variant(shell: InteractiveShell, monkeypatch: pytest.MonkeyPatch) -> None:
     cards: list[Any] = []
     monkeypatch.setattr("k8scourse.widgets.magics.display", cards.append)
-    shell.k8scourse_docks = True
+    open_in_extension(shell)
     run(shell, "%task capstone/ship-it b")
     run(shell, "%task capstone/ship-it")
     assert [card.variant.seed for card in cards] == ["b", "self-study"]
-    assert 'data-k8s-task="capstone/ship-it b"' in cards[0]._repr_html_()
 
 
 def test_another_application_on_the_same_kernel_gets_the_workbench_itself(
@@ -101,12 +104,12 @@ def test_another_application_on_the_same_kernel_gets_the_workbench_itself(
 ) -> None:
     shown: list[object] = []
     monkeypatch.setattr("k8scourse.widgets.magics.display", lambda content, **_: shown.append(content))
-    shell.k8scourse_docks = "lab"
+    open_in_extension(shell)
     for client in ("lab", "notebook"):
         monkeypatch.setattr(shell, "parent_header", {"header": {"session": client}}, raising=False)
         run(shell, "%task concepts/first-pod")
     card, bundle = shown
-    assert "<button" not in card._repr_html_()
+    assert card._repr_html_() == bundle["text/html"], "nbval compares this with what the extension has stored"
     assert "application/vnd.jupyter.widget-view+json" in bundle
 
 

@@ -1,0 +1,221 @@
+"""The kernel's side of our JupyterLab extension. It owns the state of the open lesson, which the page only draws."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from IPython.core.error import UsageError
+
+from k8scourse._lazy import import_without_gc
+from k8scourse.api import Cluster
+from k8scourse.course.learner.cell_history import Cell, CellHistory
+from k8scourse.course.learner.cluster_magics import ClusterMagics
+from k8scourse.course.learner.lesson_folder import LessonFolder
+from k8scourse.course.learner.magics import CourseMagics
+from k8scourse.course.learner.ordered_requests import Message, OrderedRequests
+from k8scourse.course.learner.task_card import TaskCard
+from k8scourse.widgets.requests import REQUEST_LOCK
+
+if TYPE_CHECKING:
+    from k8scourse.session.journal import Journal
+    from k8scourse.widgets.workbench import BaseWorkbench
+
+COMM_TARGET = "k8scourse.lesson"
+
+
+class LessonService:
+    """Performs the page's requests. What they contain is data, and is never run as Python."""
+
+    def __init__(self, ipython: Any, course: CourseMagics) -> None:
+        self._ipython = ipython
+        self._course = course
+        self._lesson: ClusterMagics = ipython.magics_manager.registry[ClusterMagics.__name__]
+        self._workbenches: dict[str, BaseWorkbench] = {}
+        self._cells = CellHistory()
+        self._notebook: str | None = None
+        self._client: str | None = None
+        self._counted_lines: tuple[Journal | None, int] = None, 0
+        ipython.events.register("post_run_cell", self._follow_cell)
+
+    def connect(self, channel: Any, _message: object) -> None:
+        """Serve a comm that a page has opened."""
+        requests = OrderedRequests(self.perform)
+
+        def respond(message: Message) -> None:
+            if (response := requests.respond(message["content"]["data"])) is not None:
+                channel.send(response)
+
+        channel.on_msg(respond)
+
+    def perform(self, kind: str, request: Message) -> Message:
+        """Return the result of a request. Raises UsageError if it names something that does not exist."""
+        handlers: dict[str, Callable[[Message], Message]] = {
+            "open": self._open,
+            "plan": self._plan,
+            "follow": self._follow,
+            "card": self._card,
+            "workbench": self._show_workbench,
+            "edit": self._save_edit,
+            "assist": self._assist,
+            "predicted": self._record_prediction,
+            "warm_up": self._warm_up,
+            "warm_up_task": self._warm_up_task,
+            "transfer": self._transfer,
+        }
+        with REQUEST_LOCK:
+            return handlers[kind](request)
+
+    @property
+    def has_docks(self) -> bool:
+        """Whether the extension has sent the running cell. Another application may use the same kernel."""
+        # The static site's kernel has no request headers, and only one client.
+        header = getattr(self._ipython, "parent_header", {}).get("header", {})
+        return self._client is not None and header.get("session", self._client) == self._client
+
+    def workbench(self, target: str) -> BaseWorkbench:
+        """Return the workbench for `chapter/slug [VARIANT]`, for "sandbox", or for the lesson's cluster if it is "".
+
+        Raises:
+            UsageError: If there is no such task, or no cluster yet.
+        """
+        from k8scourse.course.learner.sandbox import open_sandbox
+        from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
+        from k8scourse.widgets.task_workbench import TaskWorkbench
+        from k8scourse.widgets.workbench import Workbench
+
+        name = self._course.select(target) if target.strip() else ""
+        previous = self._workbenches.get(name)
+        if name == "sandbox":
+            workbench = previous or SandboxWorkbench(open_sandbox())
+        elif name:
+            workbench = TaskWorkbench(self._course.attempt(name))
+        else:
+            lesson = self._lesson
+            cluster = lesson.require_cluster()
+            # The previous one has the terminal's content.
+            workbench = self._lesson_workbench or Workbench(
+                cluster, panels=lesson.panels, hides_causes=lesson.hides_causes
+            )
+        if previous is not None and previous is not workbench:
+            previous.close()
+        self._workbenches[name] = workbench
+        return workbench
+
+    @property
+    def _lesson_workbench(self) -> BaseWorkbench | None:
+        """The workbench of the lesson's present cluster, if it has one."""
+        workbench = self._workbenches.get("")
+        return workbench if workbench is not None and workbench.cluster is self._lesson.find_cluster() else None
+
+    def _follow_cell(self, result: Any) -> None:
+        """Record a cell that has run, and play it by itself and at once, even if others are already waiting."""
+        if result is not None and result.info is not None:
+            self._cells.record(result.info.cell_id, result.info.raw_cell, has_succeeded=result.success)
+        if (workbench := self._workbenches.get("")) is not None:
+            with workbench.cluster.view.lock:
+                workbench.end_preview()
+                workbench.panels.update(workbench.cluster)
+
+    # Requests
+
+    def _open(self, request: Message) -> Message:
+        """Take a page into use. Its lesson starts, unless it is already running here."""
+        self._client = request["client"]
+        if handout := request.get("handout"):
+            self._course.select_handout(handout)
+        if answers := request.get("answers"):
+            self._course.recover_answer(request["exercise"], answers)
+        is_new = request["notebook"] != self._notebook
+        if is_new:
+            self._notebook = request["notebook"]
+            self._cells.start(None)
+            if line := request.get("lesson"):
+                self._lesson.start_lesson(line)
+                self._cells.start(request.get("setup"))
+        return {"is_new": is_new}
+
+    def _plan(self, request: Message) -> Message:
+        if (workbench := self._lesson_workbench) is not None:
+            journal = workbench.recording.journal
+            lines = [action.text for action in journal.actions if action.kind == "line"]
+            counted_journal, count = self._counted_lines
+            self._cells.add_typed(lines[count:] if journal is counted_journal else lines)
+            self._counted_lines = journal, len(lines)
+        return self._cells.plan([Cell(cell["id"], cell["source"]) for cell in request["cells"]])._asdict()
+
+    def _follow(self, _request: Message) -> Message:
+        """Say whether a cell has replaced the cluster that the lesson's workbench shows."""
+        return {"has_new_cluster": self._lesson.find_cluster() is not None and self._lesson_workbench is None}
+
+    def _card(self, request: Message) -> Message:
+        """Render the card of a `task`, or else the review."""
+        if target := request.get("task"):
+            card = TaskCard(target, *self._course.task(self._course.select(target)), has_text=True)
+        else:
+            card = self._course.review("")
+        return {"data": self._ipython.display_formatter.format(card)[0]}
+
+    def _show_workbench(self, request: Message) -> Message:
+        data, _ = self.workbench(request["target"])._repr_mimebundle_() or ({}, {})
+        return {"data": data}
+
+    def _save_edit(self, request: Message) -> Message:
+        target = request["target"]
+        if target in ("", "sandbox"):
+            recording = self.workbench(target).recording
+        else:
+            recording = self._course.attempt(self._course.select(target))
+        return {"error": recording.edits.receive(request["edit"])}
+
+    def _assist(self, request: Message) -> Message:
+        """Answer the editor of a cell. The `draft` of a manifest is previewed in the lesson's picture."""
+        from k8scourse.views.language_service import HANDLERS
+
+        question = request["question"]
+        cluster = self._lesson.find_cluster() or self._default_cluster
+        if "earlier" in request and isinstance(cluster.workspace, LessonFolder):
+            request["earlier"][:0] = cluster.workspace.starting_files.items()
+        with cluster.view.lock:
+            if question != "draft":
+                return HANDLERS[question](cluster, request)
+            if (workbench := self._lesson_workbench) is None:
+                return HANDLERS["lint"](cluster, request)
+            return workbench.preview(request["path"], request["text"])
+
+    @cached_property
+    def _default_cluster(self) -> Cluster:
+        """Provides schemas until the notebook has a cluster."""
+        return Cluster.from_config({"nodes": 1, "addons": ["keda"]})
+
+    def _record_prediction(self, request: Message) -> Message:
+        self._course.record_prediction(request["question"], request["options"], is_right=request["isRight"] is True)
+        return {}
+
+    def _warm_up(self, request: Message) -> Message:
+        """Prepare a kernel that is waiting for its notebook, whose `%lesson` line has the arguments `lesson`."""
+        for module in ("sandbox_workbench", "task_workbench", "live_picture"):
+            import_without_gc(f"k8scourse.widgets.{module}")
+        # This loads what a lesson's first commands need.
+        cluster = Cluster.from_config({"nodes": 1})
+        cluster.terminal().transcript("kubectl create deployment web --image=nginx\nkubectl get pods")
+        if request["lesson"]:
+            self._lesson.prepare_lesson(request["lesson"])
+        return {}
+
+    def _warm_up_task(self, request: Message) -> Message:
+        """Simulate a task's starting state while the learner reads, and open nothing."""
+        from k8scourse.course.checking.starting_state import starting_state
+
+        import_without_gc("k8scourse.widgets.task_workbench")
+        task, variant = self._course.task(request["task"].partition(" ")[0])
+        starting_state(task, task.instance(variant))
+        return {}
+
+    def _transfer(self, request: Message) -> Message:
+        from k8scourse.course.learner.replies import REPLIES
+
+        if request["action"] not in REPLIES:
+            raise UsageError("this page is older than the course: reload it")
+        return REPLIES[request["action"]](**request["arguments"])

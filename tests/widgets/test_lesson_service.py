@@ -1,0 +1,117 @@
+"""What the kernel does for our JupyterLab extension, and for applications without it."""
+
+from __future__ import annotations
+
+import base64
+import io
+import json
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from IPython.core.interactiveshell import InteractiveShell
+
+from k8scourse import load_ipython_extension
+from k8scourse.course import Attempt
+from k8scourse.course.learner.ordered_requests import Message, OrderedRequests
+from k8scourse.widgets.lesson_service import LessonService
+
+OPEN = {"client": "lab", "notebook": "a.ipynb", "lesson": "demo {nodes: 1}", "setup": "setup"}
+CELLS = [
+    {"id": "setup", "source": "%lesson demo {nodes: 1}"},
+    {"id": "create", "source": "%%shell\nkubectl create namespace shop"},
+    {"id": "look", "source": "%%shell\nkubectl get namespace shop"},
+]
+
+
+@pytest.fixture
+def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("IPYTHONDIR", str(tmp_path / "ipython"))
+    shell = InteractiveShell()
+    load_ipython_extension(shell)
+    yield shell
+    if shell.history_manager is not None:
+        shell.history_manager.end_session()
+
+
+@pytest.fixture
+def service(shell: Any) -> LessonService:
+    return shell.magics_manager.registry["WorkbenchMagics"].service
+
+
+@given(st.lists(st.tuples(st.integers(0, 3), st.booleans())))
+def test_a_request_is_performed_once_however_messages_are_delayed_lost_or_repeated(
+    deliveries: list[tuple[int, bool]],
+) -> None:
+    performed: list[int] = []
+
+    def perform(_kind: str, request: Message) -> Message:
+        performed.append(request["value"])
+        if request["value"] % 3 == 0:
+            raise OSError("the disk is full")
+        return request
+
+    requests = OrderedRequests(perform)
+    awaited = 1
+    for age, is_response_lost in deliveries:
+        number = max(1, awaited - age)
+        response = requests.respond({"number": number, "kind": "echo", "json": json.dumps({"value": number})})
+        if number == awaited and not is_response_lost:
+            assert response is not None
+            assert json.loads(response["json"]) == ({"value": number} if number % 3 else {"error": "the disk is full"})
+            awaited += 1
+    assert performed in (list(range(1, awaited)), list(range(1, awaited + 1)))
+
+
+def test_a_reloaded_page_finds_the_cells_that_ran_and_not_those_that_were_cancelled(
+    shell: Any, service: LessonService
+) -> None:
+    service.perform("open", OPEN)
+    service.perform("plan", {"cells": CELLS})
+    assert service.perform("plan", {"cells": CELLS})["missing"] == ["create"]
+    shell.run_cell(CELLS[1]["source"])
+    assert service.perform("open", {**OPEN, "client": "reloaded"}) == {"is_new": False}
+    assert service.perform("plan", {"cells": CELLS})["missing"] == []
+    assert shell.user_ns["cluster"].get("namespace", "shop")
+
+
+def test_a_command_in_the_lessons_terminal_stands_in_for_its_cell(shell: Any, service: LessonService) -> None:
+    service.perform("open", OPEN)
+    service.workbench("").recording.run("kubectl create namespace shop")
+    assert service.perform("plan", {"cells": CELLS})["missing"] == []
+    assert not service.perform("follow", {})["has_new_cluster"]
+    shell.run_cell(CELLS[0]["source"])
+    assert service.perform("follow", {})["has_new_cluster"]
+
+
+def test_an_edit_is_saved_without_a_workbench(service: LessonService, tmp_path: Path) -> None:
+    task = "concepts/pod-from-nothing"
+    edit = {"writer": "page", "number": 1, "path": "pod.yaml", "text": "kind: Pod", "bases": [""]}
+    assert service.perform("edit", {"target": task, "edit": edit}) == {"error": ""}
+    assert Attempt.open(task, tmp_path).session.files.texts()["pod.yaml"] == "kind: Pod"
+
+
+def test_a_download_has_the_edits_that_could_not_be_saved(service: LessonService) -> None:
+    reply = service.perform("transfer", {"action": "download", "arguments": {"unsaved": [["../a.yaml", "typed"]]}})
+    with zipfile.ZipFile(io.BytesIO(base64.b64decode(reply["archive"]))) as archive:
+        assert archive.read("unsaved/1-a.yaml") == b"typed"
+    assert reply["notes"]
+
+
+@pytest.mark.parametrize(("client", "is_attended", "count"), [("code", True, 1), ("nbval", False, 0), ("lab", True, 0)])
+def test_a_lesson_shows_its_picture_to_a_reader_without_the_extension(
+    shell: Any, service: LessonService, monkeypatch: pytest.MonkeyPatch, client: str, is_attended: bool, count: int
+) -> None:
+    shown: list[Message] = []
+    monkeypatch.setattr("k8scourse.widgets.magics.display", lambda content, **_: shown.append(content))
+    service.perform("open", {"client": "lab", "notebook": "a.ipynb"})
+    request = {"header": {"session": client}, "content": {"allow_stdin": is_attended}}
+    monkeypatch.setattr(shell, "parent_header", request, raising=False)
+    shell.run_line_magic("lesson", OPEN["lesson"])
+    # nbval ignores this type, and would compare any other with the stored notebook.
+    assert [list(bundle) for bundle in shown] == [["application/vnd.jupyter.widget-view+json"]] * count
