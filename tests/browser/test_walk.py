@@ -1,0 +1,21 @@
+"""Typed text survives stalled kernels, failed writes and every way of leaving a task. See tools/random_walk.py."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from lab_in_browser import running_course
+from playwright.sync_api import BrowserContext
+from random_walk import Walk, write_assignment
+
+
+def test_a_short_walk_loses_nothing(browser: BrowserContext, tmp_path: Path) -> None:
+    with running_course(tmp_path / "home") as lab:
+        walk = Walk(browser, write_assignment(tmp_path / "course"), lab=lab)
+        walk.step("edit_while_stalled", "other_task")
+        walk.step("edit_while_stalled", "hand_in")
+        walk.step("edit_while_full", "download")
+        walk.step("edit_while_stalled", "reload")
+        walk.finish()
+        walk.page.close()
+    assert walk.faults == []
