@@ -25,7 +25,7 @@ export function writeAnswers(notebook, { cells, starters = [] }, { addsMissing }
   const isStarter = (text) => starters.some((starter) => starter.trim() === text.trim());
   for (const source of cells) {
     const find = () => notebook.widgets.findLast((cell) => header(sourceOf(cell)) === header(source));
-    if (!find() && addsMissing) notebook.model.sharedModel.addCell({ cell_type: "code", source: header(source) });
+    if (!find() && addsMissing) notebook.model?.sharedModel.addCell({ cell_type: "code", source: header(source) });
     const cell = find();
     if (!(cell instanceof CodeCell)) continue;
     const present = sourceOf(cell);
@@ -36,7 +36,7 @@ export function writeAnswers(notebook, { cells, starters = [] }, { addsMissing }
     if (present.trim() !== source.trim()) {
       if (isTyped) {
         const text = `Your earlier text in the answer cell, which is not graded:\n\n${present.replace(/^.*\n/, "")}`;
-        notebook.model.sharedModel.insertCell(notebook.widgets.indexOf(cell) + 1, { cell_type: "raw", source: text });
+        notebook.model?.sharedModel.insertCell(notebook.widgets.indexOf(cell) + 1, { cell_type: "raw", source: text });
       }
       cell.model.sharedModel.setSource(source);
       cell.model.clearExecution();

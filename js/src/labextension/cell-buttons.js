@@ -31,5 +31,5 @@ export async function addCellButtons(cell, panel) {
       run.ariaDisabled = null;
     }
   };
-  cell.inputArea.node.append(h("div", { class: "k8s-cell-buttons" }, copy, run));
+  cell.inputArea?.node.append(h("div", { class: "k8s-cell-buttons" }, copy, run));
 }

@@ -19,6 +19,7 @@ export class Course {
   changed = new Signal(this);
   /** @type {Record<string, {best?: number, points?: number, solved?: boolean, answered?: boolean, opened?: string, due?: string}>} */
   progress = {};
+  /** The content of course.json. @type {any} */
   outline = null;
   /** @type {Glossary | undefined} */
   glossary;
@@ -62,7 +63,9 @@ export class Course {
     const listing = await this.#get(PathExt.join(this.root, ASSIGNMENTS)).catch(() => null);
     const folders = Array.isArray(listing) ? listing.filter(({ type }) => type === "directory") : [];
     const assignments = await Promise.all(folders.map(({ path }) => this.#readAssignment(path)));
-    this.assignments = assignments.filter(Boolean).sort((first, second) => second.due.localeCompare(first.due));
+    this.assignments = assignments
+      .filter((found) => found !== null)
+      .sort((first, second) => second.due.localeCompare(first.due));
     await this.refresh();
   }
 
@@ -118,7 +121,7 @@ export class Course {
   /** The number of predictions and tasks that are due for review. */
   get dueCount() {
     const today = new Date().toLocaleDateString("sv"); // YYYY-MM-DD in the learner's time zone
-    return Object.values(this.progress).filter((entry) => entry?.due <= today).length;
+    return Object.values(this.progress).filter((entry) => entry?.due && entry.due <= today).length;
   }
 
   stepAt(path) {
@@ -205,7 +208,7 @@ export class Course {
     const times = steps.map((step) =>
       Math.max(
         step.path === visit?.path ? visit.time : 0,
-        ...step.tasks.map((task) => Date.parse(this.progress[task.id]?.opened) || 0),
+        ...step.tasks.map((task) => Date.parse(this.progress[task.id]?.opened ?? "") || 0),
       ),
     );
     const latest = times.indexOf(Math.max(...times));
@@ -224,7 +227,7 @@ export class Course {
 
   async hasFile(path) {
     const entry = await this.#find(path);
-    return Boolean(entry) && entry.type !== "directory";
+    return entry !== undefined && entry.type !== "directory";
   }
 
   /** Returns the entry of `path` in its folder, or undefined. A request for a missing file would be logged as an error. */

@@ -25,11 +25,13 @@ export class Dock extends Panel {
   interruption;
   #rendermime;
   #still;
+  /** @type {OutputArea | null} */
   #output = null;
   #notice = new Widget();
   #offer = new Widget();
+  /** @type {{target: string, title: string, start: (text: string) => void} | null} */
   #offered = null;
-  /** The controls that the workbench hands over when it can take input. */
+  /** The controls that the workbench hands over when it can take input. @type {any} */
   #workbench = null;
   /** Has the focus in place of a workbench that is still starting, and keeps what is typed for it. */
   #typeAhead = h("textarea", {
@@ -71,7 +73,7 @@ export class Dock extends Panel {
     });
     listen("k8scourse:command", ({ detail }) => {
       this.#revealTerminal();
-      if (this.#offered) this.#drawOffer(detail);
+      if (this.#offered) this.#drawOffer(this.#offered, detail);
     });
     listen("k8scourse:slow", ({ detail }) => this.#setInterruption(detail ? "slow" : undefined));
     listen("k8scourse:unsaved", (event) => {
@@ -126,11 +128,10 @@ export class Dock extends Panel {
     if (task?.target === this.#offered?.target) return;
     this.#offered = task;
     this.#offer.setHidden(!task);
-    if (task) this.#drawOffer("");
+    if (task) this.#drawOffer(task, "");
   }
 
-  #drawOffer(command) {
-    const { title, start } = this.#offered;
+  #drawOffer({ title, start }, command) {
     const onclick = () => start(command && `${command}\n`);
     this.#offer.node.replaceChildren(
       h("span", {}, "Commands in this terminal do not count for the task ", h("b", {}, title), "."),

@@ -38,8 +38,8 @@ export class Docks {
     this.#course = course;
     this.#host = host;
     this.#goals = new GoalPlacement({
-      reveal: () => host.revealTask(this.task.target),
-      close: page.exercise ? undefined : () => this.task.close(),
+      reveal: () => host.revealTask(this.task?.target ?? ""),
+      close: page.exercise ? undefined : () => this.task?.close(),
     });
     this.reader = new Reader(
       page.panel.content,
@@ -53,7 +53,9 @@ export class Docks {
   }
 
   get all() {
-    return [this.#docks.cluster, this.#docks.task].filter((dock) => dock && !dock.isDisposed);
+    return [this.#docks.cluster, this.#docks.task]
+      .filter((dock) => dock !== undefined)
+      .filter((dock) => !dock.isDisposed);
   }
 
   get cluster() {

@@ -42,7 +42,7 @@ export class Glossary {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const text = /** @type {Text} */ (walker.currentNode);
-      if (text.parentElement.closest(SKIPPED)) continue;
+      if (text.parentElement?.closest(SKIPPED)) continue;
       const isNew = (term) => !marked.has(term) && (firstUses.get(term) ?? root) === root;
       const match = [...text.data.matchAll(this.#pattern)].find(([, term]) => isNew(term));
       if (!match) continue;

@@ -55,12 +55,12 @@ export class GoalPlacement {
     const needed = Math.min(slot.height, TRAY_SHARE * height);
     if (bottom - slot.top < needed - 1) return false;
     // A solved task does not follow a reader who moves on.
-    const isLeftBehind = !this.#tray.isConnected && this.#goals.querySelector(".k8s-wb-solved");
+    const isLeftBehind = !this.#tray.isConnected && this.#goals?.querySelector(".k8s-wb-solved");
     return Boolean(isLeftBehind) || slot.bottom - top > needed / 2;
   }
 
   #moveTo(parent) {
-    if (this.#goals.parentNode === parent) return;
+    if (!this.#goals || this.#goals.parentNode === parent) return;
     const focused = this.#goals.querySelector(":focus");
     parent.append(this.#goals);
     if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });

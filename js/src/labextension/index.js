@@ -52,7 +52,9 @@ const cellsPlugin = {
         const findChanges = async (request) => {
           const panel = notebooks.find(({ content }) => content.widgets.some((cell) => cell.model === model));
           const kernel = panel?.hasClass("k8s-lesson") && panel.sessionContext.session?.kernel;
-          return kernel ? askKernel(kernel, "changes", { ...request, earlier: manifestsAbove(model, panel) }) : null;
+          return panel && kernel
+            ? askKernel(kernel, "changes", { ...request, earlier: manifestsAbove(model, panel) })
+            : null;
         };
         return EditorExtensionRegistry.createImmutableExtension(magicCell(model, { send, findChanges }));
       },

@@ -29,7 +29,7 @@ export function redirectTyping(navigator) {
     const lesson = target.matches("body, .k8s-bar *") ? navigator.activeLesson : navigator.lessonAt(target);
     if (!lesson || (lesson.panel.node.contains(target) && !isProtected(lesson.panel))) return;
     const cell = lesson.panel.content.activeCell;
-    const entersLockedCell = key === "Enter" && !event.shiftKey && target === cell?.node && cell.readOnly;
+    const entersLockedCell = key === "Enter" && !event.shiftKey && target === cell?.node && cell?.readOnly;
     const isText = key.length === 1 && key !== " "; // The space bar scrolls and presses buttons.
     if (!isText && !entersLockedCell) return;
     event.preventDefault();

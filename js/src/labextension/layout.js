@@ -14,6 +14,7 @@ export class DockLayout {
   arrangement = arrangementFor(innerWidth, innerHeight);
   #shell;
   #shown = [];
+  /** @type {Widget | null} */
   #notebook = null;
   /** The notebook's share of the room beside or above each kind of workbench. Dragging the border changes it. */
   #shares = { withoutEditor: 0.41, withEditor: 0.31, rows: 0.38 };

@@ -258,7 +258,7 @@ export class Lesson {
     this.#interruption = undefined;
     this.panel.content.node.inert = false;
     this.#otherTabs.claim();
-    if (this.panel.model.dirty) return; // JupyterLab asks which version to keep.
+    if (this.panel.context.model.dirty) return; // JupyterLab asks which version to keep.
     const { place } = this.docks.reader;
     await this.#revert();
     if (place) this.docks.reader.returnTo(place);

@@ -7,7 +7,7 @@ const fallback = new Map();
 
 export function recall(name) {
   try {
-    return fallback.has(name) ? fallback.get(name) : JSON.parse(localStorage.getItem(keyOf(name)));
+    return fallback.has(name) ? fallback.get(name) : JSON.parse(localStorage.getItem(keyOf(name)) ?? "null");
   } catch {
     return null;
   }

@@ -123,7 +123,7 @@ export class Navigator {
   adopt(panel) {
     if (this.#lessons.has(panel)) return this.#lessons.get(panel);
     const { path } = panel.context;
-    if (!this.#course.pageAt(path) && !isLesson(panel.model.sharedModel)) return undefined;
+    if (!this.#course.pageAt(path) && !isLesson(panel.context.model.sharedModel)) return undefined;
     const lesson = new Lesson(panel, this.#course, {
       showDocks: () => this.#showDocks(),
       saveChanged: () => this.saveChanged.emit(undefined),
@@ -230,7 +230,8 @@ export class Navigator {
     return open.find((lesson) => lesson && !this.#course.isReference(lesson.path)) ?? null;
   }
 
-  async #open(path, { task = undefined, fragment = undefined, movesOn = false }) {
+  async #open(path, place) {
+    const { task, fragment, movesOn } = place;
     const previous = this.currentLesson;
     // Without tabs, the learner could not close the course's other pages.
     const isUnreachable = (open) => isCourseView() && this.#course.pageAt(open.path);

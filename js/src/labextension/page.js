@@ -31,7 +31,7 @@ export class Page {
 
   /** The task of an exercise notebook or handout, or undefined. */
   get exercise() {
-    const { exercise, variant } = this.panel.model.getMetadata("k8scourse") ?? {};
+    const { exercise, variant } = this.panel.context.model.getMetadata("k8scourse") ?? {};
     const target = [exercise, variant].filter(Boolean).join(" ");
     return isTaskTarget(target) ? target : undefined;
   }

@@ -33,8 +33,8 @@ export class Presenter {
     this.#host = host;
     const { panel } = page;
     panel.addClass("k8s-lesson");
-    panel.model.contentChanged.connect(() => coverExplanations(page.cells));
-    panel.model.cells.changed.connect(this.#decorateCells, this);
+    panel.context.model.contentChanged.connect(() => coverExplanations(page.cells));
+    panel.context.model.cells.changed.connect(this.#decorateCells, this);
     panel.content.activeCellChanged.connect(() => this.#skipSetup());
     course.changed.connect(this.showProgress, this);
     panel.disposed.connect(() => course.changed.disconnect(this.showProgress, this));

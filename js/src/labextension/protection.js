@@ -18,7 +18,7 @@ export const isProtected = (panel) => panel.hasClass(PROTECTED_CLASS);
  * @param {NotebookPanel} panel
  */
 export function protectByDefault(panel) {
-  const saved = panel.model.getMetadata(METADATA_KEY);
+  const saved = panel.context.model.getMetadata(METADATA_KEY);
   if (saved === undefined) setProtected(panel, true);
   else panel.toggleClass(PROTECTED_CLASS, saved === true);
 }
@@ -29,7 +29,7 @@ export function protectByDefault(panel) {
  * @param {boolean} isOn
  */
 export function setProtected(panel, isOn) {
-  panel.model.setMetadata(METADATA_KEY, isOn);
+  panel.context.model.setMetadata(METADATA_KEY, isOn);
   panel.toggleClass(PROTECTED_CLASS, isOn);
   for (const cell of panel.content.widgets) {
     const source = sourceOf(cell);

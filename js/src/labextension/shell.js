@@ -140,7 +140,7 @@ function addCommands(app, course, navigator, transfer) {
   commands.addCommand(COMMANDS.reset, {
     label: "Reset this lesson",
     isEnabled: () => navigator.currentLesson?.canReset ?? false,
-    execute: () => transfer.reset(navigator.currentLesson),
+    execute: () => navigator.currentLesson && transfer.reset(navigator.currentLesson),
   });
   const otherTheme = () => (document.body.dataset.jpThemeLight === "false" ? "Light" : "Dark");
   commands.addCommand(COMMANDS.theme, {
@@ -164,6 +164,7 @@ function addItemCommand(commands, course, navigator, rendermime) {
   commands.addCommand(OPEN_ITEM, {
     execute: async ({ folder, id }) => {
       const assignment = course.assignmentAt(folder);
+      if (!assignment) return undefined;
       const item = [...assignment.items, ...assignment.reading].find((entry) => entry.id === id);
       if (item.kind !== "question") return navigator.moveOn(item.path, item.kind === "task" ? item.id : undefined);
       await course.readAnswer(assignment, item); // Another window may have changed it.
@@ -184,12 +185,13 @@ function addItemCommand(commands, course, navigator, rendermime) {
 function addProtection(commands, navigator, palette, menu) {
   const command = "k8scourse:protect-lesson";
   const panel = () => navigator.activeLesson?.panel;
+  const isOn = () => navigator.activeLesson !== undefined && isProtected(navigator.activeLesson.panel);
   commands.addCommand(command, {
     label: "Protect this lesson",
     isEnabled: () => Boolean(panel()),
     isVisible: () => Boolean(panel()),
-    isToggled: () => Boolean(panel()) && isProtected(panel()),
-    execute: () => setProtected(panel(), !isProtected(panel())),
+    isToggled: isOn,
+    execute: () => navigator.activeLesson && setProtected(navigator.activeLesson.panel, !isOn()),
   });
   palette?.addItem({ command, category: "Course" });
   menu?.editMenu.addGroup([{ command }], 0);

@@ -43,7 +43,7 @@ export class Transfer {
       if (isInCourse && !lesson.protocol) return;
       this.#checked.add(lesson);
       if (isInCourse) void this.#update(lesson);
-      else if (lesson.panel.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
+      else if (lesson.panel.context.model.getMetadata(VERSION_KEY)) this.#leadOn(lesson);
     });
   }
 
@@ -155,14 +155,14 @@ export class Transfer {
     const { panel } = lesson;
     const name = PathExt.relative(PathExt.join(this.#course.root, "notebooks"), lesson.path);
     const version = this.#course.outline.versions?.[`notebooks/${name}`];
-    if (!version || version === panel.model.getMetadata(VERSION_KEY)) return;
+    if (!version || version === panel.context.model.getMetadata(VERSION_KEY)) return;
     const request = () => this.#request("update", () => ({ name }));
-    const text = () => panel.model.sharedModel.cells.map(({ source }) => source).join("\n");
+    const text = () => panel.context.model.sharedModel.cells.map(({ source }) => source).join("\n");
     const before = text();
     const reply = await announce("Updating the lesson…", "The lesson was not updated", request, panel);
     if (!reply || panel.isDisposed) return;
     if (text() !== before) return this.#update(lesson); // The kept copy lacks what was typed in the meantime.
-    panel.model.setMetadata(VERSION_KEY, version);
+    panel.context.model.setMetadata(VERSION_KEY, version);
     const notes = [
       "This lesson was updated.",
       reply.kept && `Your earlier copy is ${reply.kept}.`,

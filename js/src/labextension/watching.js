@@ -8,6 +8,7 @@ const INTERRUPTIONS = ["pointerdown", "keydown", "wheel"];
 
 /** Holds back the output of each `%%shell` cell while the picture plays, unless the reader turns to the lesson. */
 export function holdOutputWhilePlaying() {
+  /** @type {import("@jupyterlab/cells").Cell | null} */
   let held = null;
   let timer = 0;
   const release = () => {
