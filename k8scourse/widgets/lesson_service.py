@@ -154,7 +154,7 @@ class LessonService:
         if target := request.get("task"):
             card = TaskCard(target, *self._course.task(self._course.select(target)), has_text=True)
         else:
-            card = self._course.review("")
+            card = self._ipython.run_line_magic("review", "")
         return {"data": self._ipython.display_formatter.format(card)[0]}
 
     def _show_workbench(self, request: Message) -> Message:

@@ -12,6 +12,6 @@ export function foldRecap(lesson, isSolved) {
     list.before(details);
     details.append(list);
   }
-  const folded = isSolved && lesson.querySelector(".k8s-recap");
-  if (folded) folded.replaceWith(folded.lastChild);
+  const folded = isSolved ? lesson.querySelector(".k8s-recap") : null;
+  if (folded?.lastChild) folded.replaceWith(folded.lastChild);
 }

@@ -21,7 +21,8 @@ export function taskInFrame(task, frame) {
   return { ...task, goals, solved, problems, summary: solved ? "Solved" : task.status || score(task, goals) };
 }
 
-function score({ is_checked, has_violation }, goals) {
+function score(task, goals) {
+  const { is_checked, has_violation } = task;
   if (!is_checked) return "";
   const counted = goals.filter((goal) => goal.verdict !== "hidden");
   const passed = counted.filter((goal) => goal.verdict === "passed").length;
