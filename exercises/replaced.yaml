@@ -1,5 +1,6 @@
 # The titles of the tasks that earlier releases had. The Course menu tells a learner which of theirs are gone.
 annotations/annotate-the-pods: Get the metrics collected
+annotations/change-cause-history: Record change causes
 annotations/find-by-annotation: Find the Pods of a bad build
 annotations/find-the-public-page: Find the page that lost its password
 annotations/fix-keys-and-values: Get a release note accepted
@@ -29,31 +30,54 @@ concepts/relabel-a-pod: Promote a Pod
 concepts/release-a-version: Release without losing capacity
 concepts/remove-an-application: Remove an application
 concepts/repair-a-service: Repair a Service
+concepts/restarts-and-replacements: Predict restarts and replacements
 concepts/roll-back: Roll back two bad releases
 concepts/set-resources: Reserve CPU and memory
+concepts/stalled-rollout: Predict a stalled rollout
 concepts/start-a-deployment: Start the gallery
 concepts/start-without-a-scheduler: Work around a missing component
 concepts/use-a-secret: Move a password into a Secret
 concepts/write-a-pod: Write a Pod with two containers
 concepts/write-an-ingress: Route two paths
 distroless-images/add-a-final-stage: Complete a multi-stage build
+distroless-images/build-cache: Predict the build cache
+distroless-images/command-and-args: Predict the command of a container
+distroless-images/dockerignore: Read a .dockerignore file
+distroless-images/image-names: Read image names
+distroless-images/image-volume: Mount a tool from another image
 distroless-images/lab-migration: Migrate prints to distroless
 distroless-images/meet-the-restricted-standard: Meet the restricted standard
+distroless-images/read-only-root-filesystem: Provide a writable directory
 distroless-images/read-without-a-shell: Read a file without a shell
 distroless-images/write-a-dockerfile: Build your first image
+etcd/compaction: Predict the effects of compaction
+etcd/etcd-operator: Predict the actions of an etcd operator
 etcd/find-a-key: Find a Secret in etcd
 etcd/finish-a-restore: Finish a colleague's restore
+etcd/keys-and-versions: Find objects in etcd
 etcd/lab-recovery: Recover a deleted namespace
+etcd/leader-election: Predict a leader election
 etcd/regain-a-quorum: Regain the quorum
+etcd/revisions-after-restore: Predict revisions after a restore
+event-driven-scaling/activation-and-cooldown: Predict activation and cooldown
+event-driven-scaling/hpa-calculation: Calculate the decisions of an HPA
 event-driven-scaling/lab-short-sale: Tune the worker for a sale
+event-driven-scaling/pause-autoscaling: Pause autoscaling
 event-driven-scaling/prepare-for-autoscaling: Prepare a Deployment for its HPA
 event-driven-scaling/write-a-scaledobject: Scale a worker on its queue
+garbage-collection/cleanup-limits: Predict automatic cleanup
 garbage-collection/delete-the-owner: Find the owner
 garbage-collection/job-time-to-live: Let a Job clean up after itself
 garbage-collection/lab-previews: Clean up the previews
+garbage-collection/owner-references: Follow owner references
 garbage-collection/trim-the-history: Shorten a revision history
+network-policies/allow-both-sides: Find the side that blocks a connection
+network-policies/egress-with-dns: Restrict egress without breaking DNS
+network-policies/explicit-policy-types: Add and remove egress rules with kubectl apply
 network-policies/find-the-open-door: Find the open door
 network-policies/lab-segmentation: Segment the photo shop
+network-policies/named-ports: Allow the target port of a Service
+network-policies/predict-connections: Predict which connections are allowed
 network-policies/protect-the-api: Protect the API
 network-policies/stop-exfiltration: Keep the data in the cluster
 project/backup: Back up and restore
@@ -61,6 +85,8 @@ project/face-search: Run the face search on the GPU node
 project/orders: Keep the orders
 project/prints: Build the print service
 project/staff-login: Add a staff entrance
+rbac/aggregate-cluster-roles: Add a custom resource to the default roles
+rbac/delegate-with-bind: Let a user grant only the view role
 rbac/extend-a-role: Let a colleague restart Pods
 rbac/give-a-pod-an-identity: Give the monitoring its own identity
 rbac/lab-support-team: Permissions for a support team
@@ -72,8 +98,13 @@ storage/finish-a-stuck-update: Finish an update that waits forever
 storage/give-replicas-volumes: Give each replica its own disk
 storage/lab-database-storage: Repair the storage of a database
 storage/mount-a-claim: Stop losing the uploads
+storage/predict-volume-binding: Predict which volume a claim gets
 storage/protect-before-deleting: Retire a namespace, but keep the invoices
+storage/recover-released-volume: Recover a Released volume
 taints/clear-the-gpu-node: Clear the GPU node
+taints/daemonset-tolerations: Run a DaemonSet on tainted nodes
+taints/diagnose-pending-pods: Diagnose Pending Pods
 taints/fail-over-faster: Bring the checkout back sooner
 taints/lab-gpu-node: Reserve the GPU node
+taints/match-tolerations: Match tolerations to taints
 taints/spread-replicas: Survive the loss of a zone

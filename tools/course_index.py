@@ -20,11 +20,13 @@ from k8scourse.course.outline import START_PAGE, Chapter, Outline, Page, read_ou
 
 PROJECT_PART = "Project"
 TEACHING_NOTES = "docs/teaching-notes.md"
+EXERCISE_LIST = "exercises/README.md"
 
 _NAVIGATION = re.compile(r"^---\n\nPrevious: .*", re.M)
 _LESSON_TABLE = r"## .*\n\n\| Lesson \| Minutes \|.*(?:\n\|.*)*"
 _LESSON_TABLES = re.compile(rf"^{_LESSON_TABLE}(?:\n\n{_LESSON_TABLE})*", re.M)
 _CHAPTER_TABLE = re.compile(r"^\| Chapter \| Topics \|.*(?:\n\|.*)*", re.M)
+_EXERCISE_TABLE = re.compile(r"^\| Chapter \| Exercise \|.*(?:\n\|.*)*", re.M)
 _CORE_HOURS = re.compile(r"\*\*core path\*\* takes about \w+ hours")
 _ALL_HOURS = re.compile(r"all lessons about \w+ hours")
 _LESSON_LINE = re.compile(r"^%lesson (\S+) *$", re.M)
@@ -37,6 +39,7 @@ def outdated_files(root: Path) -> dict[Path, str]:
     outline = _with_estimates(root, read_outline(root / "notebooks", root / "exercises"))
     texts = {root / "README.md": _readme(root, outline), root / "notebooks" / START_PAGE: _start_page(root, outline)}
     texts[root / TEACHING_NOTES] = _teaching_notes(root, outline)
+    texts[root / EXERCISE_LIST] = _exercise_list(root, outline)
     for chapter in outline.chapters:
         for page in chapter.pages:
             texts[root / "notebooks" / page.file] = _chapter_page(root, outline, chapter, page)
@@ -68,6 +71,17 @@ def _teaching_notes(root: Path, outline: Outline) -> str:
 def _number(lesson: Page) -> str:
     """Return the number with which a lesson's file name begins."""
     return posixpath.basename(lesson.file).partition("-")[0].lstrip("0")
+
+
+def _exercise_list(root: Path, outline: Outline) -> str:
+    rows = []
+    for chapter in outline.chapters:
+        for name in chapter.exercise_ids:
+            exercise = find_task(name, root / "exercises")
+            link = f"[{exercise.title}]({name}/{name.partition('/')[2]}.ipynb)"
+            rows.append((f"{chapter.number}. {chapter.title}", link, exercise.minutes))
+    table = _table(("Chapter", "Exercise", "Minutes"), rows)
+    return _EXERCISE_TABLE.sub(lambda _: table, (root / EXERCISE_LIST).read_text(encoding="utf-8"))
 
 
 def _readme(root: Path, outline: Outline) -> str:

@@ -19,7 +19,7 @@ from tests.effort import long_except
 
 NAMES = exercise_ids(content_dir("exercises"))
 CASES = long_except(
-    NAMES, "annotations/quote-annotation-values", "etcd/leader-election", "network-policies/quarantine-by-label"
+    NAMES, "annotations/quote-annotation-values", "etcd/quorum", "network-policies/quarantine-by-label"
 )
 
 
