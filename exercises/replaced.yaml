@@ -43,10 +43,12 @@ distroless-images/add-a-final-stage: Complete a multi-stage build
 distroless-images/build-cache: Predict the build cache
 distroless-images/command-and-args: Predict the command of a container
 distroless-images/dockerignore: Read a .dockerignore file
+distroless-images/exclude-a-secret: Keep a password out of an image
 distroless-images/image-names: Read image names
 distroless-images/image-volume: Mount a tool from another image
 distroless-images/lab-migration: Migrate prints to distroless
 distroless-images/meet-the-restricted-standard: Meet the restricted standard
+distroless-images/order-for-the-cache: Stop repeating npm install
 distroless-images/read-only-root-filesystem: Provide a writable directory
 distroless-images/read-without-a-shell: Read a file without a shell
 distroless-images/write-a-dockerfile: Build your first image
@@ -59,6 +61,7 @@ etcd/lab-recovery: Recover a deleted namespace
 etcd/leader-election: Predict a leader election
 etcd/regain-a-quorum: Regain the quorum
 etcd/revisions-after-restore: Predict revisions after a restore
+etcd/save-a-snapshot: Take a snapshot before an upgrade
 event-driven-scaling/activation-and-cooldown: Predict activation and cooldown
 event-driven-scaling/hpa-calculation: Calculate the decisions of an HPA
 event-driven-scaling/lab-short-sale: Tune the worker for a sale
@@ -72,6 +75,7 @@ garbage-collection/lab-previews: Clean up the previews
 garbage-collection/owner-references: Follow owner references
 garbage-collection/trim-the-history: Shorten a revision history
 network-policies/allow-both-sides: Find the side that blocks a connection
+network-policies/close-a-namespace: Close the door for future Pods
 network-policies/egress-with-dns: Restrict egress without breaking DNS
 network-policies/explicit-policy-types: Add and remove egress rules with kubectl apply
 network-policies/find-the-open-door: Find the open door
@@ -88,6 +92,7 @@ project/staff-login: Add a staff entrance
 rbac/aggregate-cluster-roles: Add a custom resource to the default roles
 rbac/delegate-with-bind: Let a user grant only the view role
 rbac/extend-a-role: Let a colleague restart Pods
+rbac/fix-a-rule: Repair a role that allows nothing
 rbac/give-a-pod-an-identity: Give the monitoring its own identity
 rbac/lab-support-team: Permissions for a support team
 rbac/narrow-a-secret-reader: Take back the keys to every Secret
@@ -98,6 +103,7 @@ storage/finish-a-stuck-update: Finish an update that waits forever
 storage/give-replicas-volumes: Give each replica its own disk
 storage/lab-database-storage: Repair the storage of a database
 storage/mount-a-claim: Stop losing the uploads
+storage/move-a-volume: Move a volume to another namespace
 storage/predict-volume-binding: Predict which volume a claim gets
 storage/protect-before-deleting: Retire a namespace, but keep the invoices
 storage/recover-released-volume: Recover a Released volume
@@ -105,6 +111,9 @@ taints/clear-the-gpu-node: Clear the GPU node
 taints/daemonset-tolerations: Run a DaemonSet on tainted nodes
 taints/diagnose-pending-pods: Diagnose Pending Pods
 taints/fail-over-faster: Bring the checkout back sooner
+taints/finish-before-eviction: Give an upload time to finish
 taints/lab-gpu-node: Reserve the GPU node
 taints/match-tolerations: Match tolerations to taints
+taints/repair-a-node-condition: Find out why a node gets no Pods
 taints/spread-replicas: Survive the loss of a zone
+taints/tolerate-a-taint: Get past a taint

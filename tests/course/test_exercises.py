@@ -9,7 +9,6 @@ import os
 import re
 import subprocess
 import sys
-from collections import Counter
 from collections.abc import Sequence
 from itertools import permutations
 from pathlib import Path
@@ -132,9 +131,9 @@ def test_no_script_of_several_fixes_solves_every_fault_of_a_core_diagnosis(name:
     assert universal_scripts == []
 
 
-def test_the_taints_chapter_has_every_kind_of_exercise() -> None:
-    kinds = Counter(find_task(name).kind for name in NAMES if name.startswith("taints/"))
-    assert kinds == {"predict": 2, "repair": 2, "build": 4, "explain": 1}
+def test_each_of_the_ten_chapters_has_four_to_six_exercises() -> None:
+    counts = {chapter.title: len(chapter.exercise_ids) for chapter in course_outline().chapters[:10]}
+    assert {title: count for title, count in counts.items() if not 4 <= count <= 6} == {}
 
 
 _DIGEST = """

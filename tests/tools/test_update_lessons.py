@@ -40,7 +40,7 @@ def root(tmp_path: Path) -> Path:
     """A repository with one chapter, on a new branch."""
     for folder in (CHAPTER, "exercises/taints", "exercises/project"):
         shutil.copytree(ROOT / folder, tmp_path / folder)
-    for file in ("README.md", "notebooks/00-start.ipynb", "docs/teaching-notes.md"):
+    for file in ("README.md", "notebooks/00-start.ipynb", "docs/teaching-notes.md", "exercises/README.md"):
         (tmp_path / file).parent.mkdir(exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
     update_index(tmp_path)
@@ -69,7 +69,7 @@ def test_a_changed_task_is_validated_and_its_lesson_is_run(root: Path) -> None:
 
 def test_a_new_lesson_enters_the_links_tables_and_sums(root: Path) -> None:
     path = root / CHAPTER / "01a-new.ipynb"
-    cells = [new_markdown_cell("# New\n\n" + "word " * 130 * 84), new_code_cell("%task taints/prints-have-stopped")]
+    cells = [new_markdown_cell("# New\n\n" + "word " * 130 * 81), new_code_cell("%task taints/prints-have-stopped")]
     lesson = {"cells": cells, "metadata": {}}
     path.write_text(serialize_notebook(lesson, path.name), encoding="utf-8")
     neighbors = {"01-adding-taints.ipynb", "02-dedicated-nodes.ipynb"}

@@ -1,8 +1,6 @@
-about: The Deployment `thumbs` has no Pods, and 50 photos are waiting.
-prepare:
-- kubectl create deployment thumbs --image=nginx:1.27 --replicas=0
-cluster:
-  nodes: 3
-  metrics: [{kind: ScaledObject, name: thumbs, trigger: 0, value: 50}]
+stage: prints
 addons: [keda]
-panels: [Cluster, Scaling]
+about: "`web` takes orders, which wait in Redis. `worker` has no Pods, and KEDA is installed to start them."
+changes:
+  worker.yaml: {"replicas: 1": "replicas: 0"}
+panels: [Shop, Scaling, Cluster]

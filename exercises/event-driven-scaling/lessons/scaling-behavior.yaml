@@ -1,7 +1,27 @@
-about: An HPA scales the Deployment `thumbs` between 1 and 20 Pods, and aims at 50% of their CPU request of `200m`.
-prepare:
-- kubectl create deployment thumbs --image=nginx:1.27
-- kubectl set resources deployment thumbs --requests=cpu=200m
-- kubectl autoscale deployment thumbs --cpu=50% --min=1 --max=20
-addons: [minikube]
+stage: measured-front-page
+about: An HPA scales `web` between two and ten Pods, to a CPU utilization of 50%. The add-on metrics-server measures what they use.
+changes:
+  web.yaml: {"  replicas: 2\n": ""}
+  web-hpa.yaml: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata:
+      name: web
+    spec:
+      scaleTargetRef:
+        apiVersion: apps/v1
+        kind: Deployment
+        name: web
+      minReplicas: 2
+      maxReplicas: 10
+      metrics:
+        - type: Resource
+          resource:
+            name: cpu
+            target:
+              type: Utilization
+              averageUtilization: 50
+      behavior:
+        scaleDown:
+          stabilizationWindowSeconds: 0
 panels: [Cluster, Scaling]

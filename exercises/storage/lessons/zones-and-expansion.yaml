@@ -1,17 +1,14 @@
+stage: gallery-on-volume
 about: >-
-  The nodes `n1` and `n2` are in `zone-b`, and `n3` is in `zone-a`. The class `zonal` creates EBS disks, with the binding mode `Immediate`.
-changes:
-  zonal.yaml: |
-    apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata:
-      name: zonal
-    provisioner: ebs.csi.aws.com
-    volumeBindingMode: Immediate
+  `web` shows the gallery, and `albums` keeps its six pictures in the claim `pictures`. The node `n1` is in `zone-a`. `n2` and `n3`, which
+  joined later, are in `zone-b`.
+prepare:
+- kubectl wait --for=condition=Ready pod -l 'app in (web,albums)' --timeout=2m
+- kubectl exec photographer -- curl -sS -X POST http://albums/samples
+- kubectl uncordon n2 n3
 cluster:
   nodes:
-  - {name: n1, labels: {topology.kubernetes.io/zone: zone-b}}
-  - {name: n2, labels: {topology.kubernetes.io/zone: zone-b}}
-  - {name: n3, labels: {topology.kubernetes.io/zone: zone-a}}
-addons: [aws-ebs-csi-driver]
+  - {name: n1, labels: {topology.kubernetes.io/zone: zone-a}}
+  - {name: n2, unschedulable: true, labels: {topology.kubernetes.io/zone: zone-b}}
+  - {name: n3, unschedulable: true, labels: {topology.kubernetes.io/zone: zone-b}}
 panels: [Storage, Cluster]

@@ -3,7 +3,7 @@ diagnosis: true
 variables:
   label: [generation, series, hardware]
 task: >-
-  A colleague moved the database to a newer node by changing its node selector. Now it is `Pending`. Its disk holds every order of the
+  Theo moved the database to a newer node by changing its node selector. Now it is `Pending`. Its disk holds every order of the
   last year. The nodes with the label `$(label)=new` are still the better choice.
 addons: [aws-ebs-csi-driver]
 cluster:

@@ -353,7 +353,7 @@ heartbeat_missed: {cause: Its kubelet sent no heartbeat within the grace period.
 node_not_ready: {cause: "The node **{node}** is not ready."}
 taints_follow_conditions: {cause: The node controller keeps a node's taints in line with its status., flags: [routine]}
 
-EVICTIONS: {lesson: taints-and-tolerations/taint-effects, command: *events}
+EVICTIONS: {lesson: taints-and-tolerations/node-failures, command: *events}
 taint_not_tolerated: {symptom: "{subject} was evicted.", cause: "No toleration matches the taint {taints:values} of **{node}**.", flags: [deletes]}
 toleration_expired:
   symptom: "{subject} was evicted."

@@ -1,0 +1,3 @@
+stage: built-front-page
+cluster: {nodes: 1}
+panels: [Cluster, Layers]

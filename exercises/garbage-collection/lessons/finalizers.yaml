@@ -1,0 +1,3 @@
+stage: gallery-on-volume
+cluster: {nodes: 1}
+panels: [Storage, Owners, Cluster]
