@@ -45,11 +45,13 @@ goals:
   do: [{shell: "curl -sS -m 3 http://preview.example || true"}]
   expect: [{output: {contains: "Pictures: alps"}}]
   hints: ["Your computer has the address `192.0.2.200`, so no rule may refuse that."]
-- goal: A request from an address inside the cluster is refused too.
+- goal: The allowlist has exactly the range of the office, so a request from inside the cluster is refused too.
   after: [1]
   feedback: Behind a proxy, strangers can arrive with an internal address. `kubectl get pods -o wide` shows some of those.
   do: [{shell: "kubectl exec deployment/web -- wget -qO- -T 3 http://preview.example 2>&1 || true"}]
-  expect: [{output: {contains: 403 Forbidden}}]
+  expect:
+  - output: {contains: 403 Forbidden}
+  - field: {kind: Ingress, name: preview, path: "metadata.annotations['nginx.ingress.kubernetes.io/allowlist-source-range']", equals: $(fault.network)}
   hints: ["Allow exactly `$(fault.network)`."]
 takeaway: >-
   Strangers are refused, and the staff are not. This is what had been wrong: $(fault.why) That caused no error, so only a request could

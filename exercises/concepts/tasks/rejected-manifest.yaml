@@ -28,7 +28,7 @@ goals:
   - One field has a wrong name, and one line belongs to something else than its indentation says.
   - The list is called `containers`. `image` belongs to the item in it, so it must line up with `name`.
 takeaway: >-
-  The shop is open. The server checks a manifest before anything runs, and rejects the whole file for one unknown field. In YAML, a field at the
+  The shop is open. The server checks a manifest before anything runs, and rejects the whole object for one unknown field. In YAML, a field at the
   wrong depth is an unknown field too.
 solution:
   files:

@@ -48,7 +48,7 @@ goals:
   expect: [{printed: 3}]
   hints: ["`worker` needs two more rules, one for Redis on port 6379 and one for DNS."]
 takeaway: >-
-  The orders are printed, and go nowhere else. The library still tries, and you did not have to know its address: whatever is not on your list
+  The orders are printed, and the library's connections fail. It still tries, but you did not have to know its address: whatever is not on your list
   is dropped.
 solution:
   files:

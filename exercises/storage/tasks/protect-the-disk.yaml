@@ -31,8 +31,8 @@ goals:
   - A class affects only new disks. Which object has the policy of this one?
   - Run `kubectl edit pv NAME` for the volume of the claim `orders`, and change `persistentVolumeReclaimPolicy`.
 takeaway: >-
-  The claim was deleted, and the disk stayed, with its $(count) orders. You changed the volume itself, because a class has no influence on a
-  disk that already exists.
+  The claim was deleted, and the disk stayed, with its $(count) orders. You changed the volume itself, because a class's reclaim policy
+  counts only for new disks.
 solution: |
   volume=$(kubectl get pvc orders -o jsonpath='{.spec.volumeName}')
   kubectl patch pv $volume -p '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}'
